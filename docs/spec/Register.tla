@@ -105,7 +105,7 @@ Raise(n, t) ==       \* a term without a row: LeaseStateMachine.handleTerm
   /\ st' = [st EXCEPT ![n].top = t]
   /\ UNCHANGED <<row, wr, ans, over, shown, past, holder, nres, err>>
 
-End(n) ==            \* without a release: LeaseStateMachine.endLead
+End(n) ==            \* without a release: LeaseStateMachine.endLeadership
   /\ st[n].hold > 0
   /\ st' = [st EXCEPT ![n].hold = 0, ![n].lease = 0]
   /\ UNCHANGED <<row, wr, ans, over, shown, past, holder, nres, err>>

@@ -41,7 +41,7 @@ final class DatabaseUrl {
             pool.setPassword(
                     passwordFile == null
                             ? System.getenv("REGENTE_DATABASE_PASSWORD")
-                            : SecretFile.firstLine("--database-password", passwordFile));
+                            : SecretFile.readFirstLine("--database-password", passwordFile));
         } catch (SQLException e) {
             throw new IllegalArgumentException("no driver accepts --database: give a URL like"
                     + " jdbc:postgresql://HOST/NAME?user=USER, or put the jar of your driver into REGENTE_CLASSPATH");

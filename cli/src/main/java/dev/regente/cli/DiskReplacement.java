@@ -41,7 +41,7 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
         StringBuilder text = new StringBuilder();
         for (Explanation.Detail detail : state.details()) {
             if (detail.name().equals(Explanation.NON_VOTING)) {
-                text.append(Phrases.nonVotingReason(detail.value()));
+                text.append(Phrases.describeNonVotingReason(detail.value()));
             } else if (text.length() > 0
                     && detail.name().matches("n[0-9]+")
                     && !detail.value().equals("connected")) {
@@ -76,14 +76,15 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
                 }
                 String reason = describeWaitReason(state);
                 if (hasExistingVotes.getAsBoolean()
-                        || (reason.isEmpty() && listVoters().contains(self()))) {
+                        || (reason.isEmpty() && listVoters().contains(selfId()))) {
                     return closeAndReport(reason);
                 }
                 if (waited >= CONNECT_WAIT_MILLIS
-                        && (!listVoters().contains(self()) || listVoters().size() == 1)) {
+                        && (!listVoters().contains(selfId()) || listVoters().size() == 1)) {
                     return fail(
                             reason.isEmpty()
-                                    ? Phrases.node(self()) + " is not a voter, so there is nothing to replace. Start it"
+                                    ? Phrases.formatNode(selfId())
+                                            + " is not a voter, so there is nothing to replace. Start it"
                                             + " without 'replace'; to make it a voter, run 'regente node add'"
                                     : "no member has connected to this node: " + reason,
                             ExitCode.USAGE);
@@ -106,7 +107,7 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
         }
     }
 
-    private NodeId self() {
+    private NodeId selfId() {
         return election.config().self();
     }
 

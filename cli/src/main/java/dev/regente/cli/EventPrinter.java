@@ -55,7 +55,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
 
     @Override
     public void accept(ElectionEvent event) {
-        if (event.kind() == Kind.EXPLAIN && recordAndCheckRepeated(event)) {
+        if (event.kind() == Kind.EXPLAIN && shouldThrottle(event)) {
             return;
         }
         out.println(json == null ? formatAsText(event) : json.line(event));
@@ -73,7 +73,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
         }
     }
 
-    private boolean recordAndCheckRepeated(ElectionEvent event) {
+    private boolean shouldThrottle(ElectionEvent event) {
         String words = event.explanation().toString();
         Long last = lastPrinted.get(words);
         if (last != null && event.nanos() - last < REPEAT_NANOS) {
@@ -89,7 +89,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
 
     /** Describes an event as the rest of a sentence that begins with the node's name, such as "Node 1". */
     private String describe(ElectionEvent event) {
-        String node = event.node() == null ? "another node" : Phrases.node(event.node());
+        String node = event.node() == null ? "another node" : Phrases.formatNode(event.node());
         String token = event.term() > 0 ? " (token " + event.term() + ")" : "";
         return switch (event.kind()) {
             case STARTED -> " has started.";
@@ -101,7 +101,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
                 " is no longer the leader" + token + ": "
                         + (hasStore && event.reason().equals("quorum-lost")
                                 ? STORE_IS_LATE
-                                : Phrases.revokeReason(event.reason()))
+                                : Phrases.describeRevokeReason(event.reason()))
                         + ".";
             case AT_RISK ->
                 " is about to lose leadership: "
@@ -123,7 +123,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
         String term = event.term() > 0 ? " (term " + event.term() + ")" : "";
         return event.node().number() == self
                 ? " announces its leadership" + term + "."
-                : " follows " + Phrases.node(event.node()) + term
+                : " follows " + Phrases.formatNode(event.node()) + term
                         + (event.hearsay() ? ", which it knows only through other nodes." : ".");
     }
 

@@ -178,7 +178,7 @@ public final class Main {
                 return TrainingRun.run(rest);
             }
             default -> {
-                return isPlainRun(args)
+                return isSimRunWithoutOptions(args)
                         ? SimCommand.runScenario(args[2], createConsoleWriter(out), createConsoleWriter(err))
                         : dispatch(args[0], rest, err);
             }
@@ -188,7 +188,7 @@ public final class Main {
     /**
      * Returns whether the arguments are exactly {@code sim run NAME}, which can run without the command-line parser.
      */
-    private static boolean isPlainRun(String... args) {
+    private static boolean isSimRunWithoutOptions(String... args) {
         return args.length == 3
                 && args[0].equals("sim")
                 && args[1].equals("run")

@@ -150,11 +150,12 @@ public final class NodeCommand implements Callable<Integer> {
         }
         if (action != null) {
             int status = new DiskReplacement(election, hasExistingVotes::get, System.out, System.err).run();
-            giveToOwnerOfDirectory();
+            changeDataFilesOwner();
             return status;
         }
         if (probe != null) {
-            new LeadProbe(election.config().self().number(), probe, election::isLeader, System::nanoTime, System.out)
+            new LeadershipProbe(
+                            election.config().self().number(), probe, election::isLeader, System::nanoTime, System.out)
                     .start();
         }
         if (commands) {
@@ -173,7 +174,7 @@ public final class NodeCommand implements Callable<Integer> {
      * Changes the owner of the files in the data directory to the directory's owner. An administrator may run {@code
      * regente node replace}, but the user who runs the node must be able to open the files.
      */
-    private void giveToOwnerOfDirectory() {
+    private void changeDataFilesOwner() {
         try (Stream<Path> files = Files.list(node.data)) {
             for (Path file : files.toList()) {
                 AtomicFiles.giveToOwnerOfDirectory(file);

@@ -18,7 +18,7 @@ record NodeConsole(Election election, Reader in, PrintStream errors) {
 
     /** Starts a daemon thread that runs commands until the input ends or the process exits. */
     void start() {
-        Waits.inBackground("regente-commands", this::readAndRunCommands);
+        Waits.runInBackground("regente-commands", this::readAndRunCommands);
     }
 
     void readAndRunCommands() {

@@ -94,7 +94,7 @@ final class NodeOptions {
     private MemberOptions memberRights;
 
     /** Returns whether a lease store confirms the leader. */
-    boolean hasStore() {
+    boolean usesLeaseStore() {
         return store.findStoreOption() != null;
     }
 
@@ -103,11 +103,12 @@ final class NodeOptions {
      * than a voter.
      */
     Duration effectiveLease() {
-        boolean isTooShort = hasStore() && !isGiven("--lease") && timing.lease().compareTo(store.defaultLease()) < 0;
+        boolean isTooShort =
+                usesLeaseStore() && !isOptionGiven("--lease") && timing.lease().compareTo(store.defaultLease()) < 0;
         return isTooShort ? store.defaultLease() : timing.lease();
     }
 
-    private boolean isGiven(String option) {
+    private boolean isOptionGiven(String option) {
         return command.commandLine().getParseResult().hasMatchedOption(option);
     }
 
@@ -120,7 +121,7 @@ final class NodeOptions {
         ElectionBuilder builder = Election.builder(cluster).algorithm(algorithm);
         timing.describe(builder);
         builder.lease(effectiveLease());
-        if (hasStore()) {
+        if (usesLeaseStore()) {
             configureStore(builder);
         } else {
             configurePeers(builder);
@@ -137,7 +138,7 @@ final class NodeOptions {
 
     private void configureStore(ElectionBuilder builder) throws IOException {
         for (String option : List.of("--id", "--peers", "--data", "--role", "--members-changed-by")) {
-            if (isGiven(option)) {
+            if (isOptionGiven(option)) {
                 throw new IllegalArgumentException(
                         option + " is for fixed nodes listed in --peers: leave it out when you use "
                                 + store.findStoreOption());
@@ -147,7 +148,7 @@ final class NodeOptions {
     }
 
     private void configurePeers(ElectionBuilder builder) {
-        if (!isGiven("--id") || peers == null) {
+        if (!isOptionGiven("--id") || peers == null) {
             throw new IllegalArgumentException(
                     "give --id N and --peers 1=HOST:PORT,...; or --kubernetes; or --database URL");
         }

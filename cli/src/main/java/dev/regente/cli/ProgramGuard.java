@@ -51,7 +51,7 @@ final class ProgramGuard implements AutoCloseable {
      * Replaces the list of processes that the watchdog must kill, each given as {@code PID:START}. Returns false if the
      * shell was killed. Thread-safe.
      */
-    boolean watch(List<String> processes) {
+    boolean setWatchedProcesses(List<String> processes) {
         try {
             input.write((String.join(" ", processes) + "\n").getBytes(StandardCharsets.US_ASCII));
             input.flush();

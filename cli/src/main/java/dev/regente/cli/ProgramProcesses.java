@@ -53,7 +53,7 @@ final class ProgramProcesses implements AutoCloseable {
         static Tools find() throws InterruptedException {
             return new Tools(
                     runsSuccessfully(List.of(ProgramGuard.SHELL, "-c", "exit")),
-                    LINUX && runsSuccessfully(withLockLimit(Long.MAX_VALUE, List.of("prlimit", "--version"))));
+                    LINUX && runsSuccessfully(wrapWithFileLockLimit(Long.MAX_VALUE, List.of("prlimit", "--version"))));
         }
 
         private static boolean runsSuccessfully(List<String> words) throws InterruptedException {
@@ -81,7 +81,7 @@ final class ProgramProcesses implements AutoCloseable {
 
     /** Starts the program, with the input and output of this process and with more variables in its environment. */
     ProgramProcesses(List<String> command, Map<String, String> environment, Tools tools) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(tools.prlimit() ? withLockLimit(marker, command) : command);
+        ProcessBuilder builder = new ProcessBuilder(tools.prlimit() ? wrapWithFileLockLimit(marker, command) : command);
         builder.environment().putAll(environment);
         builder.environment().put(VARIABLE, Long.toString(marker));
         hasShell = tools.shell();
@@ -94,7 +94,7 @@ final class ProgramProcesses implements AutoCloseable {
         }
         known.add(main.toHandle());
         updateGuard();
-        Waits.inBackground("regente-descendants", () -> {
+        Waits.runInBackground("regente-descendants", () -> {
             for (long millis = SEARCH_MILLIS; !Waits.await(stopping, millis); millis = SCAN_INTERVAL.toMillis()) {
                 recordDescendants();
                 updateGuard();
@@ -102,7 +102,7 @@ final class ProgramProcesses implements AutoCloseable {
         });
     }
 
-    private static List<String> withLockLimit(long limit, List<String> command) {
+    private static List<String> wrapWithFileLockLimit(long limit, List<String> command) {
         return Stream.concat(Stream.of("prlimit", "--locks=" + limit + ":", "--"), command.stream())
                 .toList();
     }
@@ -122,7 +122,7 @@ final class ProgramProcesses implements AutoCloseable {
      */
     CompletableFuture<Void> terminate() {
         stopping.complete(null);
-        return CompletableFuture.runAsync(this::terminateAndAwait, task -> Waits.inBackground("regente-stop", task));
+        return CompletableFuture.runAsync(this::terminateAndAwait, task -> Waits.runInBackground("regente-stop", task));
     }
 
     /**
@@ -174,9 +174,9 @@ final class ProgramProcesses implements AutoCloseable {
                 .filter(each -> !LINUX || !each.endsWith(":"))
                 .toList();
         try {
-            if (!guard.watch(processes) && !stopping.isDone()) {
+            if (!guard.setWatchedProcesses(processes) && !stopping.isDone()) {
                 guard = new ProgramGuard(marker, hasShell);
-                guard.watch(processes);
+                guard.setWatchedProcesses(processes);
             }
         } catch (IOException e) {
             // The next scan tries again.
@@ -204,14 +204,14 @@ final class ProgramProcesses implements AutoCloseable {
         recordDescendants();
         if (LINUX) {
             ProcessHandle.allProcesses()
-                    .filter(each -> !known.contains(each) && isMarked(each))
+                    .filter(each -> !known.contains(each) && hasMarker(each))
                     .forEach(known::add);
         }
         updateGuard();
         return listKnownRunning();
     }
 
-    private boolean isMarked(ProcessHandle process) {
+    private boolean hasMarker(ProcessHandle process) {
         return readProcFile(process.pid(), "limits").contains(" " + marker + " ")
                 || readProcFile(process.pid(), "environ").contains(VARIABLE + "=" + marker + "\0");
     }

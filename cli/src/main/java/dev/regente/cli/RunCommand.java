@@ -99,7 +99,7 @@ public final class RunCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Duration needed = grace.plus(LeaderOnlyProgram.MARGIN)
                 .plus(node.timing.heartbeat().multipliedBy(HEARTBEATS_IN_LEASE));
-        if (node.hasStore()) {
+        if (node.usesLeaseStore()) {
             // With a lease store, the lease is renewed only after a third of it has passed, and the store needs time to
             // answer.
             needed = grace.plus(LeaderOnlyProgram.MARGIN).multipliedBy(2);
@@ -131,7 +131,7 @@ public final class RunCommand implements Callable<Integer> {
                             runner.setTransferWanted(true);
                         }
                     });
-            if (!node.hasStore()) {
+            if (!node.usesLeaseStore()) {
                 // Without preemption, only a membership change requests a leadership transfer.
                 builder.asksBeforeHandOff();
             }

@@ -1,6 +1,6 @@
 package dev.regente.cli;
 
-import dev.regente.sim.scenario.SimilarWord;
+import dev.regente.sim.scenario.SpellingSuggestions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +31,7 @@ final class Suggestions {
                 meanings.putIfAbsent(name, command.name() + " " + name);
             }
         }
-        return SimilarWord.of(typed.toLowerCase(Locale.ROOT), List.copyOf(meanings.keySet()))
+        return SpellingSuggestions.findClosest(typed.toLowerCase(Locale.ROOT), List.copyOf(meanings.keySet()))
                 .map(name -> formatSuggestion("regente " + meanings.get(name)));
     }
 
@@ -43,7 +43,7 @@ final class Suggestions {
             return Optional.empty();
         }
         CommandLine command = e.getCommandLine();
-        return SimilarWord.of(
+        return SpellingSuggestions.findClosest(
                         unmatched.getUnmatched().get(0),
                         List.copyOf(command.getSubcommands().keySet()))
                 .map(name -> formatSuggestion(command.getCommandSpec().qualifiedName() + " " + name));

@@ -80,7 +80,7 @@ final class TrainingRun {
 
     /** Runs a command on a daemon thread. */
     private static Thread startInBackground(String... command) {
-        Thread thread = Waits.daemon(command[0], () -> Main.run(command, NULL_OUTPUT, NULL_OUTPUT));
+        Thread thread = Waits.createDaemon(command[0], () -> Main.run(command, NULL_OUTPUT, NULL_OUTPUT));
         thread.start();
         return thread;
     }

@@ -82,7 +82,7 @@ class LeaseStoreCommandsIT {
             environment.put("HOSTNAME", "pod-a");
             Process first = start("run", "--kubernetes", "--lease=5s", "--", "sh", "-c", PRINTS + "exec sleep 600");
             awaitOutput(first, "runs on 1 with 1");
-            assertThat(server.kubectl("get", "lease", "regente")).contains("pod-a_n1");
+            assertThat(server.runKubectl("get", "lease", "regente")).contains("pod-a_n1");
 
             Process second = start("node", "--kubernetes", "--events=json");
             awaitOutput(second, "{\"event\":\"leader\",\"node\":2,\"leader\":1");

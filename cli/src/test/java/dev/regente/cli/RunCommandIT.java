@@ -87,7 +87,7 @@ class RunCommandIT {
         List<String> trial = new ArrayList<>(container);
         trial.add("true");
         if (new ProcessBuilder(trial).start().waitFor() != 0) {
-            Programs.missing("this user may not create namespaces. To run this test: be root");
+            Programs.skipOrFail("this user may not create namespaces. To run this test: be root");
         }
         assertThat(runAsProcess(container, "sleep 600 & exit 7")).isEqualTo(7);
     }
@@ -103,7 +103,7 @@ class RunCommandIT {
         String user = "";
         if (changesUser) {
             if (!System.getProperty("user.name").equals("root")) {
-                Programs.missing("this user may not become another. To run this test: be root");
+                Programs.skipOrFail("this user may not become another. To run this test: be root");
             }
             user = Programs.require("setpriv", "apt-get install util-linux") + " --reuid=65534 ";
         }

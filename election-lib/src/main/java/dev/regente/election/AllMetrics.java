@@ -29,7 +29,7 @@ final class AllMetrics implements ElectionMetrics, ElectionMeter.Listener {
             } catch (Throwable e) {
                 // Most receivers are called on the event loop, and their exceptions must not stop that loop.
                 if (!failed.getAndSet(true)) {
-                    SupervisedThread.log(() -> LOG.error(
+                    SupervisedThread.logSafely(() -> LOG.error(
                             "the application's ElectionMetrics threw an exception (further failures are not logged)",
                             e));
                 }

@@ -253,7 +253,7 @@ public final class Attachment<M> {
             Predicate<Value> startsAfresh = each.getValue();
             opened.put(
                     each.getKey(),
-                    startsAfresh == null ? storage.openRecordStore(file) : storage.journal(file, startsAfresh));
+                    startsAfresh == null ? storage.openRecordStore(file) : storage.openJournal(file, startsAfresh));
         }
         setup = new KernelSetup<>(name, kernel, codec, opened, new Listener(state, requests), null, null);
         return setup;
@@ -261,7 +261,7 @@ public final class Attachment<M> {
 
     /** Connects this attachment to the event loop that runs the kernel which {@link #open} has set up. */
     void runOn(NodeLoop node) {
-        host = node.host(setup);
+        host = node.findHost(setup);
     }
 
     private final class Listener implements KernelSetup.Listener {
@@ -274,7 +274,7 @@ public final class Attachment<M> {
         }
 
         @Override
-        public void published(Notice notice, long nanos) {
+        public void onNotice(Notice notice, long nanos) {
             boolean isHandled = tap.test(notice);
             toElection.apply(notice).forEach(requests);
             if (!isHandled) {
@@ -283,7 +283,7 @@ public final class Attachment<M> {
         }
 
         @Override
-        public void explained(Explanation explanation, long nanos) {
+        public void onExplanation(Explanation explanation, long nanos) {
             state.queueCallbackIfIdle("the explanations of " + name, () -> explanations.accept(explanation));
         }
     }

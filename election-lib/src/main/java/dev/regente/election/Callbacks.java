@@ -91,7 +91,7 @@ final class Callbacks {
     }
 
     /** Throws if a setting would have no effect at the given safety level. */
-    void checkLevel(Safety safety) {
+    void checkSupportedAtSafetyLevel(Safety safety) {
         if (safety == Safety.CLASSIC && check != null) {
             throw new IllegalArgumentException(
                     "eligibleWhen: the safety level classic has no eligibility checks; use tokens or leased");
@@ -143,7 +143,8 @@ final class Callbacks {
                 }
             } catch (Throwable e) {
                 over.set(true);
-                SupervisedThread.log(() -> LOG.error("the application's trace failed, and gets no more lines", e));
+                SupervisedThread.logSafely(
+                        () -> LOG.error("the application's trace failed, and gets no more lines", e));
             }
         };
     }

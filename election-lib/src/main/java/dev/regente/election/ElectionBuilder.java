@@ -465,7 +465,7 @@ public final class ElectionBuilder {
      * @throws IllegalArgumentException if the settings are invalid; see {@link #build}
      */
     public Members members() {
-        int first = peers.firstNumber();
+        int first = peers.firstNodeNumber();
         return new Members(createPeerConfig(first), NodeId.of(self == 0 ? first : self));
     }
 
@@ -483,7 +483,7 @@ public final class ElectionBuilder {
                     + " for attachments and other single-election settings, use build()");
         }
         ElectionConfig config = createConfig();
-        callbacks.checkLevel(config.safety());
+        callbacks.checkSupportedAtSafetyLevel(config.safety());
         return new ElectionNode(new NamedElectionsNode<>(config, callbacks.check, createWarmUpAction()));
     }
 

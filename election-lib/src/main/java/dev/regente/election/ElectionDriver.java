@@ -134,7 +134,7 @@ class ElectionDriver implements KernelSetup.Listener {
         this.loop = loop;
         this.host = host;
         this.onLeaderChanged = onLeaderChanged;
-        objections = new Objections(checks, state::leads, this::ask);
+        objections = new Objections(checks, state::isLeading, this::ask);
         if (previous != null) {
             objections.inheritRequestFrom(previous.objections);
         }
@@ -152,7 +152,7 @@ class ElectionDriver implements KernelSetup.Listener {
         state.onStarted(NanoClock.nanos());
         // This runs after the kernel has started but before its first write is durable, so before the node can become
         // a candidate.
-        loop.run(objections::start);
+        loop.runOnLoop(objections::start);
         callbacks.firstRequests.forEach(first -> host.request(() -> first));
     }
 
@@ -162,7 +162,7 @@ class ElectionDriver implements KernelSetup.Listener {
     }
 
     /** Releases the leadership, and stops the kernel and the eligibility checks. Called on the event loop. */
-    void end() {
+    void leaveElection() {
         ask(new ElectionAsk.Close());
         objections.stop();
     }
@@ -173,8 +173,8 @@ class ElectionDriver implements KernelSetup.Listener {
      */
     Future<?> close(Supplier<?> afterwards) {
         return loop.submit(() -> {
-            end();
-            loop.close((NamedElectionHost) host);
+            leaveElection();
+            loop.closeElection((NamedElectionHost) host);
             return afterwards.get();
         });
     }
@@ -188,26 +188,26 @@ class ElectionDriver implements KernelSetup.Listener {
 
     /** Queues a request. Returns false if the node has ended. */
     boolean request(ElectionRequest request) {
-        return host.request(() -> translate(request));
+        return host.request(() -> toKernelRequest(request));
     }
 
     /**
      * Passes a request from an attached kernel to the election's kernel, without queueing it. Called on the event loop.
      */
     void requestNow(ElectionRequest request) {
-        ask(translate(request));
+        ask(toKernelRequest(request));
     }
 
-    private Ask translate(ElectionRequest request) {
+    private Ask toKernelRequest(ElectionRequest request) {
         Ask ask = request.toAsk();
         return ask instanceof ElectionAsk.Eligible eligible ? objections.applyRequest(eligible) : ask;
     }
 
     /** Gives up a leadership whose {@code onElected} has failed. */
     void stepDownAfterFailedCallback(Lead lead, Duration pause) {
-        loop.run(() -> {
+        loop.runOnLoop(() -> {
             // A later leadership has its own onElected call, and must not be ended by this failure.
-            if (state.leads(lead)) {
+            if (state.isLeading(lead)) {
                 LOG.warn(
                         "{} gives up its {} because onElected failed, and will not be a candidate for {}",
                         config.self(),
@@ -233,7 +233,7 @@ class ElectionDriver implements KernelSetup.Listener {
         });
         // Use a new thread: the application may have blocked every pool, and the code that it chains to the future may
         // block too.
-        Waits.inBackground("regente-" + config.self() + "-transfer", () -> {
+        Waits.runInBackground("regente-" + config.self() + "-transfer", () -> {
             String why = Waits.await(decision, Waits.LIMIT_MILLIS) ? "stopped" : "does-not-answer";
             decision.complete(Optional.empty());
             HandOffResult result = decision.join().orElse(new HandOffResult(false, target, why));
@@ -248,9 +248,9 @@ class ElectionDriver implements KernelSetup.Listener {
     // --- callbacks from the kernel's host, on the event loop
 
     @Override
-    public void published(Notice notice, long nanos) {
+    public void onNotice(Notice notice, long nanos) {
         if (notice instanceof ElectionNotice.LeadUntil it) {
-            if (!state.extend(it.token(), it.untilNanos()) && it.untilNanos() - nanos > 0) {
+            if (!state.beginOrExtendLeadership(it.token(), it.untilNanos()) && it.untilNanos() - nanos > 0) {
                 ask(new ElectionAsk.Expired(it.token()));
             }
             return;
@@ -267,7 +267,7 @@ class ElectionDriver implements KernelSetup.Listener {
     }
 
     @Override
-    public void explained(Explanation explanation, long nanos) {
+    public void onExplanation(Explanation explanation, long nanos) {
         state.onExplanation(explanation, nanos);
     }
 
@@ -313,13 +313,13 @@ class ElectionDriver implements KernelSetup.Listener {
     }
 
     /** Adds the state of whatever confirms the leader (the voters or the lease store) to the kernel's explanation. */
-    Explanation explainConfirmation(Explanation kernel, Map<NodeId, String> links) {
+    Explanation addConfirmationDetails(Explanation kernel, Map<NodeId, String> links) {
         return loop.addStoreDetails(kernel, setup.name(), links);
     }
 
     Explanation explain() {
         Map<NodeId, String> links = host.describeLinks();
-        Explanation answer = explainConfirmation(kernelState.apply(NanoClock.nanos()), links);
+        Explanation answer = addConfirmationDetails(kernelState.apply(NanoClock.nanos()), links);
         answer = addIfPresent(
                 answer, "clocks", loop.compareClocks(config.clockTolerance()).problem());
         answer = addIfPresent(answer, "tooSlow", describeTimingProblem());

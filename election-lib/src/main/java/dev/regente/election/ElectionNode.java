@@ -113,7 +113,7 @@ public final class ElectionNode implements AutoCloseable {
 
     /** Returns all elections that are open on this node, in the order of their names. */
     public List<Election> elections() {
-        return node.handles();
+        return node.listElectionHandles();
     }
 
     /** Returns the configuration of this node. */

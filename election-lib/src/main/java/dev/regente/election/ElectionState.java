@@ -124,7 +124,7 @@ final class ElectionState {
     void resetForStart(NodeId number, CallbackThread callbackThread) {
         self = number;
         if (thread == null) {
-            leaseEnd = callbackThread.timer(this::revokeIfLeaseExpired);
+            leaseEnd = callbackThread.createTimer(this::revokeIfLeaseExpired);
         }
         thread = callbackThread;
         ownLead = null;
@@ -144,7 +144,7 @@ final class ElectionState {
             OwnLeadership current = ownLead;
             if (current != null) {
                 current.lead().end();
-                thread.add("onRevoked", createRevocationOnce(current.lead(), RevokeReason.CLOSED));
+                thread.add("onRevoked", createRevocationCallback(current.lead(), RevokeReason.CLOSED));
             }
             changed.notifyAll();
         }
@@ -167,7 +167,7 @@ final class ElectionState {
      * Returns whether the application has yet to learn of a change of leadership: a queued {@code onElected} has not
      * begun, or an {@code onRevoked} has not returned.
      */
-    boolean isApplicationBehind() {
+    boolean hasPendingLeadershipCallback() {
         return deliveredLead != announcedLead;
     }
 
@@ -180,12 +180,12 @@ final class ElectionState {
     // --- on the loop
 
     /** Returns whether this node has announced a leadership that has not ended. */
-    boolean leads() {
+    boolean isLeading() {
         return announcedLead != null;
     }
 
     /** Returns whether the leadership {@code lead} was announced and has not ended. */
-    boolean leads(Lead lead) {
+    boolean isLeading(Lead lead) {
         return announcedLead == lead;
     }
 
@@ -207,16 +207,16 @@ final class ElectionState {
      * Begins or extends a leadership. Returns false if the application has already seen the leadership expire, in which
      * case the kernel must end it.
      */
-    boolean extend(long token, long untilNanos) {
+    boolean beginOrExtendLeadership(long token, long untilNanos) {
         OwnLeadership current = ownLead;
         if (current != null && current.lead().tokenOrZero() == token) {
             return current.lead().extend(untilNanos) || hasLeft();
         }
-        begin(token, untilNanos);
+        beginLeadership(token, untilNanos);
         return true;
     }
 
-    private Lead begin(long token, long untilNanos) {
+    private Lead beginLeadership(long token, long untilNanos) {
         Lead lead = new Lead(token, untilNanos);
         OwnLeadership own =
                 new OwnLeadership(lead, new Leadership(Optional.of(self), token, true, false, Instant.now()));
@@ -256,8 +256,10 @@ final class ElectionState {
         OwnLeadership current = ownLead;
         // Kernels publish the expiry time of a leadership before they announce it. If there was none, the leadership
         // has expired already.
-        Lead lead = current != null && current.lead().tokenOrZero() == token ? current.lead() : begin(token, nanos);
-        Runnable revoke = thread.prepare("onRevoked", createRevocationOnce(lead, RevokeReason.BROKEN));
+        Lead lead = current != null && current.lead().tokenOrZero() == token
+                ? current.lead()
+                : beginLeadership(token, nanos);
+        Runnable revoke = thread.prepare("onRevoked", createRevocationCallback(lead, RevokeReason.BROKEN));
         callbacks.metrics.elected(token);
         queueCallback("onElected", withFailureCounting("onElected", () -> {
             deliveredLead = lead;
@@ -283,7 +285,7 @@ final class ElectionState {
         if (ownLead != null && ownLead.lead() == ended) {
             ownLead = null;
         }
-        thread.add("onRevoked", createRevocationOnce(ended, reason));
+        thread.add("onRevoked", createRevocationCallback(ended, reason));
         announcedLead = null;
         revokeAfterFailure = null;
         // This comes last, because the application's metrics may block.
@@ -406,12 +408,12 @@ final class ElectionState {
         } else {
             thread.add(
                     "onRevoked",
-                    createRevocationOnce(lead, hasLeft() ? RevokeReason.CLOSED : RevokeReason.QUORUM_LOST));
+                    createRevocationCallback(lead, hasLeft() ? RevokeReason.CLOSED : RevokeReason.QUORUM_LOST));
         }
     }
 
     /** Returns a callback that calls {@code onRevoked}, unless it has already been called for this leadership. */
-    private Runnable createRevocationOnce(Lead lead, RevokeReason reason) {
+    private Runnable createRevocationCallback(Lead lead, RevokeReason reason) {
         Runnable call = withFailureCounting("onRevoked", callbacks.createRevocationTask(lead, reason));
         return () -> {
             if (deliveredLead == lead) {

@@ -42,7 +42,7 @@ final class Generation implements NodeLoop.Owner {
         void onLeaderChanged();
 
         /** Called when the generation has ended. May block. */
-        void ended(Generation ended, boolean hasFailed);
+        void onGenerationEnded(Generation ended, boolean hasFailed);
     }
 
     /** The elections whose kernels run. Elements are removed on the loop only. */
@@ -82,7 +82,7 @@ final class Generation implements NodeLoop.Owner {
         if (config.leaseStore() != null) {
             // For a lease store, each generation is a new candidate with a new number.
             storage = NodeStorage.inMemory(LeaseRecord.newIdentity(config.lease()));
-            CandidateRegistration candidate = join(config, storage.identity());
+            CandidateRegistration candidate = registerCandidate(config, storage.identity());
             store = new StoreThread("regente-" + candidate.id() + "-database", candidate);
             config = config.withNodeId(candidate.id());
         } else if (previous != null && config.data().isEmpty()) {
@@ -110,7 +110,7 @@ final class Generation implements NodeLoop.Owner {
     }
 
     /** Registers this node as a candidate in the configured lease store. Blocks. */
-    static CandidateRegistration join(ElectionConfig config, long identity) throws RegistrationException {
+    static CandidateRegistration registerCandidate(ElectionConfig config, long identity) throws RegistrationException {
         String facts = new NetworkSettings(config)
                 .sharedSettings().entrySet().stream()
                         .map(fact -> fact.getKey() + " " + fact.getValue())
@@ -155,7 +155,8 @@ final class Generation implements NodeLoop.Owner {
     }
 
     private EligibilityWatch createEligibilityWatch(String logName, EligibilityWatch.Check check) {
-        return new EligibilityWatch(logName, check, loop.timers(), checkThreads.createExecutorForCheck(), loop::run);
+        return new EligibilityWatch(
+                logName, check, loop.timers(), checkThreads.createExecutorForCheck(), loop::runOnLoop);
     }
 
     /** Releases what {@link #open} and {@link #listen} have acquired, if the generation does not start. */
@@ -167,10 +168,10 @@ final class Generation implements NodeLoop.Owner {
         store.leave();
     }
 
-    /** Begins a graceful stop, which releases all leaderships. {@link Owner#ended} follows. */
+    /** Begins a graceful stop, which releases all leaderships. {@link Owner#onGenerationEnded} follows. */
     void stop() {
         boolean leads = drivers.stream().anyMatch(driver -> driver.state.findValidLead() != null);
-        loop.stop(() -> drivers.forEach(ElectionDriver::end), leads ? NodeLoop.LINGER_NANOS : 0);
+        loop.stop(() -> drivers.forEach(ElectionDriver::leaveElection), leads ? NodeLoop.LINGER_NANOS : 0);
     }
 
     // --- callbacks from the event loop
@@ -184,7 +185,7 @@ final class Generation implements NodeLoop.Owner {
     }
 
     @Override
-    public void stopped(String reason, boolean hasFailed) {
+    public void onStopped(String reason, boolean hasFailed) {
         drivers.forEach(
                 driver -> driver.state.onNodeFailure(reason, hasFailed && node.canRestart(), NanoClock.nanos()));
     }
@@ -204,10 +205,10 @@ final class Generation implements NodeLoop.Owner {
     }
 
     @Override
-    public void ended(boolean hasFailed) {
+    public void onEnded(boolean hasFailed) {
         // From here on the elections belong to the next generation, even if something fails on this thread.
         drivers.clear();
         checkThreads.shutDown();
-        node.ended(this, hasFailed);
+        node.onGenerationEnded(this, hasFailed);
     }
 }

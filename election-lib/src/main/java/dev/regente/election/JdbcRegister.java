@@ -1,6 +1,6 @@
 package dev.regente.election;
 
-import dev.regente.election.jdbc.TablePlace;
+import dev.regente.election.jdbc.TableLocation;
 import dev.regente.election.jdbc.Tables;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.jdbc.LeaseTables;
@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JdbcRegister implements LeaseStore {
     private final DataSource database;
-    private final TablePlace place;
+    private final TableLocation place;
     private final Settings settings;
 
     private JdbcRegister(
-            DataSource database, TablePlace place, @Nullable String address, boolean hasPort, Duration interval) {
+            DataSource database, TableLocation place, @Nullable String address, boolean hasPort, Duration interval) {
         if (address != null && !hasPort) {
             throw new IllegalArgumentException(
                     "withoutPort() cannot be combined with reachableAt(" + address + "): use only one of them");
@@ -43,7 +43,7 @@ public final class JdbcRegister implements LeaseStore {
 
     /** Creates a lease store in a database that all candidates use. */
     public static JdbcRegister of(DataSource database) {
-        return new JdbcRegister(database, TablePlace.DEFAULT, null, true, Settings.INTERVAL);
+        return new JdbcRegister(database, TableLocation.DEFAULT, null, true, Settings.INTERVAL);
     }
 
     /**
@@ -74,15 +74,15 @@ public final class JdbcRegister implements LeaseStore {
      * not contain them.
      */
     public JdbcRegister orInSchema(String schema) {
-        return withTablePlace(place.orInSchema(schema));
+        return withTablePlace(place.withFallbackSchema(schema));
     }
 
     /** Returns a lease store that never creates tables. If a table is missing, the election fails to start. */
     public JdbcRegister neverCreateTables() {
-        return withTablePlace(place.neverCreating());
+        return withTablePlace(place.withoutTableCreation());
     }
 
-    private JdbcRegister withTablePlace(TablePlace newPlace) {
+    private JdbcRegister withTablePlace(TableLocation newPlace) {
         return new JdbcRegister(database, newPlace, settings.address(), settings.hasPort(), settings.interval());
     }
 

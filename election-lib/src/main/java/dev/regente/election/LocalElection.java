@@ -27,7 +27,7 @@ final class LocalElection {
     private final ElectionConfig configured;
 
     LocalElection(String name, ElectionConfig config, Callbacks callbacks, List<Attachment<?>> attachments) {
-        callbacks.checkLevel(config.safety());
+        callbacks.checkSupportedAtSafetyLevel(config.safety());
         this.name = name;
         this.configured = config;
         this.attachments = attachments;

@@ -48,8 +48,8 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
         super.onStarted();
         // The previous process may have crashed after the election recorded that the data directory was restored from a
         // copy, but before an attached kernel recorded it.
-        loop().run(() -> {
-            if (kernel.record().disk().returned()) {
+        loop().runOnLoop(() -> {
+            if (kernel.termRecord().disk().returned()) {
                 attachments.forEach(Attachment::notifyRestoredFromCopy);
             }
         });
@@ -66,7 +66,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     }
 
     @Override
-    public void explained(Explanation explanation, long nanos) {
+    public void onExplanation(Explanation explanation, long nanos) {
         if (explanation.key().equals(Explanation.STALE_DISK)) {
             LOG.error(
                     "Node {} can no longer lead or vote: {}.",
@@ -93,12 +93,12 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
                 loop().reconnect("this node reconnects, because its data may be an old copy");
             }
         }
-        super.explained(explanation, nanos);
+        super.onExplanation(explanation, nanos);
     }
 
     @Override
     Optional<String> nonVotingReason() {
-        return Optional.ofNullable(kernel.whyMute()).map(Phrases::nonVotingReason);
+        return Optional.ofNullable(kernel.findNonVotingReason()).map(Phrases::describeNonVotingReason);
     }
 
     @Override
@@ -114,7 +114,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     }
 
     @Override
-    Explanation explainConfirmation(Explanation known, Map<NodeId, String> links) {
+    Explanation addConfirmationDetails(Explanation known, Map<NodeId, String> links) {
         if (!known.key().equals(Explanation.NO_LEADER)) {
             return known;
         }
@@ -143,7 +143,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
 
     @Override
     public void onPeerConnected(NodeId peer, String profile) {
-        ask(new ElectionAsk.Session(peer, loop().connectedSession(peer)));
+        ask(new ElectionAsk.Session(peer, loop().getPeerSessionId(peer)));
         if (memberService != null && changed != null && loop().supportsMembershipHistory(peer)) {
             ask(new ElectionAsk.TellMembers(peer));
         }
@@ -151,8 +151,8 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     }
 
     @Override
-    public void published(Notice notice, long nanos) {
-        super.published(notice, nanos);
+    public void onNotice(Notice notice, long nanos) {
+        super.onNotice(notice, nanos);
         if (notice instanceof ElectionNotice.ChangeEnded it && memberService != null) {
             memberService.onChangeEnded(it.refused());
         } else if (notice instanceof ElectionNotice.MembersChanged it) {
@@ -167,7 +167,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
         Map<NodeId, Address> peers = new TreeMap<>();
         configuration.members().forEach(each -> peers.put(each.id(), Address.parse(each.address())));
         boolean isMember = peers.remove(self) != null;
-        Roster roster = configuration.roster(self);
+        Roster roster = configuration.toRoster(self);
         List<String> overrides = StoredMembers.describeOverriddenSettings(
                 config.withAddress(config.roster().member(self)), configuration.members());
         if (!overrides.equals(warnings)) {
@@ -182,7 +182,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     /** Returns the members that this node knows, without their addresses. */
     private Roster roster() {
         Configuration known = changed;
-        return known == null ? config.roster() : known.roster(config.self());
+        return known == null ? config.roster() : known.toRoster(config.self());
     }
 
     @Override

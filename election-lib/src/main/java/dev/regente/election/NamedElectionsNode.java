@@ -44,7 +44,7 @@ final class NamedElectionsNode<E> extends Node {
         return open.values().stream().map(Open::election).toList();
     }
 
-    synchronized List<E> handles() {
+    synchronized List<E> listElectionHandles() {
         return open.values().stream().map(Open::handle).toList();
     }
 
@@ -86,7 +86,7 @@ final class NamedElectionsNode<E> extends Node {
             String profile = new NetworkSettings(driver.config).formatProfile(null);
             NamedElectionHost host = generation.loop.createElection(driver.setup, profile);
             generation.bind(election, driver, host, self + " in '" + election.name + "'");
-            generation.loop.open(host, driver::startChecks);
+            generation.loop.openElection(host, driver::startChecks);
         } catch (StorageException e) {
             throw new IllegalStateException(e.getMessage(), e);
         }

@@ -133,8 +133,8 @@ abstract class Node implements Generation.Owner {
             return Explanation.of(generation == null && !closed ? Explanation.NOT_STARTED : Explanation.STOPPED);
         }
         Explanation known = answer.orElse(Explanation.of(Explanation.DOES_NOT_ANSWER));
-        boolean isLost = callbacks.stuckMillis() > STUCK_CALLBACK_MILLIS
-                && concerned.stream().anyMatch(each -> each.state.isApplicationBehind());
+        boolean isLost = callbacks.currentCallbackMillis() > STUCK_CALLBACK_MILLIS
+                && concerned.stream().anyMatch(each -> each.state.hasPendingLeadershipCallback());
         return callbacks
                 .describeIfStuck()
                 .map(why -> (isLost ? Explanation.of(Explanation.CALLBACK_STUCK) : known).with("callbackStuck", why))
@@ -230,7 +230,7 @@ abstract class Node implements Generation.Owner {
      * again if it throws.
      */
     @Override
-    public void ended(Generation ended, boolean hasFailed) {
+    public void onGenerationEnded(Generation ended, boolean hasFailed) {
         while (hasFailed && canRestart() && awaitRecovery(ended)) {
             try {
                 if (launch(true)) {
@@ -328,7 +328,7 @@ abstract class Node implements Generation.Owner {
 
     void await(Future<?> end) {
         if (!isOnLoop() && !Waits.await(end, Waits.LIMIT_MILLIS)) {
-            LOG.queued().error("{} did not stop within {} ms", config().self(), Waits.LIMIT_MILLIS);
+            LOG.alwaysQueued().error("{} did not stop within {} ms", config().self(), Waits.LIMIT_MILLIS);
         }
     }
 
@@ -344,6 +344,6 @@ abstract class Node implements Generation.Owner {
      */
     private synchronized boolean isOnLoop() {
         Generation last = generation;
-        return last != null && last.loop.inLoop();
+        return last != null && last.loop.isInEventLoop();
     }
 }

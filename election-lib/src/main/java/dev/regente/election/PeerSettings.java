@@ -75,7 +75,7 @@ final class PeerSettings {
         return members.isEmpty();
     }
 
-    int firstNumber() {
+    int firstNodeNumber() {
         return members.isEmpty() ? 1 : members.keySet().iterator().next();
     }
 

@@ -95,7 +95,7 @@ public sealed interface Security {
      */
     static String password(String option, Path file) {
         try {
-            return SecretFile.firstLine(option, file);
+            return SecretFile.readFirstLine(option, file);
         } catch (CredentialException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

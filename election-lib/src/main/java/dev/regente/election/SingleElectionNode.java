@@ -62,7 +62,7 @@ final class SingleElectionNode extends Node {
         next.bind(
                 election,
                 driver,
-                next.loop.host(driver.setup),
+                next.loop.findHost(driver.setup),
                 next.config.self().toString());
         driver.acceptMemberChanges();
         next.loop.start(driver::onStarted);

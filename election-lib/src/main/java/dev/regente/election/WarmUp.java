@@ -44,7 +44,7 @@ final class WarmUp {
     /** Warms up in the background for as long as a node runs, unless this process has already started a warm-up. */
     static void beginOnce(Algorithm algorithm, BooleanSupplier isRunning) {
         if (!BEGUN.getAndSet(true)) {
-            Waits.inBackground("regente-warm-up", () -> new WarmUp(AUTOMATIC, isRunning).run(algorithm));
+            Waits.runInBackground("regente-warm-up", () -> new WarmUp(AUTOMATIC, isRunning).run(algorithm));
         }
     }
 
@@ -57,7 +57,7 @@ final class WarmUp {
         CompletableFuture<Void> over = new CompletableFuture<>();
         WarmUp warmUp = new WarmUp(duration, () -> !over.isDone());
         List<Algorithm> algorithms = List.of(Algorithm.values());
-        Waits.inBackground("regente-warm-up", () -> {
+        Waits.runInBackground("regente-warm-up", () -> {
             algorithms.forEach(warmUp::run);
             over.complete(null);
         });

@@ -170,7 +170,7 @@ public abstract class ElectionContract {
 
     /** Lists a candidate as release 0.3 does, with a negative identity. It gives no sign of life. */
     private void listRelease03(Duration lease) throws Exception {
-        Generation.join(builder().lease(lease).build().config(), -77);
+        Generation.registerCandidate(builder().lease(lease).build().config(), -77);
     }
 
     @Test
@@ -263,7 +263,7 @@ public abstract class ElectionContract {
     @Test
     void rowsOfKilledCandidatesGo() throws Exception {
         for (int i = 0; i < 3; i++) {
-            Generation.join(builder().build().config(), 77 + i);
+            Generation.registerCandidate(builder().build().config(), 77 + i);
         }
         Election living = start(builder().register(quick()));
         assertThat(living.config().self()).hasToString("n4");

@@ -49,13 +49,15 @@ class ElectionStateTest {
     @Test
     void leadThatWasSeenToBeOverIsNotExtended() {
         long far = NanoClock.nanos() + 600_000_000_000L;
-        state.extend(7, far);
+        state.beginOrExtendLeadership(7, far);
         Lead lead = state.findValidLead();
-        state.extend(7, NanoClock.nanos());
-        assertThat(state.extend(7, far)).as("nobody has seen the end").isTrue();
-        state.extend(7, NanoClock.nanos());
+        state.beginOrExtendLeadership(7, NanoClock.nanos());
+        assertThat(state.beginOrExtendLeadership(7, far))
+                .as("nobody has seen the end")
+                .isTrue();
+        state.beginOrExtendLeadership(7, NanoClock.nanos());
         assertThat(lead.remaining()).isZero();
-        assertThat(state.extend(7, far)).isFalse();
+        assertThat(state.beginOrExtendLeadership(7, far)).isFalse();
         assertThat(lead.isValid()).isFalse();
     }
 
@@ -72,24 +74,24 @@ class ElectionStateTest {
         thread.start(NodeId.of(1));
         long far = NanoClock.nanos() + 6_000_000_000_000L;
 
-        told.extend(7, NanoClock.nanos() + 20_000_000L);
+        told.beginOrExtendLeadership(7, NanoClock.nanos() + 20_000_000L);
         told.onNotice(new ElectionNotice.Elected(7), 1);
-        told.extend(7, NanoClock.nanos() + 60_000_000L);
+        told.beginOrExtendLeadership(7, NanoClock.nanos() + 60_000_000L);
         assertThat(List.of(calls.take(), calls.take())).containsExactly("elected 7", "QUORUM_LOST 7 false");
-        assertThat(told.extend(7, far)).as("a late renewal").isFalse();
+        assertThat(told.beginOrExtendLeadership(7, far)).as("a late renewal").isFalse();
         assertThat(told.findValidLead()).isNull();
         told.onNotice(new ElectionNotice.Revoked(7, ElectionNotice.Reason.SUPERSEDED), 2);
 
         // an early end has the reason that the kernel publishes after it
-        told.extend(8, far);
+        told.beginOrExtendLeadership(8, far);
         told.onNotice(new ElectionNotice.Elected(8), 3);
-        told.extend(8, NanoClock.nanos());
+        told.beginOrExtendLeadership(8, NanoClock.nanos());
         assertThat(calls.take()).isEqualTo("elected 8");
         thread.awaitQueued();
         told.onNotice(new ElectionNotice.Revoked(8, ElectionNotice.Reason.HANDED_OFF), 4);
         assertThat(calls.take()).isEqualTo("HANDED_OFF 8 false");
 
-        told.extend(9, far);
+        told.beginOrExtendLeadership(9, far);
         told.onNotice(new ElectionNotice.Elected(9), 5);
         told.leave("closed");
         assertThat(List.of(calls.take(), calls.take())).containsExactly("elected 9", "CLOSED 9 false");
@@ -102,7 +104,7 @@ class ElectionStateTest {
     @Test
     void leadThatBeginsAfterCloseIsNeverValid() {
         state.leave("closed");
-        state.extend(7, NanoClock.nanos() + 600_000_000_000L);
+        state.beginOrExtendLeadership(7, NanoClock.nanos() + 600_000_000_000L);
         assertThat(state.findValidLead()).isNull();
     }
 
@@ -127,10 +129,10 @@ class ElectionStateTest {
     @Test
     void expiredLeadIsNotReportedAsLeader() {
         NodeId self = NodeId.of(1);
-        state.extend(7, NanoClock.nanos() + 60_000_000_000L);
+        state.beginOrExtendLeadership(7, NanoClock.nanos() + 60_000_000_000L);
         state.onNotice(new ElectionNotice.LeaderChanged(self, 7, false, "heard"), 1);
         assertThat(state.leadership().self()).isTrue();
-        state.extend(7, NanoClock.nanos() - 1);
+        state.beginOrExtendLeadership(7, NanoClock.nanos() - 1);
         assertThat(state.leadership().self()).isFalse();
         assertThat(state.leadership().leader()).isEmpty();
     }
@@ -146,8 +148,8 @@ class ElectionStateTest {
             long far = NanoClock.nanos() + 60_000_000_000L;
             term += random.nextInt(2);
             switch (random.nextInt(7)) {
-                case 0 -> state.extend(term, far);
-                case 1 -> state.extend(term, NanoClock.nanos());
+                case 0 -> state.beginOrExtendLeadership(term, far);
+                case 1 -> state.beginOrExtendLeadership(term, NanoClock.nanos());
                 case 2 -> state.onNotice(new ElectionNotice.Elected(term), i);
                 case 3 -> state.onNotice(new ElectionNotice.Revoked(term, ElectionNotice.Reason.QUORUM_LOST), i);
                 case 4 -> state.onNotice(new ElectionNotice.LeaderChanged(self, term, false, "heard"), i);

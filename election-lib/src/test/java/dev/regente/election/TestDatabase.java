@@ -40,7 +40,7 @@ final class TestDatabase {
     }
 
     DataSource source() {
-        return JdbcCall.intercept(mock(DataSource.class), call -> call.isOfDataSource() ? connect() : send(call));
+        return JdbcCall.intercept(mock(DataSource.class), call -> call.isDataSourceCall() ? connect() : send(call));
     }
 
     private Connection connect() throws InterruptedException, SQLException {
@@ -60,14 +60,14 @@ final class TestDatabase {
     }
 
     private Object send(JdbcCall call) throws Throwable {
-        if (call.is("prepareStatement")) {
+        if (call.hasName("prepareStatement")) {
             statements.incrementAndGet();
             if (trouble == Trouble.READ_ONLY && !call.sql().startsWith("SELECT")) {
                 throw new SQLException("the database is read-only, for the test");
             }
         }
         boolean losesAnswer = trouble == Trouble.ANSWERS_LOST
-                && call.is("executeUpdate")
+                && call.hasName("executeUpdate")
                 && call.sql().startsWith("UPDATE");
         Object answer = call.proceed();
         if (losesAnswer) {

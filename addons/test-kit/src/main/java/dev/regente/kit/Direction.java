@@ -148,7 +148,7 @@ public final class Direction {
      * Chooses a random delay, and returns the {@link System#nanoTime} value at which data that arrives now may be
      * forwarded.
      */
-    long drawDueTime() {
+    long chooseDueTime() {
         long delay = withLock(() -> mostDelayNanos == leastDelayNanos
                 ? leastDelayNanos
                 : random.nextLong(leastDelayNanos, mostDelayNanos + 1));
@@ -156,8 +156,8 @@ public final class Direction {
     }
 
     /** Waits until this direction is not cut. Returns false if the proxy was closed. */
-    boolean awaitOpen() throws InterruptedException {
-        return awaitTurn(System.nanoTime(), false);
+    boolean awaitUncut() throws InterruptedException {
+        return awaitDueAndUncut(System.nanoTime(), false);
     }
 
     /**
@@ -166,7 +166,7 @@ public final class Direction {
      *
      * @param end whether the caller forwards the end of a connection, which a black hole blocks too
      */
-    boolean awaitTurn(long dueNanos, boolean end) throws InterruptedException {
+    boolean awaitDueAndUncut(long dueNanos, boolean end) throws InterruptedException {
         lock.lock();
         try {
             while (!closed) {
@@ -202,7 +202,7 @@ public final class Direction {
      */
     record Decision(Action action, int bytes, long pauseNanos) {}
 
-    Decision decide(Pipe pipe, int offered) {
+    Decision applyFaults(Pipe pipe, int offered) {
         return withLock(() -> {
             if (blackHole) {
                 // The pipe is marked while the lock is held, so that the next call of heal() is sure to reset its

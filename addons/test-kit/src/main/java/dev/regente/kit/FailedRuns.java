@@ -1,8 +1,8 @@
 package dev.regente.kit;
 
 import dev.regente.sim.files.RunFiles;
-import dev.regente.sim.jvm.HandlerWatch;
-import dev.regente.sim.replay.FailureText;
+import dev.regente.sim.jvm.HandlerWatchdog;
+import dev.regente.sim.replay.FailureMessage;
 import dev.regente.sim.replay.LauncherCommand;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;
@@ -40,22 +40,23 @@ final class FailedRuns {
             String place,
             String test,
             Function<Path, List<String>> commands) {
-        FailureText text = new FailureText(run, outcome).withPage(FailedRuns::writePage);
-        return (run.system() instanceof ServerSystem ? text.withDetailsInFile() : text).write(place, file -> {
-            List<String> all = new ArrayList<>(commands.apply(file));
-            String selection = test.isEmpty()
-                    ? ""
-                    : (test.contains("$") ? LauncherCommand.quoted("-Dtest=" + test) : "-Dtest=" + test) + " ";
-            all.add("mvn test " + selection + LauncherCommand.quoted("-Dregente.replay=" + file));
-            return all;
-        });
+        FailureMessage text = new FailureMessage(run, outcome).withPage(FailedRuns::writePage);
+        return (run.system() instanceof ServerSystem ? text.withDetailsInFile() : text)
+                .saveRunsAndBuildMessage(place, file -> {
+                    List<String> all = new ArrayList<>(commands.apply(file));
+                    String selection = test.isEmpty()
+                            ? ""
+                            : (test.contains("$") ? LauncherCommand.quote("-Dtest=" + test) : "-Dtest=" + test) + " ";
+                    all.add("mvn test " + selection + LauncherCommand.quote("-Dregente.replay=" + file));
+                    return all;
+                });
     }
 
     /** Saves a failed run, and returns the error that the calling test should throw. */
     static AssertionError saveAndCreateError(ScenarioRun run, ScenarioRun.Outcome outcome, String place) {
         String test = findCallingTest();
         return new AssertionError(
-                HandlerWatch.get(() -> saveAndDescribe(run, outcome, place, test, file -> List.of())));
+                HandlerWatchdog.callUnchecked(() -> saveAndDescribe(run, outcome, place, test, file -> List.of())));
     }
 
     /**
@@ -80,7 +81,7 @@ final class FailedRuns {
 
     private static void writePage(ScenarioRun run, RunFile recorded, Path file) throws IOException {
         try (ViewFiles page = new ViewFiles(recorded.scenario(), file, null)) {
-            page.end(Replay.of(run, recorded, page.watchers()).outcome());
+            page.finish(Replay.of(run, recorded, page.checkers()).outcome());
         }
     }
 

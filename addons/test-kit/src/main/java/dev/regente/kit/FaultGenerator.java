@@ -164,11 +164,11 @@ final class FaultGenerator {
         }
         return randomBoolean()
                 ? List.of(isolateMinority(randomBoolean() ? leader : randomNode(), at, lasting))
-                : cutAllExceptStar(at, lasting);
+                : generateStarTopologyCuts(at, lasting);
     }
 
     /** Cuts all links except those of a star: one hub node stays connected to just enough nodes to form a majority. */
-    private List<Fault> cutAllExceptStar(long at, long lasting) {
+    private List<Fault> generateStarTopologyCuts(long at, long lasting) {
         List<NodeId> majority = randomNodes(nodes.size() / 2 + 1);
         NodeId hub = majority.get(draw.choose(majority.size()));
         List<Fault> cuts = new ArrayList<>();

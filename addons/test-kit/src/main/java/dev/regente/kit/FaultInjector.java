@@ -102,7 +102,10 @@ final class FaultInjector implements Checker {
             simulation.at(
                     incidentsUntilNanos + Math.min(failoverNanos, plan.faultsEndNanos() / 10),
                     s -> scheduleFaults(generator.generateLongCut(
-                            plan.kinds(), chooseLeaderOrRandomNode(), timeAfter(0), plan.faultsEndNanos())));
+                            plan.kinds(),
+                            chooseLeaderOrRandomNode(),
+                            computeTimeAfterDelay(0),
+                            plan.faultsEndNanos())));
         }
     }
 
@@ -122,7 +125,7 @@ final class FaultInjector implements Checker {
 
     private void injectFault(NodeId node, long delayNanos) {
         awaited = List.of();
-        long at = timeAfter(delayNanos);
+        long at = computeTimeAfterDelay(delayNanos);
         if (at + 2 * MS >= incidentsUntilNanos) {
             return;
         }
@@ -191,7 +194,7 @@ final class FaultInjector implements Checker {
      * Returns the current time plus {@code delayNanos}, rounded up to a whole microsecond so that counterexamples are
      * easier to read.
      */
-    private long timeAfter(long delayNanos) {
+    private long computeTimeAfterDelay(long delayNanos) {
         return ((simulation.now() + delayNanos) / MICRO + 1) * MICRO;
     }
 

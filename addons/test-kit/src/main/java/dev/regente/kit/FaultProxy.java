@@ -210,7 +210,7 @@ public final class FaultProxy implements AutoCloseable {
         void run() throws InterruptedException {
             try {
                 // No connection can be established while either direction is cut.
-                if (!toTarget.awaitOpen() || !toCaller.awaitOpen()) {
+                if (!toTarget.awaitUncut() || !toCaller.awaitUncut()) {
                     return;
                 }
                 targetSocket.connect(target, CONNECT_MILLIS);

@@ -1,14 +1,14 @@
 package dev.regente.kit;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.sim.jvm.HandlerWatch;
+import dev.regente.sim.jvm.HandlerWatchdog;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Units;
-import dev.regente.sim.shrink.SimplerScenario;
+import dev.regente.sim.shrink.ScenarioSimplifier;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class FaultScenario {
             return Observations.OF_REPLAY;
         }
         SystemUnderTest system = withOperations.apply(operations.generate(scenario));
-        Result result = HandlerWatch.get(() -> run(system));
+        Result result = HandlerWatchdog.callUnchecked(() -> run(system));
         if (!result.outcome().held()) {
             throw createFailureError(system, result);
         }
@@ -109,12 +109,13 @@ public final class FaultScenario {
      * replayed like any other.
      */
     Scenario withExplicitFaults(SystemUnderTest system, Result result) {
-        return SimplerScenario.with(scenario.withFaults(result.faults()), List.of("system=" + system.name()));
+        return ScenarioSimplifier.withSettings(
+                scenario.withFaults(result.faults()), List.of("system=" + system.name()));
     }
 
     private AssertionError createFailureError(SystemUnderTest system, Result result) {
         ScenarioRun run = new ScenarioRun(system, withExplicitFaults(system, result));
-        ScenarioRun.Outcome again = HandlerWatch.get(run::run);
+        ScenarioRun.Outcome again = HandlerWatchdog.callUnchecked(run::run);
         if (again.held()) {
             return new AssertionError(
                     result.outcome().firstFailure() + "\nNOT DETERMINISTIC: a second run of seed " + seed()
@@ -127,6 +128,6 @@ public final class FaultScenario {
     public String toString() {
         Scenario.Cluster cluster = scenario.cluster();
         return "seed " + seed() + ": " + cluster.ids().size() + " nodes, " + cluster.algorithm() + " at "
-                + cluster.safety() + ", " + plan.kinds() + " for " + Units.duration(plan.faultsEndNanos());
+                + cluster.safety() + ", " + plan.kinds() + " for " + Units.formatDuration(plan.faultsEndNanos());
     }
 }

@@ -3,7 +3,7 @@ package dev.regente.kit;
 import dev.regente.sim.determinism.DeterminismChecks;
 import dev.regente.sim.determinism.KernelLint;
 import dev.regente.sim.files.ScenarioSource;
-import dev.regente.sim.jvm.HandlerWatch;
+import dev.regente.sim.jvm.HandlerWatchdog;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
@@ -84,24 +84,25 @@ public final class KernelRuns {
      * gives the same result.
      *
      * @throws AssertionError at the first violation; the message says how to replay the failing run
-     * @throws HandlerWatch.NoReturn if the kernel does not return from an event
+     * @throws HandlerWatchdog.NoReturn if the kernel does not return from an event
      */
     public void check() {
         if (replayIfRequested()) {
             return;
         }
-        List<KernelLint.Finding> impure = KernelLint.of(kernel);
+        List<KernelLint.Finding> impure = KernelLint.scan(kernel);
         if (!impure.isEmpty()) {
             throw new AssertionError(kernel.getSimpleName()
                     + " is not a deterministic kernel: its runs cannot be repeated, because of these uses:\n  "
                     + String.join("\n  ", impure.stream().map(Object::toString).toList()));
         }
         forEach(outcome -> {});
-        HandlerWatch.get(() -> {
-            requireNoProblems(new DeterminismChecks(scenario.withSeed(firstSeed)).twin());
+        HandlerWatchdog.callUnchecked(() -> {
+            requireNoProblems(new DeterminismChecks(scenario.withSeed(firstSeed)).compareTwoRuns());
             int step = Math.max(1, runs / MAX_RUNS_HANDLED_TWICE);
             for (long seed = firstSeed; seed < firstSeed + runs; seed += step) {
-                requireNoProblems(new DeterminismChecks(scenario.withSeed(seed)).handlers(HANDLED_TWICE_PPM));
+                requireNoProblems(
+                        new DeterminismChecks(scenario.withSeed(seed)).compareRepeatedHandlers(HANDLED_TWICE_PPM));
             }
             return true;
         });
@@ -125,10 +126,10 @@ public final class KernelRuns {
         }
         for (long seed = firstSeed; seed < firstSeed + runs; seed++) {
             ScenarioRun run = new ScenarioRun(scenario.withSeed(seed));
-            ScenarioRun.Outcome outcome = HandlerWatch.get(run::run);
+            ScenarioRun.Outcome outcome = HandlerWatchdog.callUnchecked(run::run);
             if (!outcome.held()) {
                 String place = "run " + (seed - firstSeed + 1) + " of " + runs + ", seed " + seed;
-                throw new AssertionError(HandlerWatch.get(() -> FailedRuns.saveAndDescribe(
+                throw new AssertionError(HandlerWatchdog.callUnchecked(() -> FailedRuns.saveAndDescribe(
                         run, outcome, place, test, file -> List.of(FailedRuns.formatReplayCommand(kernel, file)))));
             }
             each.accept(outcome);

@@ -68,7 +68,7 @@ final class Pipe {
             } catch (IOException e) {
                 bytes = null;
             }
-            long due = direction.drawDueTime();
+            long due = direction.chooseDueTime();
             lastDue = due - lastDue > 0 ? due : lastDue;
             waiting.put(new Chunk(bytes, lastDue));
         } while (bytes != null && bytes.length > 0);
@@ -82,7 +82,7 @@ final class Pipe {
             do {
                 piece = waiting.take();
                 boolean end = piece.bytes == null || piece.bytes.length == 0;
-                if (!direction.awaitTurn(piece.dueNanos, end)) {
+                if (!direction.awaitDueAndUncut(piece.dueNanos, end)) {
                     return;
                 }
                 if (piece.bytes == null || (end && lost)) {
@@ -105,7 +105,7 @@ final class Pipe {
         OutputStream out = to.getOutputStream();
         int at = 0;
         while (at < bytes.length) {
-            Direction.Decision decision = direction.decide(this, bytes.length - at);
+            Direction.Decision decision = direction.applyFaults(this, bytes.length - at);
             if (decision.action() == Direction.Action.DROP) {
                 return true;
             }
@@ -115,7 +115,7 @@ final class Pipe {
                 reset();
                 return false;
             }
-            if (!direction.awaitTurn(System.nanoTime() + decision.pauseNanos(), false)) {
+            if (!direction.awaitDueAndUncut(System.nanoTime() + decision.pauseNanos(), false)) {
                 return false;
             }
         }

@@ -115,8 +115,9 @@ final class ScenarioGenerator {
                 settings.stream().anyMatch(setting -> setting.key().equals("until"));
         if (hasFixedEnd && scenario.untilNanos() <= faultsEndNanos) {
             throw new IllegalArgumentException("the setting 'until' ends the run at "
-                    + Units.duration(scenario.untilNanos()) + ", before the faults end at "
-                    + Units.duration(faultsEndNanos) + "; increase 'until', or shorten the faults with lasting(...)");
+                    + Units.formatDuration(scenario.untilNanos()) + ", before the faults end at "
+                    + Units.formatDuration(faultsEndNanos)
+                    + "; increase 'until', or shorten the faults with lasting(...)");
         }
         Scenario whole = scenario.withFaults(generateFixedFaults(scenario))
                 .until(hasFixedEnd ? scenario.untilNanos() : faultsEndNanos + computeRecoveryNanos(scenario));
@@ -133,7 +134,7 @@ final class ScenarioGenerator {
                 .mapToLong(each -> each.withinNanos())
                 .max()
                 .orElse(0);
-        return Math.max(expected, ElectionSystem.boundNanos(scenario)) + SECOND;
+        return Math.max(expected, ElectionSystem.agreementBoundNanos(scenario)) + SECOND;
     }
 
     private List<Fault> generateFixedFaults(Scenario scenario) {

@@ -56,7 +56,7 @@ record ServerSystem(
     public SystemRun open(Scenario scenario) {
         SystemRun election = new ElectionSystem().open(scenario);
         Program program = new CombinedProgram(
-                asksFirst ? ((ElectionProgram) election.program()).withDraining() : election.program(),
+                asksFirst ? ((ElectionProgram) election.program()).withConsentBeforeTransfer() : election.program(),
                 scenario.cluster().ids());
         List<Checker> checkers = new ArrayList<>(election.checkers());
         // Keep only the checks of the library's public guarantees: one holder per token, and eventual agreement on a

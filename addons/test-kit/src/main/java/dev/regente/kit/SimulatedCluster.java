@@ -9,7 +9,7 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Simulation;
-import dev.regente.sim.jvm.HandlerWatch;
+import dev.regente.sim.jvm.HandlerWatchdog;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.FaultSchedules;
@@ -276,7 +276,7 @@ public final class SimulatedCluster {
         seeds.forEach(seed -> {
             Scenario drawn = FaultSchedules.draw(base.withSeed(seed), faults, RECOVERY_NANOS, Choices.seeded(seed));
             ScenarioRun run = new ScenarioRun(system, drawn);
-            ScenarioRun.Outcome outcome = HandlerWatch.get(run::run);
+            ScenarioRun.Outcome outcome = HandlerWatchdog.callUnchecked(run::run);
             if (!outcome.held()) {
                 throw FailedRuns.saveAndCreateError(run, outcome, place.apply(seed));
             }

@@ -15,7 +15,7 @@ class DirectionTest {
         Pipe pipe = new Pipe(direction, new Socket(), new Socket(), resets::incrementAndGet);
         direction.add(pipe);
 
-        assertThat(direction.decide(pipe, 4).action()).isEqualTo(Direction.Action.DROP);
+        assertThat(direction.applyFaults(pipe, 4).action()).isEqualTo(Direction.Action.DROP);
         direction.heal();
 
         assertThat(resets).hasValue(1);

@@ -9,7 +9,7 @@ import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.Setting;
-import dev.regente.sim.jvm.HandlerWatch;
+import dev.regente.sim.jvm.HandlerWatchdog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -263,7 +263,7 @@ class KernelRunsTest {
         System.setProperty("regente.handler", "1s");
         try {
             assertThatThrownBy(() -> runs.forEach(outcome -> {}))
-                    .isInstanceOf(HandlerWatch.NoReturn.class)
+                    .isInstanceOf(HandlerWatchdog.NoReturn.class)
                     .hasMessageContaining("did not return within 1 s")
                     .hasMessageContaining(Endless.class.getName() + " on n1, event 0 at 0.0 s: Started[")
                     .hasMessageContaining("seed 3)");

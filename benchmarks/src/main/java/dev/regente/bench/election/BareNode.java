@@ -96,7 +96,7 @@ public final class BareNode {
         BareNode node = new BareNode(Integer.parseInt(args[0]), ports, file, Long.parseLong(args[3]));
         node.connect(first);
         Runtime.getRuntime().addShutdownHook(new Thread(node::transferBeforeExit));
-        Waits.inBackground("console", node::readConsole);
+        Waits.runInBackground("console", node::readConsole);
         node.run();
     }
 

@@ -1,6 +1,6 @@
 package dev.regente.bench.election;
 
-import dev.regente.bench.tool.Measurement;
+import dev.regente.bench.tool.AbstractBenchmark;
 import dev.regente.election.picocli.TimingOptions;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -34,7 +34,7 @@ final class ClusterOptions {
 
     /** Throws if a cluster size is out of range or a duration is zero. */
     void validate() {
-        sizes.forEach(nodes -> Measurement.requireBetween("--nodes", nodes, 2, 9));
+        sizes.forEach(nodes -> AbstractBenchmark.requireBetween("--nodes", nodes, 2, 9));
         if (timing.heartbeat().isZero()
                 || timing.timeout().isZero()
                 || timing.lease().isZero()) {

@@ -1,6 +1,6 @@
 package dev.regente.bench.election;
 
-import dev.regente.bench.tool.Measurement;
+import dev.regente.bench.tool.AbstractBenchmark;
 import dev.regente.bench.tool.Report;
 import dev.regente.bench.tool.Timings;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         header = "Measures how long a new cluster takes to elect a leader.",
         description =
                 "Starts whole clusters with empty data directories and measures how long they take to agree on a leader.")
-public final class ColdStartBench extends Measurement {
+public final class ColdStartBench extends AbstractBenchmark {
     @Mixin
     private ClusterOptions options;
 
@@ -30,7 +30,7 @@ public final class ColdStartBench extends Measurement {
     protected boolean measure(Report report) throws IOException, InterruptedException {
         int size = options.requireSingleSize();
         requireBetween("--trials", trials, 1, 10_000);
-        NodePrograms programs = NodePrograms.of(options);
+        NodeCommandFactory programs = NodeCommandFactory.of(options);
         report.begin(
                 "Cold start",
                 "Milliseconds from the start of the last process until all nodes report the same leader, including the"
@@ -44,7 +44,7 @@ public final class ColdStartBench extends Measurement {
                 try (NodeCluster cluster = new NodeCluster(size, createTemporaryDirectory(), command)) {
                     List<Integer> nodes = cluster.processes().ids();
                     if (cluster.awaitLeaders(1, nodes, 0, Duration.ofSeconds(60))) {
-                        times.addNanos(cluster.computeNanosToAgree(0, nodes, size, cluster.lastStart()));
+                        times.addNanos(cluster.computeNanosToAgree(0, nodes, size, cluster.lastStartNanos()));
                     } else {
                         warn("the nodes did not agree on a leader at safety level " + level + "; "
                                 + cluster.describeLastOutput());

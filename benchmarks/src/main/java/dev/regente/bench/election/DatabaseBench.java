@@ -1,6 +1,6 @@
 package dev.regente.bench.election;
 
-import dev.regente.bench.tool.Measurement;
+import dev.regente.bench.tool.AbstractBenchmark;
 import dev.regente.bench.tool.Pause;
 import dev.regente.bench.tool.PostgresServer;
 import dev.regente.bench.tool.Report;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
                         + " each other, and the database refuses connections, is full, read-only or restarts. It checks that no token is issued twice,"
                         + " that a guarded table accepts no stale token, and that at the level leased two instances never lead at once. The programs of"
                         + " PostgreSQL must be on the PATH; they do not run as root.")
-public final class DatabaseBench extends Measurement {
+public final class DatabaseBench extends AbstractBenchmark {
     private static final String COUNT_STALE_WRITES =
             "SELECT COUNT(*) FROM (SELECT token < LAG(token) OVER (ORDER BY id) AS back FROM " + DatabaseNode.WORK_TABLE
                     + ") AS steps WHERE back";
@@ -92,7 +92,7 @@ public final class DatabaseBench extends Measurement {
 
     private boolean run(Report report, int size, String level) throws IOException, InterruptedException {
         Path directory = createTemporaryDirectory();
-        LeadHistory history = new LeadHistory();
+        LeadershipHistory history = new LeadershipHistory();
         Map<Integer, Integer> starts = new ConcurrentHashMap<>();
         Map<Fault, Integer> faults = new TreeMap<>();
         try (PostgresServer database = new PostgresServer(directory.resolve("postgres"));
@@ -139,7 +139,7 @@ public final class DatabaseBench extends Measurement {
     }
 
     /** Waits for the first leader, because faults would test nothing while the processes are still starting. */
-    private static void awaitLeader(LeadHistory history) throws IOException, InterruptedException {
+    private static void awaitLeader(LeadershipHistory history) throws IOException, InterruptedException {
         long end = System.nanoTime() + START_TIMEOUT_NANOS;
         while (history.lastLeader().isEmpty()) {
             if (System.nanoTime() - end > 0) {
@@ -149,11 +149,11 @@ public final class DatabaseBench extends Measurement {
         }
     }
 
-    private static void recordOutputLine(LeadHistory history, String process, String[] words) {
+    private static void recordOutputLine(LeadershipHistory history, String process, String[] words) {
         if (words[0].equals("elected")) {
             history.recordElection(process, Long.parseLong(words[1]));
         } else if (words[0].equals("lead")) {
-            history.recordInterval(new LeadHistory.Lead(
+            history.recordInterval(new LeadershipHistory.Lead(
                     process, Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3])));
         }
     }

@@ -70,8 +70,8 @@ public final class DatabaseNode {
                 .onElected(lead -> System.out.println("elected " + lead.token()))
                 .build();
         startWithRetries(election);
-        Waits.inBackground("commands", () -> executeCommands(election, database));
-        Waits.inBackground("work", () -> writeWhileLeader(election, database));
+        Waits.runInBackground("commands", () -> executeCommands(election, database));
+        Waits.runInBackground("work", () -> writeWhileLeader(election, database));
         Runtime.getRuntime().addShutdownHook(new Thread(election::close));
         printLeadershipIntervals(election);
     }

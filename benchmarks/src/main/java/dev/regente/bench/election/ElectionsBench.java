@@ -1,8 +1,8 @@
 package dev.regente.bench.election;
 
-import dev.regente.bench.tool.Measurement;
+import dev.regente.bench.tool.AbstractBenchmark;
 import dev.regente.bench.tool.Pause;
-import dev.regente.bench.tool.ProcessCost;
+import dev.regente.bench.tool.ProcessUsage;
 import dev.regente.bench.tool.Report;
 import dev.regente.bench.tool.Timings;
 import dev.regente.election.picocli.DurationConverter;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         header = "Measures nodes with many named elections.",
         description =
                 "Measures nodes with many named elections: their cost while idle, and their failover after a kill.")
-public final class ElectionsBench extends Measurement {
+public final class ElectionsBench extends AbstractBenchmark {
     @Mixin
     private ClusterOptions options;
 
@@ -55,14 +55,14 @@ public final class ElectionsBench extends Measurement {
     private Duration window;
 
     /** The cost of an idle node that takes part in {@code count} elections. */
-    private record Cost(String level, int count, ProcessCost.Mean mean) {}
+    private record Cost(String level, int count, ProcessUsage.Mean mean) {}
 
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
         int size = options.requireSingleSize();
         requireBetween("--trials", trials, 1, 1_000);
         counts.forEach(count -> requireBetween("--count", count, 1, 10_000));
-        NodePrograms programs = NodePrograms.of(options);
+        NodeCommandFactory programs = NodeCommandFactory.of(options);
         report.begin(
                 "Many elections",
                 "Each node takes part in all elections, and the leaders are spread over the nodes. The table first shows the"
@@ -81,9 +81,9 @@ public final class ElectionsBench extends Measurement {
                 try (NodeCluster cluster = new NodeCluster(size, createTemporaryDirectory(), command)) {
                     awaitAgreement(cluster, count, 0);
                     Pause.sleepMillis(warm.toMillis());
-                    List<ProcessCost> before = cluster.measureCosts();
+                    List<ProcessUsage> before = cluster.measureResourceUsage();
                     Pause.sleepMillis(window.toMillis());
-                    ProcessCost.Mean cost = ProcessCost.computeMean(before, cluster.measureCosts());
+                    ProcessUsage.Mean cost = ProcessUsage.computeMean(before, cluster.measureResourceUsage());
                     costs.add(new Cost(level, count, cost));
                     Timings half = new Timings();
                     Timings all = new Timings();

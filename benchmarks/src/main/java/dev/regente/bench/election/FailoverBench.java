@@ -1,6 +1,6 @@
 package dev.regente.bench.election;
 
-import dev.regente.bench.tool.Measurement;
+import dev.regente.bench.tool.AbstractBenchmark;
 import dev.regente.bench.tool.Report;
 import dev.regente.kit.ProcessCluster;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         name = "failover",
         header = "Measures how long a failover takes.",
         description = "Kills or stops the leader and measures how long the others take to agree on a new one.")
-public final class FailoverBench extends Measurement {
+public final class FailoverBench extends AbstractBenchmark {
     private static final List<String> MODES = List.of("kill", "pause", "stop", "hand-off", "floor");
     private static final String EMBEDDED = ", embedded";
     private static final String BARE = ", bare programs";
@@ -90,16 +90,17 @@ public final class FailoverBench extends Measurement {
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
         validateOptions();
-        NodePrograms programs = NodePrograms.of(options);
+        NodeCommandFactory programs = NodeCommandFactory.of(options);
         if (withDatabase || withKubernetes) {
-            StoreFailover failover = new StoreFailover(programs, modes, libraries, trials, this::createTrials);
+            LeaseStoreFailoverBench failover =
+                    new LeaseStoreFailoverBench(programs, modes, libraries, trials, this::createTrials);
             return withDatabase
                     ? failover.measureWithDatabase(report, createTemporaryDirectory())
-                    : KubernetesFailover.measure(failover, report, createTemporaryDirectory());
+                    : KubernetesFailoverBench.measure(failover, report, createTemporaryDirectory());
         }
         try (OtherLibraries others = new OtherLibraries(programs, libraries, null)) {
             String title = libraries.isEmpty() ? "Failover" : "Failover compared with other libraries";
-            report.begin(title, OtherLibraries.buildInstruction(libraries), buildExplanation());
+            report.begin(title, OtherLibraries.formatBuildHint(libraries), buildExplanation());
             report.beginTable("algorithm | level | nodes | failure | trials | majority: median | p99 | max"
                     + " | all: median | p99 | max | changed again within 0.5 s | failed");
             List<List<FailoverTrials>> groups = createGroups(programs, others);
@@ -157,7 +158,8 @@ public final class FailoverBench extends Measurement {
     }
 
     /** Returns all trials to run. Trials whose results are compared with each other form one group. */
-    private List<List<FailoverTrials>> createGroups(NodePrograms programs, OtherLibraries others) throws IOException {
+    private List<List<FailoverTrials>> createGroups(NodeCommandFactory programs, OtherLibraries others)
+            throws IOException {
         List<String> failures = new ArrayList<>(modes);
         failures.remove("floor");
         if (!ProcessCluster.canPause() && failures.removeAll(List.of("pause", "stop"))) {
@@ -184,7 +186,7 @@ public final class FailoverBench extends Measurement {
     }
 
     private List<FailoverTrials> createGroup(
-            NodePrograms programs, String algorithm, String level, int nodes, String failure) {
+            NodeCommandFactory programs, String algorithm, String level, int nodes, String failure) {
         List<FailoverTrials> group = new ArrayList<>();
         NodeCluster.Command node =
                 switch (failure) {
@@ -198,7 +200,7 @@ public final class FailoverBench extends Measurement {
                     algorithm + EMBEDDED, level, nodes, failure, programs.createEmbeddedCommand(algorithm, level)));
         }
         if (ownProgram != null && (failure.equals("kill") || failure.equals("stop"))) {
-            group.add(createTrials(OWN, "-", nodes, failure, NodePrograms.createUserCommand(ownProgram)));
+            group.add(createTrials(OWN, "-", nodes, failure, NodeCommandFactory.createUserCommand(ownProgram)));
         }
         if (floor && !failure.equals("pause")) {
             group.add(createTrials(algorithm + BARE, "-", nodes, failure, programs.createBareNodeCommand(false)));

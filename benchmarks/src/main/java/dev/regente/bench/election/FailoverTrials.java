@@ -52,7 +52,7 @@ final class FailoverTrials implements AutoCloseable {
     final Timings all = new Timings();
 
     /** The slowest failovers, with the events that the nodes reported during them. */
-    final SlowTrials slow = new SlowTrials();
+    final SlowTrialRecorder slow = new SlowTrialRecorder();
 
     /** The times until a paused leader, after it was resumed, reported that it no longer leads. */
     final Timings stepDownTimes = new Timings();

@@ -1,8 +1,8 @@
 package dev.regente.bench.election;
 
-import dev.regente.bench.tool.Measurement;
+import dev.regente.bench.tool.AbstractBenchmark;
 import dev.regente.bench.tool.Pause;
-import dev.regente.bench.tool.ProcessCost;
+import dev.regente.bench.tool.ProcessUsage;
 import dev.regente.bench.tool.Report;
 import dev.regente.election.picocli.DurationConverter;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         header = "Measures what idle nodes cost.",
         description = "Measures the processor time and memory of idle nodes, compared with an idle JVM and with"
                 + " minimal programs that only send heartbeats.")
-public final class IdleBench extends Measurement {
+public final class IdleBench extends AbstractBenchmark {
     private static final String BARE = "bare heartbeat";
     private static final String IDLE = "idle JVM";
 
@@ -57,7 +57,7 @@ public final class IdleBench extends Measurement {
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
         int size = options.requireSingleSize();
-        NodePrograms programs = NodePrograms.of(options);
+        NodeCommandFactory programs = NodeCommandFactory.of(options);
         report.begin(
                 "Cost of idle nodes",
                 "All groups ran at the same time, with the same JVM options. *Bare heartbeat* programs only send the same"
@@ -79,23 +79,23 @@ public final class IdleBench extends Measurement {
                     IDLE,
                     new NodeCluster(1, createTemporaryDirectory(), programs.createMainClassCommand(IdleProcess.class)));
             Pause.sleepMillis(warm.toMillis());
-            Map<String, List<ProcessCost>> before = new LinkedHashMap<>();
-            groups.forEach((name, group) -> before.put(name, group.measureCosts()));
+            Map<String, List<ProcessUsage>> before = new LinkedHashMap<>();
+            groups.forEach((name, group) -> before.put(name, group.measureResourceUsage()));
             Pause.sleepMillis(window.toMillis());
-            Map<String, List<ProcessCost>> after = new LinkedHashMap<>();
-            groups.forEach((name, group) -> after.put(name, group.measureCosts()));
+            Map<String, List<ProcessUsage>> after = new LinkedHashMap<>();
+            groups.forEach((name, group) -> after.put(name, group.measureResourceUsage()));
             report.beginTable("group | nodes | CPU ms/s | leader | followers | relative to bare heartbeat | to idle JVM"
                     + " | resident MiB | to idle JVM | threads");
-            ProcessCost.Mean bare = ProcessCost.computeMean(before.get(BARE), after.get(BARE));
-            ProcessCost.Mean idle = ProcessCost.computeMean(before.get(IDLE), after.get(IDLE));
+            ProcessUsage.Mean bare = ProcessUsage.computeMean(before.get(BARE), after.get(BARE));
+            ProcessUsage.Mean idle = ProcessUsage.computeMean(before.get(IDLE), after.get(IDLE));
             groups.forEach((name, group) -> {
-                ProcessCost.Mean all = ProcessCost.computeMean(before.get(name), after.get(name));
+                ProcessUsage.Mean all = ProcessUsage.computeMean(before.get(name), after.get(name));
                 report.addRow(
                         "%s | %d | %.2f | %s | %.2f | %.2f | %.1f | %.2f | %.0f",
                         name,
                         before.get(name).size(),
                         all.cpuMillis(),
-                        formatCpuCellsByRole(group.lastReportedLeader(0, 1), before.get(name), after.get(name)),
+                        formatLeaderAndFollowerCpu(group.lastReportedLeader(0, 1), before.get(name), after.get(name)),
                         all.cpuMillis() / bare.cpuMillis(),
                         all.cpuMillis() / idle.cpuMillis(),
                         all.residentMib(),
@@ -109,15 +109,15 @@ public final class IdleBench extends Measurement {
     }
 
     /** Formats the processor time of the leader and the mean of the followers as two table cells. */
-    private static String formatCpuCellsByRole(int leader, List<ProcessCost> before, List<ProcessCost> after) {
+    private static String formatLeaderAndFollowerCpu(int leader, List<ProcessUsage> before, List<ProcessUsage> after) {
         if (leader == 0) {
             return "- | -";
         }
-        List<ProcessCost> others = new ArrayList<>(before);
-        List<ProcessCost> othersAfter = new ArrayList<>(after);
-        ProcessCost.Mean leads =
-                ProcessCost.computeMean(List.of(others.remove(leader - 1)), List.of(othersAfter.remove(leader - 1)));
-        double follow = ProcessCost.computeMean(others, othersAfter).cpuMillis();
+        List<ProcessUsage> others = new ArrayList<>(before);
+        List<ProcessUsage> othersAfter = new ArrayList<>(after);
+        ProcessUsage.Mean leads =
+                ProcessUsage.computeMean(List.of(others.remove(leader - 1)), List.of(othersAfter.remove(leader - 1)));
+        double follow = ProcessUsage.computeMean(others, othersAfter).cpuMillis();
         return String.format(Locale.ROOT, "%.2f | %.2f", leads.cpuMillis(), follow);
     }
 }

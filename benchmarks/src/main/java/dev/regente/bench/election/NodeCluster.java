@@ -3,7 +3,7 @@ package dev.regente.bench.election;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.regente.bench.tool.ProcessCost;
+import dev.regente.bench.tool.ProcessUsage;
 import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import java.io.IOException;
@@ -38,7 +38,7 @@ final class NodeCluster implements AutoCloseable {
 
     /** Returns the command line of a node, given its id, the addresses of all nodes, and its data directory. */
     interface Command {
-        List<String> of(int id, String peers, Path data);
+        List<String> buildCommandLine(int id, String peers, Path data);
     }
 
     /**
@@ -62,7 +62,8 @@ final class NodeCluster implements AutoCloseable {
     /** Starts all nodes, with their data below {@code directory}. */
     NodeCluster(int size, Path directory, Command command) throws IOException {
         String peers = FreePorts.peers(size);
-        processes = new ProcessCluster(directory, size, id -> command.of(id, peers, directory.resolve("data-" + id)))
+        processes = new ProcessCluster(
+                        directory, size, id -> command.buildCommandLine(id, peers, directory.resolve("data-" + id)))
                 .listener(this::addReport);
         for (int id : processes.ids()) {
             lastStart = System.nanoTime();
@@ -75,7 +76,7 @@ final class NodeCluster implements AutoCloseable {
     }
 
     /** Returns the time just before the last node was started for the first time. */
-    long lastStart() {
+    long lastStartNanos() {
         return lastStart;
     }
 
@@ -227,9 +228,9 @@ final class NodeCluster implements AutoCloseable {
     }
 
     /** Returns the resources that each node has used so far. */
-    List<ProcessCost> measureCosts() {
+    List<ProcessUsage> measureResourceUsage() {
         return processes.ids().stream()
-                .map(id -> ProcessCost.of(processes.process(id)))
+                .map(id -> ProcessUsage.of(processes.process(id)))
                 .toList();
     }
 

@@ -35,7 +35,7 @@ final class OtherLibraries implements AutoCloseable {
      *
      * @param url the URL of the lease store, or null to measure the libraries that need no lease store
      */
-    OtherLibraries(NodePrograms nodes, List<String> names, String url) {
+    OtherLibraries(NodeCommandFactory nodes, List<String> names, String url) {
         programs = url == null
                 ? PROGRAMS
                 : url.startsWith(EmbeddedNode.KUBERNETES)
@@ -69,7 +69,7 @@ final class OtherLibraries implements AutoCloseable {
      * Returns a sentence for the top of a report that tells readers how to build the other libraries, or an empty
      * string if no other library is measured.
      */
-    static String buildInstruction(List<String> names) {
+    static String formatBuildHint(List<String> names) {
         return names.isEmpty()
                 ? ""
                 : "Build the other libraries first: `mvn -q -f benchmarks/other-libraries package`.";

@@ -206,7 +206,7 @@ public final class EngineBench implements Callable<Integer> {
     /** Creates a simulation of heartbeats, without faults or with all kinds of them. */
     private static Simulation createSimulation(int nodes, boolean faulty) {
         Conditions world = Conditions.calm(nodes);
-        Program program = HeartbeatSystem.program(world.nodes().get(0), HEARTBEAT_NANOS);
+        Program program = HeartbeatSystem.createProgram(world.nodes().get(0), HEARTBEAT_NANOS);
         if (!faulty) {
             return new Simulation(world, program, Choices.unrecorded(1)).eventLimit(Long.MAX_VALUE);
         }

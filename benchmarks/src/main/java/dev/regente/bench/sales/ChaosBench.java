@@ -1,6 +1,6 @@
 package dev.regente.bench.sales;
 
-import dev.regente.bench.tool.Measurement;
+import dev.regente.bench.tool.AbstractBenchmark;
 import dev.regente.bench.tool.PostgresServer;
 import dev.regente.bench.tool.Report;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
                 + " Debian's package faketime is installed, clocks that are a day ahead.",
         sortOptions = false,
         footer = {"", "Exit codes: 0 all checks passed, 1 a check failed, 2 invalid command line."})
-public final class ChaosBench extends Measurement {
+public final class ChaosBench extends AbstractBenchmark {
     @Option(
             names = "--nodes",
             split = ",",

@@ -68,7 +68,7 @@ final class ChaosClient implements Runnable {
                 if (action == 0) {
                     long startNanos = System.nanoTime();
                     fetchCount()
-                            .ifPresent(count -> history.add(SaleCall.totalling(
+                            .ifPresent(count -> history.add(SaleCall.ofTotal(
                                     "client " + number,
                                     count - initialCount,
                                     SaleCall.UNKNOWN_AMOUNT,
@@ -106,7 +106,7 @@ final class ChaosClient implements Runnable {
 
     private void recordSale(String sale) throws InterruptedException {
         long startNanos = System.nanoTime();
-        HttpConnection.Answer answer = send("/api/sales", tokens.seller(), SalesClients.buildSaleJson(sale));
+        HttpConnection.Answer answer = send("/api/sales", tokens.seller(), SalesLoadClients.buildSaleJson(sale));
         long endNanos = System.nanoTime();
         if (answer != null && (answer.status() == 307 || answer.body().contains("\"outcome\":\"not-done\""))) {
             notDone++;
@@ -114,7 +114,7 @@ final class ChaosClient implements Runnable {
         }
         int status = answer == null ? 0 : answer.status();
         Answer saw = status == 201 ? Answer.DONE : status == 200 ? Answer.REPEAT : Answer.NONE;
-        history.add(SaleCall.recording("client " + number, sale, SalesClients.CENTS, saw, startNanos, endNanos));
+        history.add(SaleCall.ofRecord("client " + number, sale, SalesLoadClients.CENTS, saw, startNanos, endNanos));
     }
 
     private boolean readSale(String sale) throws InterruptedException {
@@ -125,7 +125,7 @@ final class ChaosClient implements Runnable {
             return false;
         }
         Answer saw = answer.status() == 200 ? Answer.STANDS : Answer.ABSENT;
-        history.add(SaleCall.looking("client " + number, sale, saw, SaleCall.UNKNOWN_AMOUNT, startNanos, endNanos));
+        history.add(SaleCall.ofRead("client " + number, sale, saw, SaleCall.UNKNOWN_AMOUNT, startNanos, endNanos));
         return true;
     }
 
@@ -152,7 +152,7 @@ final class ChaosClient implements Runnable {
     }
 
     /** Retries reading a sale until a node responds. Returns false if no node responds in {@link #TRIES} attempts. */
-    boolean readUntilAnswered(String sale) throws InterruptedException {
+    boolean readSaleWithRetries(String sale) throws InterruptedException {
         for (int i = 0; i < TRIES; i++) {
             if (readSale(sale)) {
                 return true;
@@ -163,7 +163,7 @@ final class ChaosClient implements Runnable {
     }
 
     /** Retries fetching the number of sales until a node responds. Returns empty if no node responds to any retry. */
-    OptionalLong countUntilAnswered() throws InterruptedException {
+    OptionalLong fetchCountWithRetries() throws InterruptedException {
         OptionalLong count = fetchCount();
         for (int i = 0; i < TRIES && count.isEmpty(); i++) {
             Pause.sleepMillis(20);
@@ -177,7 +177,7 @@ final class ChaosClient implements Runnable {
         boolean sent = false;
         try {
             if (connection == null) {
-                List<Integer> members = cluster.ids();
+                List<Integer> members = cluster.memberIds();
                 int id = members.get(Math.floorMod(node, members.size()));
                 connection = new HttpConnection(cluster.proxyPort(id), TIMEOUT_MILLIS);
             }

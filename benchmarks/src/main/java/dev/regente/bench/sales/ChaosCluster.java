@@ -74,7 +74,7 @@ final class ChaosCluster implements AutoCloseable {
         members = servers.processes().ids().subList(0, size);
         for (int id : servers.processes().ids()) {
             proxies.add(FaultProxy.to(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), servers.port(id)), seed + id));
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), servers.httpPort(id)), seed + id));
         }
         copies = new DirectoryCopies(directory);
         clocks = FakeClocks.find(directory);
@@ -83,12 +83,12 @@ final class ChaosCluster implements AutoCloseable {
         }
         List<String> store = database == null ? List.of() : List.of("--store", database.url());
         if (!replacesMachines) {
-            servers.peers(network::peers);
+            servers.withPeers(network::peers);
         }
-        servers.jvm(id -> List.of("-Xmx192m"))
-                .withFaults(
+        servers.withJvmOptions(id -> List.of("-Xmx192m"))
+                .withChaosNodes(
                         id -> clocks.map(each -> each.buildCommandPrefix(id)).orElse(List.of()))
-                .arguments(
+                .withServerOptions(
                         id -> Arguments.of("--advertise", "http://127.0.0.1:" + proxyPort(id), "--zone", ZONE, store));
     }
 
@@ -97,7 +97,7 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     /** Returns the ids of the current members. Client threads may call this method too. */
-    List<Integer> ids() {
+    List<Integer> memberIds() {
         return members;
     }
 
@@ -107,10 +107,10 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     /** Completes a membership change: adds a node that joined to the members, or stops a node that left. */
-    void completeChange(MembershipChange change) throws IOException {
+    void completeMembershipChange(MembershipChange change) throws IOException {
         if (change.joins()) {
             members = Stream.concat(members.stream(), Stream.of(change.node())).toList();
-            saveCopy(change.node());
+            backUpData(change.node());
         } else {
             members = membersExcept(change.node());
             servers.processes().stop(change.node());
@@ -118,7 +118,7 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     List<Integer> membersExcept(int node) {
-        return ids().stream().filter(id -> id != node).toList();
+        return memberIds().stream().filter(id -> id != node).toList();
     }
 
     /** Returns the links between the nodes. */
@@ -182,7 +182,7 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     /** Copies the data directory of a node, as a snapshot of its disk would. */
-    void saveCopy(int id) throws IOException {
+    void backUpData(int id) throws IOException {
         servers.processes().pause(id);
         try {
             copies.save(id);
@@ -195,7 +195,7 @@ final class ChaosCluster implements AutoCloseable {
      * Kills a node and restores the last copy of its data. If {@code disk} is true, the files are overwritten in place,
      * like a disk snapshot. Otherwise the directory is recreated, like a file backup.
      */
-    void restoreCopy(int id, boolean disk) throws IOException {
+    void killAndRestoreData(int id, boolean disk) throws IOException {
         kill(id);
         if (disk) {
             copies.restoreInPlace(id);
@@ -205,14 +205,14 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     /** Kills a node, and deletes its directory. */
-    void loseDisk(int id) throws IOException {
+    void killAndDeleteData(int id) throws IOException {
         kill(id);
         copies.delete(id);
         lost.add(id);
     }
 
     void addMisbehavingClients(int id, MisbehavingClients.Kind kind) {
-        misbehaving.add(new MisbehavingClients(servers.port(id), kind));
+        misbehaving.add(new MisbehavingClients(servers.httpPort(id), kind));
     }
 
     /** Undoes every {@link ChaosFault} that is in effect. */
@@ -227,7 +227,7 @@ final class ChaosCluster implements AutoCloseable {
             servers.processes().resume(id);
         }
         paused.clear();
-        for (int id : ids()) {
+        for (int id : memberIds()) {
             setClockAhead(id, 0);
         }
         for (int id : heapFilled) {
@@ -259,8 +259,8 @@ final class ChaosCluster implements AutoCloseable {
      * none.
      */
     int findCoordinator() {
-        return ids().stream()
-                .filter(id -> answersWith(id, "/api/cluster", "\"serving\":true"))
+        return memberIds().stream()
+                .filter(id -> responseContains(id, "/api/cluster", "\"serving\":true"))
                 .findFirst()
                 .orElse(0);
     }
@@ -275,7 +275,7 @@ final class ChaosCluster implements AutoCloseable {
         ProcessCluster processes = servers.processes();
         long end = System.nanoTime() + READY_NANOS;
         while (System.nanoTime() < end) {
-            for (int id : ids()) {
+            for (int id : memberIds()) {
                 if (!processes.runs(id)) {
                     if (!mayExit.contains(id)) {
                         ended.accept(id);
@@ -283,7 +283,8 @@ final class ChaosCluster implements AutoCloseable {
                     processes.start(id);
                 }
             }
-            if (ids().stream().allMatch(id -> answersWith(id, "/health/ready", "")) && findCoordinator() != 0) {
+            if (memberIds().stream().allMatch(id -> responseContains(id, "/health/ready", ""))
+                    && findCoordinator() != 0) {
                 mayExit.clear();
                 return true;
             }
@@ -296,8 +297,8 @@ final class ChaosCluster implements AutoCloseable {
      * Returns whether the node answers with status 200 and a body that contains {@code words}. The request bypasses the
      * proxy.
      */
-    private boolean answersWith(int id, String path, String words) {
-        try (HttpConnection node = new HttpConnection(servers.port(id), REQUEST_TIMEOUT_MILLIS)) {
+    private boolean responseContains(int id, String path, String words) {
+        try (HttpConnection node = new HttpConnection(servers.httpPort(id), REQUEST_TIMEOUT_MILLIS)) {
             HttpConnection.Answer answer = node.get(path, null);
             return answer.status() == 200 && answer.body().contains(words);
         } catch (IOException e) {

@@ -49,12 +49,13 @@ enum ChaosFault {
             (cluster, node, random) -> cluster.addMisbehavingClients(node, MisbehavingClients.Kind.slowWriters(200))),
     OLD_DISK(
             "killed, and its disk restored to an earlier state",
-            (cluster, node, random) -> cluster.restoreCopy(node, true)),
+            (cluster, node, random) -> cluster.killAndRestoreData(node, true)),
     OLD_FOLDER(
             "killed, and its directory replaced by an earlier copy",
-            (cluster, node, random) -> cluster.restoreCopy(node, false)),
+            (cluster, node, random) -> cluster.killAndRestoreData(node, false)),
     LOST_DISK(
-            "killed, its disk lost, and replaced with node replace", (cluster, node, random) -> cluster.loseDisk(node)),
+            "killed, its disk lost, and replaced with node replace",
+            (cluster, node, random) -> cluster.killAndDeleteData(node)),
     FULL_HEAP("its heap is full", (cluster, node, random) -> cluster.fillHeap(node)),
     CLOCK_AHEAD("its wall clock is a day ahead", (cluster, node, random) -> cluster.setClockAhead(node, 1)),
 

@@ -24,8 +24,8 @@ public final class ChaosNode {
 
     /** Starts the extra threads, and runs the {@code regente} command with the given arguments. */
     public static void main(String[] args) throws ReflectiveOperationException {
-        Waits.inBackground("chaos-heap", ChaosNode::fillHeapOnRequest);
-        Waits.inBackground("chaos-commands", ChaosNode::readCommands);
+        Waits.runInBackground("chaos-heap", ChaosNode::fillHeapOnRequest);
+        Waits.runInBackground("chaos-commands", ChaosNode::readCommands);
         try {
             // Use reflection, because this module does not depend on the command-line module.
             Class.forName("dev.regente.cli.Main")

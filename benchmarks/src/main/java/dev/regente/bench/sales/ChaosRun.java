@@ -63,17 +63,17 @@ final class ChaosRun {
 
     /** Runs the test. Returns true if the history is linearizable, and every node has every sale exactly once. */
     boolean run(Report report) throws IOException, InterruptedException {
-        for (int id : cluster.ids()) {
+        for (int id : cluster.memberIds()) {
             cluster.servers().processes().start(id);
         }
         awaitReady();
-        cluster.servers().awaitPrincipal();
+        cluster.servers().awaitPreferredLeader();
         ChaosClient.Tokens tokens = new ChaosClient.Tokens(
                 cluster.servers().logInAsSeller(), cluster.servers().logInAsManager());
         AtomicBoolean stop = new AtomicBoolean();
         ChaosClient checker = new ChaosClient(cluster, tokens, history, 0, 0, stop);
         all.add(checker);
-        initialCount = checker.countUntilAnswered()
+        initialCount = checker.fetchCountWithRetries()
                 .orElseThrow(() -> new IOException("no node answered the initial request for the number of sales"));
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < clients; i++) {
@@ -81,8 +81,8 @@ final class ChaosRun {
             all.add(client);
             threads.add(new Thread(client, "client-" + i));
         }
-        for (int id : cluster.ids()) {
-            cluster.saveCopy(id);
+        for (int id : cluster.memberIds()) {
+            cluster.backUpData(id);
         }
         threads.forEach(Thread::start);
         try {
@@ -126,8 +126,8 @@ final class ChaosRun {
             if (ofDisk || random.nextInt(4) != 0) {
                 awaitReady();
                 if (random.nextInt(4) == 0) {
-                    cluster.saveCopy(
-                            cluster.ids().get(random.nextInt(cluster.ids().size())));
+                    cluster.backUpData(cluster.memberIds()
+                            .get(random.nextInt(cluster.memberIds().size())));
                 }
             }
             Pause.sleepMillis(500 + random.nextInt(2_500));
@@ -142,7 +142,7 @@ final class ChaosRun {
         awaitReady();
         List<Integer> stay = cluster.membersExcept(change.node());
         int forgets = stay.get(random.nextInt(stay.size()));
-        cluster.saveCopy(forgets);
+        cluster.backUpData(forgets);
         boolean undisturbed = changed.size() % 2 == 0;
         long began = System.nanoTime();
         CompletableFuture<Void> done = change.begin(cluster);
@@ -171,7 +171,7 @@ final class ChaosRun {
         if (database) {
             faults.put(coordinator, pickRandom(ChaosFault.OF_DATABASE));
         } else {
-            List<Integer> nodes = new ArrayList<>(cluster.ids());
+            List<Integer> nodes = new ArrayList<>(cluster.memberIds());
             Collections.shuffle(nodes, random);
             if (coordinator != 0 && random.nextBoolean()) {
                 Collections.swap(nodes, 0, nodes.indexOf(coordinator));
@@ -218,24 +218,24 @@ final class ChaosRun {
      * coordinator and in each node's local database.
      */
     private void checkHistory(ChaosClient checker, String manager) throws InterruptedException {
-        for (String sale : history.sales()) {
-            if (!checker.readUntilAnswered(sale)) {
+        for (String sale : history.saleIds()) {
+            if (!checker.readSaleWithRetries(sale)) {
                 problems.add(sale + ": no node answered the final read of this sale");
             }
         }
-        problems.addAll(history.judge().faults());
+        problems.addAll(history.checkLinearizability().faults());
         long sessionsEnded =
                 all.stream().mapToLong(ChaosClient::expiredSessionCount).sum();
         if (sessionsEnded > 0) {
             problems.add(sessionsEnded + " requests were refused because their session had ended");
         }
-        long expected = initialCount + history.recorded();
-        checkCount("the coordinator counts ", checker.countUntilAnswered(), expected);
-        for (int id : cluster.ids()) {
+        long expected = initialCount + history.countRecordedSales();
+        checkCount("the coordinator counts ", checker.fetchCountWithRetries(), expected);
+        for (int id : cluster.memberIds()) {
             OptionalLong counted = OptionalLong.empty();
             for (int i = 0; i < 100 && (counted.isEmpty() || counted.getAsLong() != expected); i++) {
                 Pause.sleepMillis(100); // the node may still be catching up
-                counted = ChaosClient.fetchCountOnNode(cluster.servers().port(id), manager, "");
+                counted = ChaosClient.fetchCountOnNode(cluster.servers().httpPort(id), manager, "");
             }
             checkCount("the database of node " + id + " has ", counted, expected);
         }
@@ -247,10 +247,10 @@ final class ChaosRun {
      */
     private void checkDates(String manager) {
         String tomorrow = "&from=" + LocalDate.now(ChaosCluster.ZONE).plusDays(1);
-        for (int id : cluster.ids()) {
+        for (int id : cluster.memberIds()) {
             checkCount(
                     "counting only sales dated in the future, node " + id + " has ",
-                    ChaosClient.fetchCountOnNode(cluster.servers().port(id), manager, tomorrow),
+                    ChaosClient.fetchCountOnNode(cluster.servers().httpPort(id), manager, tomorrow),
                     0);
         }
     }
@@ -269,7 +269,7 @@ final class ChaosRun {
                 Locale.ROOT,
                 "%n%d nodes%s, %.1f minutes, %d clients, %d faults, %,d requests, %,d of them with unknown outcome,"
                         + " %,d sales at the end: **%s**.",
-                cluster.ids().size(),
+                cluster.memberIds().size(),
                 cluster.database() == null ? "" : " and a shared PostgreSQL",
                 nanos / 60e9,
                 clients,
@@ -277,7 +277,7 @@ final class ChaosRun {
                 calls.size()
                         + all.stream().mapToLong(ChaosClient::rejectedSaleCount).sum(),
                 calls.stream().filter(call -> call.answer() == Answer.NONE).count(),
-                initialCount + history.recorded(),
+                initialCount + history.countRecordedSales(),
                 problems.isEmpty() ? "linearizable, nothing lost, nothing doubled" : "FAILED"));
         problems.stream().limit(MAX_PROBLEMS_SHOWN).forEach(problem -> report.addLine("- " + problem));
         report.beginTable("fault | times | to the coordinator | gap then, median ms | longest ms");

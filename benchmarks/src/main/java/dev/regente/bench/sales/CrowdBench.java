@@ -1,8 +1,8 @@
 package dev.regente.bench.sales;
 
 import dev.regente.bench.sales.MisbehavingClients.Kind;
-import dev.regente.bench.tool.Measurement;
-import dev.regente.bench.tool.ProcessCost;
+import dev.regente.bench.tool.AbstractBenchmark;
+import dev.regente.bench.tool.ProcessUsage;
 import dev.regente.bench.tool.Report;
 import dev.regente.bench.tool.Timings;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         description = "Measures the latency of health checks and sales while slow, idle and busy clients are"
                 + " connected to the coordinator.",
         sortOptions = false)
-public final class CrowdBench extends Measurement {
+public final class CrowdBench extends AbstractBenchmark {
     private static final long PACE_NANOS = 20_000_000;
     private static final Kind READERS = Kind.slowReaders(12);
     private static final Kind WRITERS = Kind.slowWriters(200);
@@ -50,10 +50,10 @@ public final class CrowdBench extends Measurement {
         requireBetween("--seconds", seconds, 1, 3600);
         Path directory = createTemporaryDirectory();
         List<String> options = List.of("-Xmx" + heap, "-XX:TieredStopAtLevel=4");
-        try (SalesCluster cluster = new SalesCluster(directory, 3).jvm(id -> options)) {
+        try (SalesCluster cluster = new SalesCluster(directory, 3).withJvmOptions(id -> options)) {
             cluster.processes().startAll();
-            cluster.awaitPrincipal();
-            Load.run(16, createRetryingSellers(cluster), 0, 5);
+            cluster.awaitPreferredLeader();
+            LoadGenerator.run(16, createRetryingSellers(cluster), 0, 5);
             report.begin("Among slow clients", "Three servers; all clients connect to the coordinator.");
             report.beginTable("other clients | health check, median ms | longest | sale, median ms | longest"
                     + " | sales per second | resident MiB | threads");
@@ -88,19 +88,19 @@ public final class CrowdBench extends Measurement {
      */
     private void measure(Report report, SalesCluster cluster, String name, List<Kind> kinds, int busy)
             throws IOException, InterruptedException {
-        int port = cluster.port(cluster.principal());
+        int port = cluster.httpPort(cluster.preferredLeaderId());
         List<MisbehavingClients> others = new ArrayList<>();
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
             kinds.forEach(kind -> others.add(new MisbehavingClients(port, kind)));
-            Load.Clients sellers = createRetryingSellers(cluster);
-            Future<Double> recorded = threads.submit(
-                    () -> busy == 0 ? 0 : Load.run(busy, sellers, 0, seconds).perSecond());
-            Load.Clients seller = createRetryingSellers(cluster);
+            LoadGenerator.Clients sellers = createRetryingSellers(cluster);
+            Future<Double> recorded = threads.submit(() ->
+                    busy == 0 ? 0 : LoadGenerator.run(busy, sellers, 0, seconds).perSecond());
+            LoadGenerator.Clients seller = createRetryingSellers(cluster);
             Future<Timings> health = threads.submit(() -> measureLatency(() -> checkHealth(port)));
             Future<Timings> sale = threads.submit(() -> measureLatency(seller.create(0)));
             health.get();
-            ProcessCost cost = ProcessCost.of(cluster.processes().process(cluster.principal()));
+            ProcessUsage cost = ProcessUsage.of(cluster.processes().process(cluster.preferredLeaderId()));
             report.addRow(
                     "%s | %.1f | %.0f | %.1f | %.0f | %,.0f | %d | %d",
                     name,
@@ -125,12 +125,13 @@ public final class CrowdBench extends Measurement {
      * Returns sellers that retry while the cluster has no coordinator (leader). The measured time of a sale includes
      * its retries.
      */
-    private static Load.Clients createRetryingSellers(SalesCluster cluster) throws IOException, InterruptedException {
-        cluster.awaitPrincipal();
-        Load.Clients clients = SalesClients.createSellers(cluster, "crowd-" + System.nanoTime());
+    private static LoadGenerator.Clients createRetryingSellers(SalesCluster cluster)
+            throws IOException, InterruptedException {
+        cluster.awaitPreferredLeader();
+        LoadGenerator.Clients clients = SalesLoadClients.createSellers(cluster, "crowd-" + System.nanoTime());
         return number -> {
-            Load.Client client = clients.create(number);
-            return new Load.Client() {
+            LoadGenerator.Client client = clients.create(number);
+            return new LoadGenerator.Client() {
                 @Override
                 public void runOperation() throws IOException {
                     while (true) {
@@ -165,7 +166,7 @@ public final class CrowdBench extends Measurement {
     }
 
     /** Repeats an operation with a pause of 20 ms after each run, and returns the durations. */
-    private Timings measureLatency(Load.Client client) throws IOException {
+    private Timings measureLatency(LoadGenerator.Client client) throws IOException {
         Timings taken = new Timings();
         long end = System.nanoTime() + seconds * 1_000_000_000L;
         while (System.nanoTime() < end) {

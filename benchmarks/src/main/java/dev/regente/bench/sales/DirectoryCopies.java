@@ -42,12 +42,12 @@ record DirectoryCopies(Path directory) {
 
     /** Restores the copy by overwriting the existing files in place, as reverting a virtual machine snapshot does. */
     void restoreInPlace(int node) throws IOException {
-        for (Path file : Directories.contentFirst(dataDirectory(node))) {
+        for (Path file : Directories.listBottomUp(dataDirectory(node))) {
             if (!Files.exists(copyDirectory(node).resolve(dataDirectory(node).relativize(file)))) {
                 Files.delete(file);
             }
         }
-        for (Path file : Directories.contentFirst(copyDirectory(node))) {
+        for (Path file : Directories.listBottomUp(copyDirectory(node))) {
             Path target = dataDirectory(node).resolve(copyDirectory(node).relativize(file));
             if (Files.isDirectory(file)) {
                 Files.createDirectories(target);
@@ -58,7 +58,7 @@ record DirectoryCopies(Path directory) {
     }
 
     private static void copyRecursively(Path from, Path to) throws IOException {
-        List<Path> files = Directories.contentFirst(from);
+        List<Path> files = Directories.listBottomUp(from);
         for (int i = files.size() - 1; i >= 0; i--) {
             Files.copy(files.get(i), to.resolve(from.relativize(files.get(i))), StandardCopyOption.COPY_ATTRIBUTES);
         }

@@ -1,7 +1,7 @@
 package dev.regente.bench.sales;
 
+import dev.regente.bench.tool.AbstractBenchmark;
 import dev.regente.bench.tool.Arguments;
-import dev.regente.bench.tool.Measurement;
 import dev.regente.bench.tool.Report;
 import java.io.BufferedWriter;
 import java.io.File;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         header = "Measures the time and memory of an import.",
         description = "Measures the CPU time and memory of sales import, compared with FastCSV reading the same file.",
         sortOptions = false)
-public final class ImportBench extends Measurement {
+public final class ImportBench extends AbstractBenchmark {
     private static final String MAIN = "dev.regente.cli.Main";
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final List<String> STORES = List.of("max-atacado-sul", "atakadao-norte", "martins-1", "martins-2");
@@ -74,8 +74,8 @@ public final class ImportBench extends Measurement {
         }
         try (SalesCluster cluster = new SalesCluster(directory.resolve("sales"), 1)) {
             cluster.processes().startAll();
-            cluster.awaitPrincipal();
-            String server = "http://127.0.0.1:" + cluster.port(1);
+            cluster.awaitPreferredLeader();
+            String server = "http://127.0.0.1:" + cluster.httpPort(1);
             runAndMeasure(
                     CLASS_PATH,
                     MAIN,

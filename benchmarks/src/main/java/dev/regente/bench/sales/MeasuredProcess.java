@@ -2,7 +2,7 @@ package dev.regente.bench.sales;
 
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
-import dev.regente.bench.tool.ProcessCost;
+import dev.regente.bench.tool.ProcessUsage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ public final class MeasuredProcess {
 
     private static void writeCost(Path file) {
         Duration cpu = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
-        long peak = ProcessCost.readProcField(Path.of("/proc/self/status"), "VmHWM:");
+        long peak = ProcessUsage.readProcField(Path.of("/proc/self/status"), "VmHWM:");
         try {
             Files.writeString(file, cpu.toMillis() + " " + peak);
         } catch (IOException e) {

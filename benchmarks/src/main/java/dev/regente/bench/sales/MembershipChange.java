@@ -35,9 +35,9 @@ record MembershipChange(boolean joins, int node) {
         if (joins) {
             cluster.servers().processes().start(node);
         }
-        String peers = cluster.servers().formatPeers(cluster.ids());
+        String peers = cluster.servers().formatPeers(cluster.memberIds());
         Members members = Election.builder("sales")
-                .node(cluster.ids().get(0))
+                .node(cluster.memberIds().get(0))
                 .peers(peers)
                 .volatileData()
                 .build()
@@ -64,7 +64,7 @@ record MembershipChange(boolean joins, int node) {
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException(this + " did not complete: " + e, e);
         }
-        cluster.completeChange(this);
+        cluster.completeMembershipChange(this);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.regente.bench.sales;
 
+import dev.regente.bench.tool.AbstractBenchmark;
 import dev.regente.bench.tool.Arguments;
-import dev.regente.bench.tool.Measurement;
 import dev.regente.bench.tool.Pause;
 import dev.regente.bench.tool.Report;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         description = "Measures durable replicated sales per second, compared with etcd (if it is on the PATH) and"
                 + " with fsync alone.",
         sortOptions = false)
-public final class SalesBench extends Measurement {
+public final class SalesBench extends AbstractBenchmark {
     private static final Pattern LAG = Pattern.compile("\"lag\":([0-9]+)");
 
     @Option(
@@ -98,7 +98,7 @@ public final class SalesBench extends Measurement {
      * @param sales the result of the sales servers
      * @param etcd the result of etcd, or null if etcd is not measured
      */
-    private record Round(double fsyncRate, Load.Result sales, Load.Result etcd) {
+    private record Round(double fsyncRate, LoadGenerator.Result sales, LoadGenerator.Result etcd) {
         double ratio() {
             return sales.perSecond() / etcd.perSecond();
         }
@@ -110,7 +110,7 @@ public final class SalesBench extends Measurement {
         requireBetween("--batch", batch, 1, 1000);
         requireBetween("--importers", importers, 1, 1000);
         requireBetween("--rounds", rounds, 1, 1000);
-        Optional<Path> program = noEtcd ? Optional.empty() : Etcd.findProgram();
+        Optional<Path> program = noEtcd ? Optional.empty() : EtcdCluster.findProgram();
         report.begin(
                 "Sales per second",
                 "Clients, three sales servers and three etcd servers share the processors. Sales and etcd are measured"
@@ -121,13 +121,13 @@ public final class SalesBench extends Measurement {
         // These are the JVM options with which the regente script starts a server. Other JVM options are inherited from
         // this process.
         List<String> options = Arguments.of("-Xmx" + heap, "-Xmn80m", "-XX:TieredStopAtLevel=4", jvm);
-        try (SalesCluster cluster = new SalesCluster(directory.resolve("sales"), 3).jvm(id -> options)) {
+        try (SalesCluster cluster = new SalesCluster(directory.resolve("sales"), 3).withJvmOptions(id -> options)) {
             cluster.processes().startAll();
-            cluster.awaitPrincipal();
-            Load.run(maxClients(), SalesClients.createSellers(cluster, "warm-up"), warmUp, 1);
+            cluster.awaitPreferredLeader();
+            LoadGenerator.run(maxClients(), SalesLoadClients.createSellers(cluster, "warm-up"), warmUp, 1);
             if (program.isPresent()) {
-                try (Etcd etcd = new Etcd(program.get(), directory.resolve("etcd"))) {
-                    Load.run(maxClients(), etcd.createClients(), warmUp, 1);
+                try (EtcdCluster etcd = new EtcdCluster(program.get(), directory.resolve("etcd"))) {
+                    LoadGenerator.run(maxClients(), etcd.createClients(), warmUp, 1);
                     measureRounds(report, directory, cluster, etcd.createClients());
                 }
             } else {
@@ -147,7 +147,7 @@ public final class SalesBench extends Measurement {
         return clients.stream().mapToInt(Integer::intValue).max().orElse(1);
     }
 
-    private void measureRounds(Report report, Path disk, SalesCluster cluster, Load.Clients etcd)
+    private void measureRounds(Report report, Path disk, SalesCluster cluster, LoadGenerator.Clients etcd)
             throws IOException, InterruptedException {
         report.beginTable(
                 "clients | one fsync for all | sales over HTTP | median ms | p99 ms | etcd put over HTTP | median ms"
@@ -155,14 +155,14 @@ public final class SalesBench extends Measurement {
         for (int count : clients) {
             List<Round> turns = new ArrayList<>();
             for (int i = 0; i < rounds; i++) {
-                Load.Clients sellers = SalesClients.createSellers(cluster, "run-" + count + "-" + i);
+                LoadGenerator.Clients sellers = SalesLoadClients.createSellers(cluster, "run-" + count + "-" + i);
                 turns.add(new Round(
                         FsyncBaseline.measureRecordsPerSecond(disk, count, 1),
-                        Load.run(count, sellers, warm, seconds),
-                        etcd == null ? null : Load.run(count, etcd, warm, seconds)));
+                        LoadGenerator.run(count, sellers, warm, seconds),
+                        etcd == null ? null : LoadGenerator.run(count, etcd, warm, seconds)));
             }
             double fsyncRate = selectMedian(turns, Round::fsyncRate).fsyncRate();
-            Load.Result sales =
+            LoadGenerator.Result sales =
                     selectMedian(turns, turn -> turn.sales().perSecond()).sales();
             String beside = etcd == null ? "- | - | - | - | -" : formatEtcdCells(turns);
             report.addRow(
@@ -181,8 +181,8 @@ public final class SalesBench extends Measurement {
     }
 
     private void measureImports(Report report, SalesCluster cluster) throws IOException, InterruptedException {
-        Load.Clients clients = SalesClients.createImporters(cluster, "import", batch);
-        Load.Result result = Load.run(importers, clients, warmUp, importSeconds);
+        LoadGenerator.Clients clients = SalesLoadClients.createImporters(cluster, "import", batch);
+        LoadGenerator.Result result = LoadGenerator.run(importers, clients, warmUp, importSeconds);
         long behind = fetchReplicationLag(cluster);
         long began = System.nanoTime();
         while (fetchReplicationLag(cluster) > 0 && System.nanoTime() - began < 60_000_000_000L) {
@@ -217,10 +217,11 @@ public final class SalesBench extends Measurement {
         report.beginTable(
                 "clients | the replicated log alone, per second | median ms | p99 ms | relative to one fsync for all");
         try (StandaloneReplica replica = new StandaloneReplica(directory)) {
-            Load.run(maxClients(), number -> replica.createClient(), warmUp, 1);
+            LoadGenerator.run(maxClients(), number -> replica.createClient(), warmUp, 1);
             for (int count : clients) {
                 double fsyncRate = FsyncBaseline.measureRecordsPerSecond(directory, count, 1);
-                Load.Result result = Load.run(count, number -> replica.createClient(), warm, 2 * seconds);
+                LoadGenerator.Result result =
+                        LoadGenerator.run(count, number -> replica.createClient(), warm, 2 * seconds);
                 report.addRow("%d | %s | %.3f", count, result.formatCells(), result.perSecond() / fsyncRate);
             }
         }

@@ -68,7 +68,7 @@ public final class SalesCluster implements AutoCloseable {
      * Sets a function that returns additional JVM options for a node id. The function is called at each start of a
      * node.
      */
-    public SalesCluster jvm(IntFunction<List<String>> options) {
+    public SalesCluster withJvmOptions(IntFunction<List<String>> options) {
         jvm = options;
         return this;
     }
@@ -77,13 +77,13 @@ public final class SalesCluster implements AutoCloseable {
      * Sets a function that returns additional options of {@code regente server} for a node id. The function is called
      * at each start of a node.
      */
-    public SalesCluster arguments(IntFunction<List<String>> more) {
+    public SalesCluster withServerOptions(IntFunction<List<String>> more) {
         arguments = more;
         return this;
     }
 
     /** Overrides each node's {@code --peers}, for example to route its connections through proxies. */
-    SalesCluster peers(IntFunction<String> addresses) {
+    SalesCluster withPeers(IntFunction<String> addresses) {
         peers = addresses;
         return this;
     }
@@ -92,7 +92,7 @@ public final class SalesCluster implements AutoCloseable {
      * Runs the nodes as {@link ChaosNode}s, whose heap can be filled on request. {@code wordsBefore} returns the words
      * to put before a node's command line.
      */
-    SalesCluster withFaults(IntFunction<List<String>> wordsBefore) {
+    SalesCluster withChaosNodes(IntFunction<List<String>> wordsBefore) {
         mainClass = ChaosNode.class.getName();
         prefix = wordsBefore;
         return this;
@@ -101,12 +101,13 @@ public final class SalesCluster implements AutoCloseable {
     private List<String> buildCommand(int id) {
         boolean endsWithParent = !mainClass.equals(ChaosNode.class.getName()); // ChaosNode does that itself
         List<String> options = Arguments.of("-Dregente.endWithParent=" + endsWithParent, jvm.apply(id));
-        return Arguments.of(prefix.apply(id), ProcessCluster.java(options, mainClass, arguments(directory, id)));
+        return Arguments.of(
+                prefix.apply(id), ProcessCluster.java(options, mainClass, buildServerArguments(directory, id)));
     }
 
     /** Returns the arguments of the program {@code regente} that run node {@code id}. */
-    public List<String> arguments(Path directory, int id) {
-        String http = "127.0.0.1:" + port(id);
+    public List<String> buildServerArguments(Path directory, int id) {
+        String http = "127.0.0.1:" + httpPort(id);
         Path data = directory.resolve("node-" + id);
         List<String> words =
                 Arguments.of("server", "--id", id, "--peers", peers.apply(id), "--http", http, "--data", data);
@@ -146,23 +147,23 @@ public final class SalesCluster implements AutoCloseable {
     }
 
     /** Returns the HTTP port of a node on the loopback interface. */
-    public int port(int id) {
+    public int httpPort(int id) {
         return httpPorts.get(id - 1);
     }
 
     /** Returns the id of the principal, which is the highest id among the initial nodes. */
-    public int principal() {
+    public int preferredLeaderId() {
         return size;
     }
 
     /** Opens a connection to the principal. */
     HttpConnection connect() throws IOException {
-        return new HttpConnection(port(principal()));
+        return new HttpConnection(httpPort(preferredLeaderId()));
     }
 
-    /** Opens a connection to the principal without timeouts, for {@link Load}, which applies its own time limit. */
-    HttpConnection connectForLoad() throws IOException {
-        return new HttpConnection(port(principal()), 0);
+    /** Opens a connection to the principal without timeouts, for {@link LoadGenerator}, which applies its own time limit. */
+    HttpConnection connectWithoutTimeouts() throws IOException {
+        return new HttpConnection(httpPort(preferredLeaderId()), 0);
     }
 
     /**
@@ -170,7 +171,7 @@ public final class SalesCluster implements AutoCloseable {
      *
      * @throws IOException after three minutes, with the last output of the principal
      */
-    void awaitPrincipal() throws IOException, InterruptedException {
+    void awaitPreferredLeader() throws IOException, InterruptedException {
         long end = System.nanoTime() + READY_NANOS;
         while (true) {
             try {
@@ -180,7 +181,7 @@ public final class SalesCluster implements AutoCloseable {
                 if (System.nanoTime() > end) {
                     throw new IOException(
                             "the preferred leader did not start serving within three minutes: "
-                                    + processes.lastLines(principal()),
+                                    + processes.lastLines(preferredLeaderId()),
                             e);
                 }
                 Pause.sleepMillis(200);

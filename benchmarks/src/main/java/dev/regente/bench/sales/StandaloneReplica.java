@@ -11,14 +11,14 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
 import dev.regente.kit.FreePorts;
 import dev.regente.sales.log.LogException;
-import dev.regente.sales.log.ReplicaRequests;
+import dev.regente.sales.log.PendingRequests;
 import dev.regente.sales.log.ReplicaWiring;
 import dev.regente.sales.replica.Position;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaKernel;
 import dev.regente.sales.replica.ReplicaMessage;
 import dev.regente.sales.replica.ReplicaNotice;
+import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sales.replica.VotingStatus;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ final class StandaloneReplica implements AutoCloseable {
     /** Released when the preferred leader, which is the node with the highest id, accepts entries. */
     private final CountDownLatch serving = new CountDownLatch(1);
 
-    private ReplicaRequests<Long> requests;
+    private PendingRequests<Long> requests;
 
     /** Starts the nodes, and waits until the preferred leader accepts entries. */
     StandaloneReplica(Path directory) throws IOException, InterruptedException {
@@ -73,20 +73,20 @@ final class StandaloneReplica implements AutoCloseable {
                 0,
                 Position.START,
                 VotingStatus.VOTES);
-        Attachment<ReplicaMessage> replica = ReplicaWiring.attachment(kernel);
+        Attachment<ReplicaMessage> replica = ReplicaWiring.createAttachment(kernel);
         replica.tap(notice -> {
             compactIfDue(notice, replica);
             return id < NODES || handleNotice(notice);
         });
         Election election = builder.asksBeforeHandOff().attach(replica).build();
-        requests = new ReplicaRequests<>(replica::request);
+        requests = new PendingRequests<>(replica::request);
         return election;
     }
 
     /** Compacts the log regularly. There is no state to store, because only the log is measured. */
     private void compactIfDue(Notice notice, Attachment<ReplicaMessage> replica) {
         if (notice instanceof ReplicaNotice.Committed committed && committed.index() % ENTRIES_PER_COMPACTION == 0) {
-            replica.request(new ReplicaAsk.Compact(committed.index()));
+            replica.request(new ReplicaRequest.Compact(committed.index()));
         }
     }
 
@@ -106,7 +106,7 @@ final class StandaloneReplica implements AutoCloseable {
     }
 
     /** Returns a client that proposes entries of 256 bytes, each when the previous one is committed. */
-    Load.Client createClient() {
+    LoadGenerator.Client createClient() {
         Value.Bytes entry = Value.of(new byte[256]);
         return () -> {
             try {

@@ -1,6 +1,6 @@
 package dev.regente.bench.sales;
 
-import dev.regente.bench.tool.Measurement;
+import dev.regente.bench.tool.AbstractBenchmark;
 import dev.regente.bench.tool.Report;
 import dev.regente.bench.tool.Timings;
 import dev.regente.election.kernel.Value;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         description = "Fills one node's database with many sales, and measures opening it, the managers' queries"
                 + " and a snapshot.",
         sortOptions = false)
-public final class VolumeBench extends Measurement {
+public final class VolumeBench extends AbstractBenchmark {
     private static final int BATCH = 1000;
     private static final int BATCHES_PER_TRANSACTION = 10;
     private static final int REPEATS = 21;
@@ -78,8 +78,8 @@ public final class VolumeBench extends Measurement {
 
     private void insertSales(SalesDatabase database) {
         long index = 1;
-        database.apply(
-                List.of(new SalesDatabase.CommittedEntry(index, CommandCodec.encode(DemoData.seed("no login")))));
+        database.apply(List.of(new SalesDatabase.CommittedEntry(
+                index, CommandCodec.encode(DemoData.createFixedDateSeed("no login")))));
         List<SalesDatabase.CommittedEntry> entries = new ArrayList<>();
         for (long done = 0; done < sales; done += BATCH) {
             entries.add(new SalesDatabase.CommittedEntry(++index, encodeBatch(done)));
@@ -111,14 +111,16 @@ public final class VolumeBench extends Measurement {
                 Optional.empty(),
                 Optional.empty());
         Map<String, Function<SalesView, Object>> queries = new LinkedHashMap<>();
-        queries.put("total of one seller", view -> view.total(SalesView.Scope.SELLER, ANA.digits(), PERIOD));
-        queries.put("total of one store", view -> view.total(SalesView.Scope.STORE, "martins-1", PERIOD));
-        queries.put("total of one chain", view -> view.total(SalesView.Scope.CHAIN, "lojas-martins", PERIOD));
-        queries.put("total of the network", view -> view.networkTotal(PERIOD));
-        queries.put("best seller", view -> view.sellers(PERIOD));
-        queries.put("best store", view -> view.stores(PERIOD));
-        queries.put("by day for one store", view -> view.spans(SalesView.Scope.STORE, "martins-1", PERIOD, false));
-        queries.put("a page of one store's sales", view -> view.list(page, 50));
+        queries.put("total of one seller", view -> view.sumSales(SalesView.Scope.SELLER, ANA.digits(), PERIOD));
+        queries.put("total of one store", view -> view.sumSales(SalesView.Scope.STORE, "martins-1", PERIOD));
+        queries.put("total of one chain", view -> view.sumSales(SalesView.Scope.CHAIN, "lojas-martins", PERIOD));
+        queries.put("total of the network", view -> view.sumAllSales(PERIOD));
+        queries.put("best seller", view -> view.rankSellers(PERIOD));
+        queries.put("best store", view -> view.rankStores(PERIOD));
+        queries.put(
+                "by day for one store",
+                view -> view.sumByDayOrMonth(SalesView.Scope.STORE, "martins-1", PERIOD, false));
+        queries.put("a page of one store's sales", view -> view.listSales(page, 50));
         queries.forEach((what, query) -> {
             Timings taken = new Timings();
             for (int i = 0; i < REPEATS; i++) {
@@ -140,7 +142,7 @@ public final class VolumeBench extends Measurement {
             database.copyTo(copy);
             return System.nanoTime() - began;
         });
-        long index = database.applied();
+        long index = database.appliedIndex();
         Timings applies = new Timings();
         Timings queries = new Timings();
         while (!copied.isDone()) {
@@ -151,7 +153,7 @@ public final class VolumeBench extends Measurement {
             database.apply(List.of(new SalesDatabase.CommittedEntry(index, CommandCodec.encode(command))));
             applies.addNanos(System.nanoTime() - before);
             before = System.nanoTime();
-            database.read(view -> view.total(SalesView.Scope.STORE, "martins-1", PERIOD));
+            database.read(view -> view.sumSales(SalesView.Scope.STORE, "martins-1", PERIOD));
             queries.addNanos(System.nanoTime() - before);
             LockSupport.parkNanos(PACE_NANOS);
         }

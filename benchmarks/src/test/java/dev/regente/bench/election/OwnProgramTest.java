@@ -9,7 +9,7 @@ class OwnProgramTest {
     @Test
     void placesAreFilledAndQuotedWordsStayWhole() {
         String command = "java -cp 'my app/*' \"{data}/x\" App {id} {peers}";
-        assertThat(NodePrograms.createUserCommand(command).of(2, "1=a:1,2=b:2", Path.of("d")))
+        assertThat(NodeCommandFactory.createUserCommand(command).buildCommandLine(2, "1=a:1,2=b:2", Path.of("d")))
                 .containsExactly("java", "-cp", "my app/*", "d/x", "App", "2", "1=a:1,2=b:2");
     }
 }

@@ -14,7 +14,7 @@ class ChaosRunTest {
     void longestGapIsMeasuredWithinGivenPeriod() {
         List<SaleCall> calls = LongStream.of(10, 20, 90, 100)
                 .mapToObj(endNanos ->
-                        SaleCall.recording("a client", "s" + endNanos, 5, Answer.DONE, endNanos - 1, endNanos))
+                        SaleCall.ofRecord("a client", "s" + endNanos, 5, Answer.DONE, endNanos - 1, endNanos))
                 .toList();
         assertThat(ChaosRun.findLongestOutageNanos(calls, 15, 95)).isEqualTo(70);
         assertThat(ChaosRun.findLongestOutageNanos(calls, 0, 15)).isEqualTo(10);

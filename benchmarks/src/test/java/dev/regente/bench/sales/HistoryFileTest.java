@@ -38,10 +38,10 @@ class HistoryFileTest {
     @Test
     void requestIsTwoLinesAndClientWithoutAnswerGetsNewNumber() throws IOException {
         assertThat(write(
-                        SaleCall.recording("b", "s", 5, Answer.REPEAT, 1_030, 1_040),
-                        SaleCall.recording("a", "s", 5, Answer.NONE, 1_000, 1_020),
-                        SaleCall.looking("a", "s", Answer.STANDS, -1, 1_020, 1_030),
-                        SaleCall.totalling("b", 1, 0, 1_050, 1_060)))
+                        SaleCall.ofRecord("b", "s", 5, Answer.REPEAT, 1_030, 1_040),
+                        SaleCall.ofRecord("a", "s", 5, Answer.NONE, 1_000, 1_020),
+                        SaleCall.ofRead("a", "s", Answer.STANDS, -1, 1_020, 1_030),
+                        SaleCall.ofTotal("b", 1, 0, 1_050, 1_060)))
                 .containsExactly(
                         "{:process 0, :type :invoke, :f :cas, :value [0 1], :sale \"s\", :time 0}",
                         "{:process 1, :type :invoke, :f :read, :value nil, :sale \"s\", :time 20}",
@@ -61,7 +61,7 @@ class HistoryFileTest {
             List<SaleCall> calls = randomCalls(new Random(seed), seed % 2 == 0);
             SalesHistory seen = new SalesHistory();
             calls.forEach(seen::add);
-            Outcome expected = seen.judge().outcome();
+            Outcome expected = seen.checkLinearizability().outcome();
             outcomes.add(expected);
             assertThat(judge(write(calls.toArray(SaleCall[]::new))))
                     .as("seed %s", seed)
@@ -85,10 +85,10 @@ class HistoryFileTest {
             boolean there = recorded.contains(sale) != (i == wrongCall);
             if (random.nextBoolean()) {
                 Answer answer = random.nextInt(5) == 0 ? Answer.NONE : there ? Answer.REPEAT : Answer.DONE;
-                calls.add(SaleCall.recording("c" + client, sale, 1, answer, startNanos, endNanos));
+                calls.add(SaleCall.ofRecord("c" + client, sale, 1, answer, startNanos, endNanos));
                 recorded.add(sale);
             } else {
-                calls.add(SaleCall.looking(
+                calls.add(SaleCall.ofRead(
                         "c" + client,
                         sale,
                         there ? Answer.STANDS : Answer.ABSENT,
@@ -123,9 +123,9 @@ class HistoryFileTest {
                     };
             history.add(
                     fields.group(3).equals("cas")
-                            ? SaleCall.recording(process, fields.group(5), 1, answer, began, time)
-                            : SaleCall.looking(process, fields.group(5), answer, SaleCall.UNKNOWN_AMOUNT, began, time));
+                            ? SaleCall.ofRecord(process, fields.group(5), 1, answer, began, time)
+                            : SaleCall.ofRead(process, fields.group(5), answer, SaleCall.UNKNOWN_AMOUNT, began, time));
         }
-        return history.judge().outcome();
+        return history.checkLinearizability().outcome();
     }
 }

@@ -43,8 +43,8 @@ final class AutoDemo {
     DemoReport run() throws IOException, InterruptedException, SalesException {
         ClusterWatch watch = new ClusterWatch(nodes);
         int principal = nodes.principal();
-        watch.await(seen -> seen.isInSyncWith(principal) || !nodes.areAllRunning(), TIMEOUT);
-        if (!watch.isInSyncWith(principal)) {
+        watch.await(seen -> seen.areAllNodesInSyncWith(principal) || !nodes.areAllRunning(), TIMEOUT);
+        if (!watch.areAllNodesInSyncWith(principal)) {
             throw new IOException(
                     nodes.areAllRunning()
                             ? "the cluster did not agree on node " + principal + " as its coordinator within "
@@ -55,8 +55,8 @@ final class AutoDemo {
                 "all " + nodes.ids().size() + " nodes are up; node " + principal + ", the principal, coordinates");
 
         SalesClient manager = SampleUsers.logInManager(nodes, watch);
-        NodeCopies copies = new NodeCopies(manager, nodes);
-        Map<String, NodeCopies.Totals> before = new TreeMap<>();
+        ReplicaReader copies = new ReplicaReader(manager, nodes);
+        Map<String, ReplicaReader.Totals> before = new TreeMap<>();
         for (String cpf : SampleUsers.SELLERS) {
             before.put(cpf, copies.fetchTotals(principal, cpf));
         }
@@ -68,7 +68,7 @@ final class AutoDemo {
                 pace,
                 line -> progress.accept(
                         String.format(Locale.ROOT, "%6.1f s  %s", (System.nanoTime() - start) / 1e9, line)));
-        sellWhileScriptRuns(script, manager.stores(), problems);
+        sellWhileScriptRuns(script, manager.fetchStores(), problems);
 
         // If the KillScript was aborted, a node may still be down. Restart it, because every node is checked.
         for (int id : nodes.ids()) {
@@ -76,14 +76,15 @@ final class AutoDemo {
                 nodes.start(id);
             }
         }
-        if (!watch.await(seen -> seen.isInSyncWith(principal), TIMEOUT)) {
+        if (!watch.await(seen -> seen.areAllNodesInSyncWith(principal), TIMEOUT)) {
             problems.add("at the end, the nodes did not all catch up with the principal: " + watch.views());
         }
         progress.accept("checking " + ledger.acknowledged().size() + " acknowledged sales on every node");
         // Wait for the next heartbeat, which tells the followers that the last entries are committed.
         watch.await(seen -> areReplicasEqual(copies), pace.catchUpTimeout());
         Verdict verdict = Verdict.of(ledger, before, nodes.ids(), copies);
-        return DemoReport.of(settings, start, script.kills, script.returns, watch.leads(), ledger, verdict, problems);
+        return DemoReport.of(
+                settings, start, script.kills, script.returns, watch.observedLeaders(), ledger, verdict, problems);
     }
 
     private void sellWhileScriptRuns(KillScript script, List<Place> stores, List<String> problems)
@@ -98,7 +99,7 @@ final class AutoDemo {
             Seller.Schedule schedule =
                     new Seller.Schedule(interval.multipliedBy(i).dividedBy(settings.clients()), interval);
             List<String> ids = stores.stream().map(Place::id).toList();
-            threads.add(Waits.daemon("seller-" + (i + 1), new Seller(client, cpf, ids, schedule, ledger, stop)));
+            threads.add(Waits.createDaemon("seller-" + (i + 1), new Seller(client, cpf, ids, schedule, ledger, stop)));
         }
         progress.accept(settings.clients() + " clients have logged in and are recording sales");
         threads.forEach(Thread::start);
@@ -114,10 +115,10 @@ final class AutoDemo {
         }
     }
 
-    private boolean areReplicasEqual(NodeCopies copies) {
+    private boolean areReplicasEqual(ReplicaReader copies) {
         try {
             for (String cpf : SampleUsers.SELLERS) {
-                NodeCopies.Totals first = copies.fetchTotals(nodes.principal(), cpf);
+                ReplicaReader.Totals first = copies.fetchTotals(nodes.principal(), cpf);
                 for (int node : nodes.ids()) {
                     if (!copies.fetchTotals(node, cpf).equals(first)) {
                         return false;

@@ -53,7 +53,7 @@ final class ClusterWatch {
 
     private void pollNode(int id) throws InterruptedException {
         try {
-            JsonNode answer = client.clusterAt(nodes.address(id), REQUEST_TIMEOUT);
+            JsonNode answer = client.fetchClusterViewFrom(nodes.address(id), REQUEST_TIMEOUT);
             long lastIndex = -1;
             for (JsonNode node : answer.path("nodes")) {
                 lastIndex =
@@ -93,27 +93,27 @@ final class ClusterWatch {
     }
 
     /** Returns all coordinators seen, in order. */
-    List<ObservedLeader> leads() {
+    List<ObservedLeader> observedLeaders() {
         return List.copyOf(leads);
     }
 
     /**
      * Returns whether all nodes answer and may vote. Until then a new cluster does not survive the loss of its leader.
      */
-    boolean mayAllVote() {
+    boolean canAllNodesVote() {
         return views.size() == nodes.ids().size() && views.values().stream().allMatch(View::mayVote);
     }
 
     /** Returns whether the given leader is serving requests, and all nodes answer, may vote and follow it. */
-    boolean doAllFollow(int leader) {
+    boolean isFollowedByAllNodes(int leader) {
         return findCoordinator().equals(OptionalInt.of(leader))
-                && mayAllVote()
+                && canAllNodesVote()
                 && views.values().stream().allMatch(view -> view.leader() == leader);
     }
 
-    /** Returns whether {@link #doAllFollow} holds for the given leader and all nodes have logs of the same length. */
-    boolean isInSyncWith(int leader) {
-        return doAllFollow(leader)
+    /** Returns whether {@link #isFollowedByAllNodes} holds for the given leader and all nodes have logs of the same length. */
+    boolean areAllNodesInSyncWith(int leader) {
+        return isFollowedByAllNodes(leader)
                 && views.values().stream().map(View::lastIndex).distinct().count() == 1;
     }
 

@@ -121,7 +121,7 @@ public final class Demo {
                     .forEach(id -> print(
                             "node " + id + " has exited: " + nodes.processes().lastLines(id)));
         } catch (SalesException e) {
-            print("failed: " + new Texts(language).reason(e));
+            print("failed: " + new Texts(language).formatReason(e));
         } finally {
             server.ifPresent(DemoServer::close);
             nodes.processes().close();
@@ -142,7 +142,7 @@ public final class Demo {
         IntFunction<Path> trace = id -> directory.resolve("trace-" + id + ".jsonl");
         DemoServer server = new DemoServer(
                 nodes,
-                new SteadyClient(nodes),
+                new BackgroundSeller(nodes),
                 new ElectionReplay(
                         new NodeTraces(nodes.ids().stream().map(trace::apply).toList())));
         nodes.setOptions(id -> {

@@ -67,9 +67,9 @@ record DemoReport(
             Verdict verdict,
             List<String> problems) {
         List<SaleLedger.Acknowledged> sold = ledger.acknowledged();
-        Timing timing = new Timing(sold.stream()
-                .map(sale -> new Timing.Answer(sale.acknowledgedNanos(), sale.node()))
-                .sorted(Comparator.comparingLong(Timing.Answer::atNanos))
+        OutageCalculator timing = new OutageCalculator(sold.stream()
+                .map(sale -> new OutageCalculator.Answer(sale.acknowledgedNanos(), sale.node()))
+                .sorted(Comparator.comparingLong(OutageCalculator.Answer::atNanos))
                 .toList());
         long[] events = Stream.of(
                         kills.stream().map(KillScript.Kill::atNanos),

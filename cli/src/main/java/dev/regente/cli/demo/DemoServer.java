@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * The HTTP server behind the demo controls on the nodes' cluster status page. It does what the nodes cannot do
  * themselves: it reports lost sales, replays elections, and kills and starts nodes.
  *
- * <pre> GET  sales             the sale counts of the {@link SteadyClient} POST sales?sells=true  starts or stops that
+ * <pre> GET  sales             the sale counts of the {@link BackgroundSeller} POST sales?sells=true  starts or stops that
  * client's sales POST kill?node=3       kills a node with SIGKILL, which no process can do to itself POST start?node=3
  * starts a killed node, even if no other node is running GET  election?token=7  the election that issued fencing token
  * 7, as an HTML page GET messages?token=7  the messages of that election </pre>
@@ -36,14 +36,14 @@ final class DemoServer implements AutoCloseable {
 
     private final HttpServer server;
     private final ExecutorService threads =
-            Executors.newFixedThreadPool(THREADS, work -> Waits.daemon("demo-http", work));
+            Executors.newFixedThreadPool(THREADS, work -> Waits.createDaemon("demo-http", work));
     private final String basePath;
     private final List<String> pages;
     private final Nodes nodes;
-    private final SteadyClient client;
+    private final BackgroundSeller client;
     private final ElectionReplay replay;
 
-    DemoServer(Nodes nodes, SteadyClient client, ElectionReplay replay) throws IOException {
+    DemoServer(Nodes nodes, BackgroundSeller client, ElectionReplay replay) throws IOException {
         this.nodes = nodes;
         this.client = client;
         this.replay = replay;
@@ -103,7 +103,7 @@ final class DemoServer implements AutoCloseable {
     }
 
     private void sendStatistics(HttpExchange exchange) throws IOException {
-        LiveServer.answer(exchange, 200, "application/json", JSON.writeValueAsString(client.statistics()));
+        LiveServer.sendResponse(exchange, 200, "application/json", JSON.writeValueAsString(client.statistics()));
     }
 
     private void killOrStart(HttpExchange exchange, String command, String query) throws IOException {
@@ -119,7 +119,7 @@ final class DemoServer implements AutoCloseable {
         } else if (!isRunning && command.equals("start")) {
             nodes.start(asked.get());
         }
-        LiveServer.answer(exchange, 202, "application/json", "{\"accepted\":true}");
+        LiveServer.sendResponse(exchange, 202, "application/json", "{\"accepted\":true}");
     }
 
     /**
@@ -135,11 +135,11 @@ final class DemoServer implements AutoCloseable {
         try {
             Optional<String> page = asPage ? replay.renderPage(token) : Optional.empty();
             if (page.isPresent()) {
-                LiveServer.answer(exchange, 200, "text/html", page.get());
+                LiveServer.sendResponse(exchange, 200, "text/html", page.get());
             } else if (asPage) {
                 sendText(exchange, 404, "this election is not in the traces of the nodes; they may have been rotated");
             } else {
-                LiveServer.answer(
+                LiveServer.sendResponse(
                         exchange, 200, "application/json", JSON.writeValueAsString(replay.listMessages(token)));
             }
         } catch (InterruptedException e) {
@@ -148,7 +148,7 @@ final class DemoServer implements AutoCloseable {
     }
 
     private static void sendText(HttpExchange exchange, int status, String text) throws IOException {
-        LiveServer.answer(exchange, status, "text/plain", text + "\n");
+        LiveServer.sendResponse(exchange, status, "text/plain", text + "\n");
     }
 
     @Override

@@ -51,7 +51,7 @@ record ElectionReplay(NodeTraces traces) {
         }
         try (ViewerPage page = new ViewerPage()) {
             StringWriter html = new StringWriter();
-            trace.get().write(page.lines());
+            trace.get().write(page.traceWriter());
             page.write(trace.get().head().path("name").asText() + ": token " + token, html);
             return Optional.of(html.toString());
         }

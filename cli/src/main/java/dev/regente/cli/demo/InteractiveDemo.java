@@ -44,7 +44,7 @@ final class InteractiveDemo {
     void run() throws IOException, InterruptedException, SalesException {
         ClusterWatch watch = new ClusterWatch(nodes);
         watch.await(
-                seen -> (seen.findCoordinator().isPresent() && seen.mayAllVote()) || !nodes.areAllRunning(),
+                seen -> (seen.findCoordinator().isPresent() && seen.canAllNodesVote()) || !nodes.areAllRunning(),
                 START_TIMEOUT);
         if (watch.findCoordinator().isEmpty()) {
             throw new IOException(formatMessage("no-cluster", START_TIMEOUT.toSeconds()));
@@ -85,19 +85,19 @@ final class InteractiveDemo {
         SalesClient client = SampleUsers.newClient(nodes);
         try {
             client.login(cpf, SampleUsers.PASSWORD);
-            terminal.show(texts.text("menu.welcome", client.session().name()));
+            terminal.show(texts.formatMessage("menu.welcome", client.session().name()));
             new Menu(client, terminal, texts).run();
         } catch (SalesException e) {
-            terminal.show(texts.failure(e));
+            terminal.show(texts.formatFailure(e));
         }
     }
 
     private void showStatus() {
         try {
-            terminal.show(
-                    new ReportView(texts).status(SampleUsers.newClient(nodes).status()));
+            terminal.show(new ReportView(texts)
+                    .formatStatus(SampleUsers.newClient(nodes).fetchStatus()));
         } catch (SalesException e) {
-            terminal.show(texts.failure(e));
+            terminal.show(texts.formatFailure(e));
         }
     }
 

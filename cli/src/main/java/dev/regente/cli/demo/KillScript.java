@@ -71,7 +71,7 @@ final class KillScript {
                 round++) {
             // If a node were still starting, the next kill would leave no majority, and the demo would measure that
             // outage instead of a failover.
-            awaitState("all nodes to follow the principal", seen -> seen.doAllFollow(principal));
+            awaitState("all nodes to follow the principal", seen -> seen.isFollowedByAllNodes(principal));
             watch.pollFor(pace.normalOperation());
             runRound(round % 2 == 1);
         }

@@ -21,7 +21,7 @@ final class SampleUsers {
     /** Creates a client that knows all nodes. The client is not logged in yet. */
     static SalesClient newClient(Nodes nodes) {
         NodeList all = new NodeList(nodes.ids().stream().map(nodes::address).toList());
-        return new SalesClient(all, RetryPolicy.until(Duration.ofSeconds(20)), Locale.ENGLISH, false);
+        return new SalesClient(all, RetryPolicy.withDeadline(Duration.ofSeconds(20)), Locale.ENGLISH, false);
     }
 
     /**

@@ -60,12 +60,12 @@ record Seller(
         ThreadLocalRandom random = ThreadLocalRandom.current();
         long cents = random.nextLong(1, 100_00);
         String store = stores.get(random.nextInt(stores.size()));
-        Sale sale = Sale.today(
+        Sale sale = Sale.datedToday(
                 UUID.randomUUID(), store, BigDecimal.valueOf(cents, 2).toPlainString());
         long sent = System.nanoTime();
         while (true) {
             try {
-                Receipt receipt = client.sell(sale);
+                Receipt receipt = client.recordSale(sale);
                 long answered = System.nanoTime();
                 // The first entry of the client's node list is the node that answered most recently.
                 String node = client.nodes().get(0).toString();

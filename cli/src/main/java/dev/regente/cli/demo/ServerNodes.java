@@ -30,8 +30,8 @@ final class ServerNodes implements Nodes {
      * result of {@link #choosePorts}.
      */
     ServerNodes(Path directory, List<Integer> ports, List<String> options) throws IOException {
-        servers = new SalesCluster(directory, ports.size() / 2, ports).arguments(id -> options);
-        processes = servers.processes().listener(this::restartOnRequest);
+        servers = new SalesCluster(directory, ports.size() / 2, ports).withServerOptions(id -> options);
+        processes = servers.processes().listener(this::restartIfRequested);
     }
 
     /**
@@ -57,10 +57,10 @@ final class ServerNodes implements Nodes {
 
     /** Sets the options of {@code regente server}. The function is called at each start of a node. */
     void setOptions(IntFunction<List<String>> options) {
-        servers.arguments(options);
+        servers.withServerOptions(options);
     }
 
-    private void restartOnRequest(int from, String line) {
+    private void restartIfRequested(int from, String line) {
         Matcher request = RESTART.matcher(line);
         if (request.matches() && !isRunning(Integer.parseInt(request.group(1)))) {
             try {
@@ -83,7 +83,7 @@ final class ServerNodes implements Nodes {
 
     @Override
     public NodeAddress address(int id) {
-        return NodeAddress.parse("127.0.0.1:" + servers.port(id));
+        return NodeAddress.parse("127.0.0.1:" + servers.httpPort(id));
     }
 
     @Override

@@ -27,15 +27,16 @@ record Verdict(int lost, long doubled, List<String> faults) {
      *
      * @param before the totals of each seller before the first sale, equal on all nodes
      */
-    static Verdict of(SaleLedger ledger, Map<String, NodeCopies.Totals> before, List<Integer> nodes, NodeCopies copies)
+    static Verdict of(
+            SaleLedger ledger, Map<String, ReplicaReader.Totals> before, List<Integer> nodes, ReplicaReader copies)
             throws InterruptedException {
         List<String> faults = new ArrayList<>();
         ledger.unresolved().forEach(id -> faults.add("sale " + id + ": no server confirmed whether it was recorded"));
         ledger.refused().forEach(text -> faults.add("refused: sale " + text));
-        Map<String, NodeCopies.Totals> expected = new TreeMap<>(before);
+        Map<String, ReplicaReader.Totals> expected = new TreeMap<>(before);
         ledger.acknowledged()
                 .forEach(sale ->
-                        expected.compute(sale.cpf(), (cpf, had) -> (had == null ? new NodeCopies.Totals(0, 0) : had)
+                        expected.compute(sale.cpf(), (cpf, had) -> (had == null ? new ReplicaReader.Totals(0, 0) : had)
                                 .plus(sale.cents())));
         Set<UUID> lost = new TreeSet<>();
         long doubled = 0;
@@ -47,7 +48,7 @@ record Verdict(int lost, long doubled, List<String> faults) {
                     }
                 }
                 long surplus = 0;
-                for (Map.Entry<String, NodeCopies.Totals> seller : expected.entrySet()) {
+                for (Map.Entry<String, ReplicaReader.Totals> seller : expected.entrySet()) {
                     surplus += checkTotals(node, seller.getKey(), seller.getValue(), copies, faults);
                 }
                 doubled = Math.max(doubled, surplus);
@@ -63,7 +64,7 @@ record Verdict(int lost, long doubled, List<String> faults) {
         return new Verdict(lost.size(), doubled, List.copyOf(faults));
     }
 
-    private static boolean checkSale(int node, SaleLedger.Acknowledged sale, NodeCopies copies, List<String> faults)
+    private static boolean checkSale(int node, SaleLedger.Acknowledged sale, ReplicaReader copies, List<String> faults)
             throws IOException, InterruptedException {
         Optional<Long> cents = copies.fetchAmountInCents(node, sale.id());
         if (cents.isEmpty()) {
@@ -80,9 +81,9 @@ record Verdict(int lost, long doubled, List<String> faults) {
      * the number of surplus sales; missing sales are not counted.
      */
     private static long checkTotals(
-            int node, String cpf, NodeCopies.Totals want, NodeCopies copies, List<String> faults)
+            int node, String cpf, ReplicaReader.Totals want, ReplicaReader copies, List<String> faults)
             throws IOException, InterruptedException {
-        NodeCopies.Totals have = copies.fetchTotals(node, cpf);
+        ReplicaReader.Totals have = copies.fetchTotals(node, cpf);
         if (!have.equals(want)) {
             String word = have.count() > want.count() ? "doubled" : "wrong total";
             faults.add(word + ": node " + node + " counts " + have.count() + " sales of " + have.cents()

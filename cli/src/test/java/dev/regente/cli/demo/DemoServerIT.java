@@ -19,7 +19,7 @@ class DemoServerIT {
     private final HttpClient http = HttpClient.newHttpClient();
 
     private static DemoServer serve(FakeCluster cluster) throws Exception {
-        return new DemoServer(cluster, new SteadyClient(cluster), new ElectionReplay(new NodeTraces(List.of())));
+        return new DemoServer(cluster, new BackgroundSeller(cluster), new ElectionReplay(new NodeTraces(List.of())));
     }
 
     private HttpResponse<String> send(DemoServer server, String method, String path, String origin) throws Exception {

@@ -44,7 +44,7 @@ final class FakeCluster implements Nodes, AutoCloseable {
 
     FakeCluster(boolean isFaulty) throws IOException {
         if (isFaulty) {
-            faulty.addAll(List.of(LOST, DOUBLED, SteadyClient.CPF));
+            faulty.addAll(List.of(LOST, DOUBLED, BackgroundSeller.CPF));
         }
         this.ports = FreePorts.find(3);
         for (int id : ids()) {
@@ -205,7 +205,7 @@ final class FakeCluster implements Nodes, AutoCloseable {
 
     private Answer report(String query) {
         String cpf = query.replaceAll(".*cpf=([0-9]+).*", "$1");
-        boolean isNew = cpf.equals(SteadyClient.CPF);
+        boolean isNew = cpf.equals(BackgroundSeller.CPF);
         List<Sold> theirs =
                 counted.stream().filter(sold -> sold.cpf().equals(cpf)).toList();
         long cents = theirs.stream().mapToLong(Sold::cents).sum() + (isNew ? 0 : 560_00);

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 
 class VerdictTest {
     private static final String ANA = "45678901234";
-    private static final Map<String, NodeCopies.Totals> BEFORE = Map.of(ANA, new NodeCopies.Totals(3, 560_00));
+    private static final Map<String, ReplicaReader.Totals> BEFORE = Map.of(ANA, new ReplicaReader.Totals(3, 560_00));
     private static final List<Integer> NODES = List.of(1, 2);
 
     private final SaleLedger ledger = new SaleLedger();
     private final FakeCopies copies = new FakeCopies();
 
     /** The data of both nodes. Tests can damage that of each node. */
-    private static final class FakeCopies extends NodeCopies {
+    private static final class FakeCopies extends ReplicaReader {
         private final Map<Integer, Map<UUID, Long>> sales =
                 new TreeMap<>(Map.of(1, new TreeMap<>(), 2, new TreeMap<>()));
         private final Map<Integer, Totals> totals = new TreeMap<>(Map.of(1, BEFORE.get(ANA), 2, BEFORE.get(ANA)));

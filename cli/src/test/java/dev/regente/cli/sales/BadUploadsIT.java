@@ -102,7 +102,7 @@ class BadUploadsIT {
     }
 
     private HttpRequest request(int node, String routing, byte[] file) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + cluster.port(node)
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + cluster.httpPort(node)
                         + "/api/import-preview?store=martins-1&" + routing + "=true"))
                 .header("Authorization", "Bearer " + token)
                 .POST(HttpRequest.BodyPublishers.ofByteArray(file))
@@ -130,10 +130,10 @@ class BadUploadsIT {
 
     private SalesClient seller() throws Exception {
         List<NodeAddress> nodes = IntStream.rangeClosed(1, 3)
-                .mapToObj(id -> new NodeAddress("http", "127.0.0.1", cluster.port(id)))
+                .mapToObj(id -> new NodeAddress("http", "127.0.0.1", cluster.httpPort(id)))
                 .toList();
-        SalesClient client =
-                new SalesClient(new NodeList(nodes), RetryPolicy.until(Duration.ofMinutes(5)), Locale.ENGLISH, false);
+        SalesClient client = new SalesClient(
+                new NodeList(nodes), RetryPolicy.withDeadline(Duration.ofMinutes(5)), Locale.ENGLISH, false);
         RealCluster.await("the sample data", () -> client.login("45678901234", "demo") != null);
         return client;
     }
@@ -142,8 +142,8 @@ class BadUploadsIT {
     void nodesLiveThroughEveryFileWhileSalesGoOn(@TempDir Path directory) throws Exception {
         AtomicBoolean selling = new AtomicBoolean(true);
         try (SalesCluster servers = new SalesCluster(directory, 3)
-                .jvm(id -> List.of("-Xmx256m", "-Xmn80m", "-XX:+ExitOnOutOfMemoryError"))
-                .arguments(id -> List.of("--no-rehearsal"))) {
+                .withJvmOptions(id -> List.of("-Xmx256m", "-Xmn80m", "-XX:+ExitOnOutOfMemoryError"))
+                .withServerOptions(id -> List.of("--no-rehearsal"))) {
             cluster = servers;
             servers.processes().startAll();
             SalesClient seller = seller();
@@ -152,7 +152,7 @@ class BadUploadsIT {
                 List<UUID> ids = new ArrayList<>();
                 do {
                     ids.add(UUID.randomUUID());
-                    seller.sell(Sale.today(ids.get(ids.size() - 1), "martins-1", "1.00"));
+                    seller.recordSale(Sale.datedToday(ids.get(ids.size() - 1), "martins-1", "1.00"));
                     Thread.sleep(200);
                 } while (selling.get());
                 return ids;

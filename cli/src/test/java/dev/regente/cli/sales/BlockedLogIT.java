@@ -31,7 +31,7 @@ class BlockedLogIT {
         try (RealCluster cluster = RealCluster.inThisProcess()) {
             SalesClient seller = cluster.client();
             seller.login(SellerPage.ANA, "demo");
-            seller.sell(Sale.today(UUID.randomUUID(), "martins-1", "1.00"));
+            seller.recordSale(Sale.datedToday(UUID.randomUUID(), "martins-1", "1.00"));
             assertThat(blocked).isDone();
         } finally {
             released.complete(null);

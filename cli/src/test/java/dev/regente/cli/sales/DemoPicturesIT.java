@@ -35,7 +35,7 @@ class DemoPicturesIT extends PagesFixture {
     }
 
     private void sell(String address) {
-        browser.viewport(1280, 640);
+        browser.emulateViewport(1280, 640);
         SellerPage shop = new SellerPage(browser);
         shop.logIn(address, SellerPage.ANA);
         browser.click("#language");
@@ -44,21 +44,21 @@ class DemoPicturesIT extends PagesFixture {
             shop.sell(sale.split(" ")[0], "");
             browser.awaitText("#last", sale.split(" ")[0] + ": recorded");
         }
-        browser.picture("sell");
+        browser.saveScreenshot("sell");
         browser.click("#language");
         browser.click("#logout");
     }
 
     private void manage(String address) {
-        browser.viewport(1280, 900);
+        browser.emulateViewport(1280, 900);
         page.logInAt(address + "/");
         browser.awaitText("#payments", "Pix");
         browser.click("#language");
-        browser.picture("manager");
+        browser.saveScreenshot("manager");
     }
 
     private void killLeader(String address) {
-        browser.viewport(1280, 760);
+        browser.emulateViewport(1280, 760);
         browser.open(address + "/cluster");
         browser.awaitText("[data-node='3'] .state", "coordinates");
         browser.awaitText("#sell", "Start");
@@ -68,6 +68,6 @@ class DemoPicturesIT extends PagesFixture {
         browser.awaitText("#latest", "Node 3 lost", "node 2 elected");
         browser.await("document.getElementById('lost').textContent === '0'");
         browser.await("document.getElementById('slow').hidden && !!document.querySelector('#picture .crowned')");
-        browser.picture("cluster");
+        browser.saveScreenshot("cluster");
     }
 }

@@ -36,10 +36,10 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#import .found", "2 vendas", "30,00");
         assertThat(browser.text("#import")).contains("Devoluções entre elas: 1", "Linha 4: “x”: não existe esta loja");
         takePictures("import");
-        assertThat(browser.accessibilityViolations()).isEmpty();
-        browser.phone();
-        assertThat(browser.tooWide()).as("sideways scrolling on a phone").isFalse();
-        browser.desktop();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        browser.emulatePhone();
+        assertThat(browser.isTooWide()).as("sideways scrolling on a phone").isFalse();
+        browser.emulateDesktop();
         assertThat(browser.find("#import-record").isEnabled())
                 .as("with bad lines")
                 .isFalse();
@@ -54,7 +54,7 @@ class ImportPageIT extends PagesFixture {
         browser.click("dialog .primary");
         browser.awaitText("#import tbody", "Recuperar");
         browser.awaitText("#total", "1.670,00");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -66,11 +66,11 @@ class ImportPageIT extends PagesFixture {
         upload("first.csv", text);
         browser.awaitText("#import .doubt", "Qual coluna traz o valor da venda?", "Cobrado", "105,00", "102,00");
         assertThat(browser.text("#import")).contains("<b>Bônus</b>").doesNotContain("Registrar");
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         takePictures("import-doubt");
-        browser.phone();
-        assertThat(browser.tooWide()).as("sideways scrolling on a phone").isFalse();
-        browser.desktop();
+        browser.emulatePhone();
+        assertThat(browser.isTooWide()).as("sideways scrolling on a phone").isFalse();
+        browser.emulateDesktop();
         press("[data-answer='column=amount=Cobrado']");
         press("[data-answer='skip=Tipo=<b>Bônus</b>']");
         browser.awaitText("#import .found", "1 venda", "100,00");
@@ -87,12 +87,12 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#import .found", "second.csv", "99,00");
         upload("third.csv", text + "martins-1;45678901234;14/03/2024;Prêmio;7,00;7,00\n");
         browser.awaitText("#import .doubt", "Prêmio");
-        assertThat(browser.script("return document.querySelectorAll('[data-answer]').length")
+        assertThat(browser.executeScript("return document.querySelectorAll('[data-answer]').length")
                         .toString())
                 .isEqualTo("3");
         press("#import-forget");
         browser.awaitText("#import .doubt", "Qual coluna traz o valor da venda?");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -111,7 +111,7 @@ class ImportPageIT extends PagesFixture {
         choose("#import-total", "40,00");
         browser.awaitText("#import .error", "45,00", "40,00", "Nada é registrado");
         assertThat(browser.text("#import")).contains("Frete").doesNotContain("Registrar");
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         press("[data-answer='column=amount=Subtotal']");
         browser.awaitText("#import .found", "1 venda", "40,00");
         assertThat(browser.find("#import-record").isEnabled()).isTrue();
@@ -120,14 +120,14 @@ class ImportPageIT extends PagesFixture {
     @Test
     void fileIsNotSentAgainAfterItsAnswerWasLost() throws Exception {
         openImport();
-        browser.script("const real = window.fetch; window.uploads = 0; window.fetch = (url, options) => {"
+        browser.executeScript("const real = window.fetch; window.uploads = 0; window.fetch = (url, options) => {"
                 + " if (!String(url).includes('import-preview')) return real(url, options);"
                 + " window.uploads++; return Promise.reject(new TypeError('the connection ended')); }");
 
         upload("any.csv", "loja;valor\nmartins-1;1,00\n");
 
         browser.awaitText("#import-status", "não foi enviado de novo");
-        assertThat(browser.script("return window.uploads").toString()).isEqualTo("1");
+        assertThat(browser.executeScript("return window.uploads").toString()).isEqualTo("1");
     }
 
     private void openImport() {
@@ -144,12 +144,12 @@ class ImportPageIT extends PagesFixture {
 
     private void press(String button) {
         browser.await("document.querySelector(\"" + button + "\")?.disabled === false");
-        browser.script("document.querySelector(arguments[0]).click()", button);
+        browser.executeScript("document.querySelector(arguments[0]).click()", button);
     }
 
     private void choose(String select, String value) {
         browser.await("document.querySelector(\"" + select + "\")?.disabled === false");
-        browser.script(
+        browser.executeScript(
                 "const field = document.querySelector(arguments[0]); field.value = arguments[1];"
                         + " field.dispatchEvent(new Event('change'))",
                 select,

@@ -31,14 +31,14 @@ record ManagerPage(Browser browser) {
 
     void typePeriod(LocalDate from, LocalDate to) {
         // a day is typed in the order in which the browser shows it, which depends on its language
-        browser.script(
+        browser.executeScript(
                 "document.getElementById('from').value = arguments[0]; document.getElementById('to').value = arguments[1]",
                 from.toString(),
                 to.toString());
     }
 
     void choose(String chain) {
-        browser.script(
+        browser.executeScript(
                 "const chain = document.getElementById('chain'); chain.value = arguments[0];"
                         + "chain.dispatchEvent(new Event('change'))",
                 chain);

@@ -41,7 +41,7 @@ class ManagerPageIT extends PagesFixture {
     void loginAndPeriodWorkWithKeyboardAlone() throws Exception {
         browser.open(cluster.address(3) + "/?period=all");
         browser.awaitText("#login h1", "Entrar");
-        assertThat(browser.focused()).isEqualTo("cpf");
+        assertThat(browser.focusedElementId()).isEqualTo("cpf");
         browser.press(LUCAS, Keys.TAB, "wrong", Keys.ENTER);
         browser.awaitText("#login-error", "O CPF ou a senha não confere");
         browser.await("document.activeElement.id === 'password'");
@@ -53,7 +53,7 @@ class ManagerPageIT extends PagesFixture {
         browser.awaitText("#total", "280,00");
         browser.awaitText("#count", "2");
         browser.awaitText("#spans", cluster.sampleDate(2).getDayOfMonth() + " ", "180");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -72,10 +72,10 @@ class ManagerPageIT extends PagesFixture {
         awaitSumOfEachList(340, "payments", "sellers");
         assertThat(browser.text(".figures") + browser.text(".columns")).doesNotContain("Melhor loja", "Redes", "Lojas");
         takePictures("manager-store");
-        browser.phone();
+        browser.emulatePhone();
         takePictures("manager-store-phone");
-        assertThat(browser.accessibilityViolations()).isEmpty();
-        browser.desktop();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        browser.emulateDesktop();
         browser.click("#store option:first-child");
         page.typePeriod(cluster.sampleDate(4), cluster.sampleDate(4));
         browser.click("#period button");
@@ -83,7 +83,7 @@ class ManagerPageIT extends PagesFixture {
         browser.awaitText("#best-store", "nenhuma venda");
         browser.click("#all");
         page.awaitSampleTotals();
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     /** Waits until the page shows exactly these rankings, and each adds up to the total. */
@@ -103,7 +103,7 @@ class ManagerPageIT extends PagesFixture {
         browser.click("#period button");
         browser.awaitText("#total", "770,00");
         assertThat(
-                        browser.number(
+                        browser.evaluateLong(
                                 "[...document.querySelectorAll('#spans .value')].reduce((sum, bar) => sum + +bar.textContent, 0)"))
                 .as("the bars are of the period, not of whole months")
                 .isEqualTo(770);
@@ -112,7 +112,7 @@ class ManagerPageIT extends PagesFixture {
         browser.focus("#from");
         browser.press("15", Keys.ENTER);
         browser.awaitText("#work-error", "A data inicial não existe.");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -124,24 +124,26 @@ class ManagerPageIT extends PagesFixture {
         browser.click("#language");
         browser.awaitText("#work h1", "Sales reports");
         browser.awaitText("#total", "1,670.00");
-        assertThat(browser.script("return document.documentElement.lang")).isEqualTo("en");
-        browser.phone();
-        RealCluster.await("letters of the chart that can be read", () -> (Boolean) browser.script(
+        assertThat(browser.executeScript("return document.documentElement.lang"))
+                .isEqualTo("en");
+        browser.emulatePhone();
+        RealCluster.await("letters of the chart that can be read", () -> (Boolean) browser.executeScript(
                 "return [...document.querySelectorAll('.chart th')].every(t => t.getBoundingClientRect().height > 9)"
                         + " && document.querySelectorAll('.chart th').length > 1"));
         takePictures("manager-phone");
-        assertThat(browser.tooWide()).as("sideways scrolling on a phone").isFalse();
-        assertThat(browser.accessibilityViolations()).isEmpty();
-        assertThat((Boolean) browser.script("return document.querySelector('#total').getBoundingClientRect().bottom"
-                        + " < document.querySelector('#period').getBoundingClientRect().top"))
+        assertThat(browser.isTooWide()).as("sideways scrolling on a phone").isFalse();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        assertThat((Boolean)
+                        browser.executeScript("return document.querySelector('#total').getBoundingClientRect().bottom"
+                                + " < document.querySelector('#period').getBoundingClientRect().top"))
                 .as("the figures before the filters")
                 .isTrue();
         browser.open(cluster.address(3) + "/cluster");
         browser.awaitText("[data-node='3'] .state", "coordinates");
         takePictures("cluster-phone");
-        assertThat(browser.tooWide()).as("sideways scrolling on a phone").isFalse();
-        assertThat(browser.accessibilityViolations()).isEmpty();
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.isTooWide()).as("sideways scrolling on a phone").isFalse();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     /**
@@ -160,11 +162,12 @@ class ManagerPageIT extends PagesFixture {
         """)
     void coordinatorChangesAreDerivedFromEvents(String what, String events, String changes) {
         browser.open(cluster.address(3) + "/cluster");
-        String found = String.valueOf(browser.ask("import('/web/changes.js').then(({changes}) => changes('" + events
-                + "'.split('; ').map(line => line.split(' ')).map(([observer, number, millis, kind, node, term, text])"
-                + " => ({observer: +observer, number: +number, millis: +millis, kind, node: +node, term: +term, text:"
-                + " text ?? ''}))).filter(one => one.was).map(one => `${one.was}>${one.node} ${one.planned ? 'planned'"
-                + " : 'lost'} ${one.millis} ${one.reason}`).join(', '))"));
+        String found =
+                String.valueOf(browser.evaluate("import('/web/changes.js').then(({changes}) => changes('" + events
+                        + "'.split('; ').map(line => line.split(' ')).map(([observer, number, millis, kind, node, term, text])"
+                        + " => ({observer: +observer, number: +number, millis: +millis, kind, node: +node, term: +term, text:"
+                        + " text ?? ''}))).filter(one => one.was).map(one => `${one.was}>${one.node} ${one.planned ? 'planned'"
+                        + " : 'lost'} ${one.millis} ${one.reason}`).join(', '))"));
         assertThat(found).as(what).isEqualTo(changes == null ? "" : changes);
     }
 
@@ -193,16 +196,16 @@ class ManagerPageIT extends PagesFixture {
         manager.addStore("odd", name, "99999999000199", "atakadao");
         SalesClient seller = cluster.client();
         seller.login("45678901234", "demo");
-        seller.sell(Sale.today(UUID.randomUUID(), "odd", "1.00"));
+        seller.recordSale(Sale.datedToday(UUID.randomUUID(), "odd", "1.00"));
 
         page.logIn(cluster.address(3));
         browser.awaitText("#stores", name);
         browser.awaitText("#sales", name);
 
-        assertThat(browser.script("return document.title")).isEqualTo("Regente");
-        assertThat(browser.all("#stores img, #stores b, #sales img, #store img"))
+        assertThat(browser.executeScript("return document.title")).isEqualTo("Regente");
+        assertThat(browser.findAll("#stores img, #stores b, #sales img, #store img"))
                 .isEmpty();
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -218,16 +221,16 @@ class ManagerPageIT extends PagesFixture {
         browser.awaitText("#users", "Lucas", "Gerente", "Eva", cpf);
         browser.click("#users [aria-label$=Eva]");
         browser.awaitText("dialog", "Encerrar esta conta?", "Eva");
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.click("dialog button.primary");
         browser.awaitText("#users", "Encerrada");
-        assertThatThrownBy(seller::stores).isInstanceOf(SalesException.class);
+        assertThatThrownBy(seller::fetchStores).isInstanceOf(SalesException.class);
         browser.click("#users .voided button");
         browser.type("#open-password", "nova senha");
         browser.click("dialog button.primary");
         browser.await("!document.querySelector('#users .voided')");
         seller.login(cpf, "nova senha");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -245,9 +248,9 @@ class ManagerPageIT extends PagesFixture {
         browser.type("#new-password", "abc");
         browser.click("dialog button.primary");
         browser.awaitText("dialog .error", "Uma senha tem de 4 a 72");
-        assertThat(browser.focused()).isEqualTo("new-password");
+        assertThat(browser.focusedElementId()).isEqualTo("new-password");
         browser.press("secret");
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.click("dialog button.primary");
         browser.awaitText("#users", "Rui <b>Novo</b>", "22233344405");
         browser.click("#add-store");
@@ -262,8 +265,8 @@ class ManagerPageIT extends PagesFixture {
         browser.type("#new-cnpj", "66.666.666/0002-66");
         browser.click("dialog button.primary");
         browser.await("document.querySelector('#store option[value=loja-do-rui-2]') !== null");
-        assertThat(seller.stores()).extracting("id").contains("loja-do-rui", "loja-do-rui-2");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(seller.fetchStores()).extracting("id").contains("loja-do-rui", "loja-do-rui-2");
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -278,7 +281,7 @@ class ManagerPageIT extends PagesFixture {
         manager.login(LUCAS, "demo");
         manager.resetPassword(LUCAS, "demo");
         // another request may learn of the end first, and close the dialog
-        browser.script("document.querySelector('dialog[open] button.primary')?.click()");
+        browser.executeScript("document.querySelector('dialog[open] button.primary')?.click()");
         browser.awaitText("#login-error", "A sessão terminou; entre de novo.");
         browser.await("!document.querySelector('dialog')"); // removed by an event that follows its closing
         browser.awaitText("#link", "Ao vivo de ");
@@ -292,16 +295,16 @@ class ManagerPageIT extends PagesFixture {
         page.choose("max-atacado");
         browser.await("location.search === '?period=all&chain=max-atacado'");
         browser.open(cluster.address(3) + "/cluster");
-        browser.back();
+        browser.navigateBack();
         browser.await("document.getElementById('chain')?.value === 'max-atacado'");
         browser.awaitText("#total", "440,00");
-        browser.script("window.fetch = () => new Promise(() => {})");
+        browser.executeScript("window.fetch = () => new Promise(() => {})");
         browser.click("#last-month");
         browser.awaitText("#busy", "Carregando…");
         browser.await("getComputedStyle(document.getElementById('total')).visibility === 'hidden'");
         assertThat(browser.text("#total") + browser.text("#stores") + browser.text("#sales"))
                 .isEmpty();
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -309,12 +312,12 @@ class ManagerPageIT extends PagesFixture {
     void printHasNoButtonsAndChartHasWholeLabels() {
         page.logIn(cluster.address(3));
         page.awaitSampleTotals();
-        browser.print(true);
-        assertThat(browser.all("button, nav a")).noneMatch(WebElement::isDisplayed);
+        browser.emulatePrintMedia(true);
+        assertThat(browser.findAll("button, nav a")).noneMatch(WebElement::isDisplayed);
         assertThat(browser.text("#total")).contains("1.670,00");
-        browser.print(false);
+        browser.emulatePrintMedia(false);
         for (int days : List.of(1, 9, 10, 21, 31, 45, 120)) {
-            assertThat(browser.ask("""
+            assertThat(browser.evaluate("""
                             import('/web/charts.js').then(({bars}) => {
                               const chart = document.getElementById('spans'), box = each => each.getBoundingClientRect();
                               bars(chart, Array.from({length: %d}, (_, i) => ({label: '28 dez', total: 1000 + 13000 * i, count: 1})), 'x');
@@ -337,19 +340,19 @@ class ManagerPageIT extends PagesFixture {
         page.logIn(cluster.address(3));
         browser.awaitText("#sellers", "Ana");
         for (int tab = 1; tab < tabs; tab++) {
-            browser.openCopy();
+            browser.duplicateTab();
             browser.awaitText("#link", "Ao vivo");
             browser.awaitText("#sellers", "Ana");
         }
         int before = Integer.parseInt(browser.text("#count"));
         SalesClient seller = cluster.client();
         seller.login("45678901234", "demo");
-        seller.sell(Sale.today(UUID.randomUUID(), "martins-1", "1.00"));
+        seller.recordSale(Sale.datedToday(UUID.randomUUID(), "martins-1", "1.00"));
         for (int tab = 0; tab < tabs; tab++) {
             browser.awaitText("#count", Integer.toString(before + 1));
             browser.switchTab();
         }
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -358,16 +361,16 @@ class ManagerPageIT extends PagesFixture {
         SalesClient seller = cluster.client();
         seller.login("45678901234", "demo");
         for (int i = 0; i < 20; i++) {
-            seller.sell(Sale.today(UUID.randomUUID(), "martins-1", "1.00"));
+            seller.recordSale(Sale.datedToday(UUID.randomUUID(), "martins-1", "1.00"));
         }
         page.logIn(cluster.address(3));
         RealCluster.await("a page of lines", () -> browser.count("#sales tr") == 25);
         browser.click("#more");
         RealCluster.await("more lines", () -> browser.count("#sales tr") > 25);
-        seller.sell(Sale.today(UUID.randomUUID(), "martins-1", "777.00"));
+        seller.recordSale(Sale.datedToday(UUID.randomUUID(), "martins-1", "777.00"));
         browser.awaitText("#sales", "777,00");
-        assertThat(browser.all("#sales tr")).hasSizeGreaterThan(25);
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.findAll("#sales tr")).hasSizeGreaterThan(25);
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -375,7 +378,7 @@ class ManagerPageIT extends PagesFixture {
     void saleIsShownBeforeItIsVoidedWithReason() throws Exception {
         SalesClient seller = cluster.client();
         seller.login("45678901234", "demo");
-        seller.sell(Sale.today(UUID.randomUUID(), "martins-1", "4321.00"));
+        seller.recordSale(Sale.datedToday(UUID.randomUUID(), "martins-1", "4321.00"));
         page.logIn(cluster.address(3));
         browser.awaitText("#sales", "4.321,00");
         browser.click("#sales tr:first-child button");
@@ -385,7 +388,7 @@ class ManagerPageIT extends PagesFixture {
         browser.type("#void-reason", "digitada duas vezes");
         browser.click("dialog button[type=submit]");
         browser.awaitText("#sales tr:first-child", "cancelada: digitada duas vezes");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -398,11 +401,11 @@ class ManagerPageIT extends PagesFixture {
         manager.addStore("opened-today", "Loja Nova", "88888888000188", "atakadao");
         SalesClient seller = cluster.client();
         seller.login("45678901234", "demo");
-        seller.sell(Sale.today(UUID.randomUUID(), "opened-today", "888.00"));
+        seller.recordSale(Sale.datedToday(UUID.randomUUID(), "opened-today", "888.00"));
         browser.awaitText("#sales", "888,00");
         assertThat(browser.text("#sales")).contains("Loja Nova").doesNotContain("opened-today");
         assertThat(browser.text("#store")).as("what can be asked for").contains("Loja Nova");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -414,16 +417,16 @@ class ManagerPageIT extends PagesFixture {
         seller.login("45678901234", "demo");
         for (int i = 0; i < 25; i++) {
             manager.addStore("small-" + i, "Pequena " + i, "99999999000" + (100 + i), "atakadao");
-            seller.sell(Sale.today(UUID.randomUUID(), "small-" + i, "0.10"));
+            seller.recordSale(Sale.datedToday(UUID.randomUUID(), "small-" + i, "0.10"));
         }
         page.logIn(cluster.address(3));
         browser.awaitText("#stores", "Atakadão Leste");
-        assertThat(browser.all("#stores tr")).hasSize(20);
+        assertThat(browser.findAll("#stores tr")).hasSize(20);
         browser.click("#stores button");
         RealCluster.await("all stores", () -> browser.count("#stores tr") > 25);
         assertThat(browser.text("#stores")).contains("Pequena 24");
-        assertThat(browser.all("#stores button")).isEmpty();
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.findAll("#stores button")).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -431,7 +434,7 @@ class ManagerPageIT extends PagesFixture {
     void oldSaleOfNewStoreAppearsWithStoreName() throws Exception {
         SalesClient manager = cluster.client();
         manager.login(LUCAS, "demo");
-        manager.sellAll(
+        manager.recordBatch(
                 new SaleBatch(
                         IntStream.range(0, 60).mapToObj(ManagerPageIT::anySale).toList()),
                 null,
@@ -441,14 +444,14 @@ class ManagerPageIT extends PagesFixture {
         manager.addStore("opened-late", "Loja Tardia", "77777777000177", "atakadao");
         SalesClient seller = cluster.client();
         seller.login("45678901234", "demo");
-        seller.sell(new Sale(UUID.randomUUID(), "opened-late", "1.00", "2001-01-01"));
+        seller.recordSale(new Sale(UUID.randomUUID(), "opened-late", "1.00", "2001-01-01"));
         while (browser.find("#more").isDisplayed()) {
             long before = browser.count("#sales tr");
             browser.click("#more");
             RealCluster.await("more than " + before + " lines", () -> browser.count("#sales tr") > before);
         }
         assertThat(browser.text("#sales")).contains("Loja Tardia").doesNotContain("opened-late");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     private static SaleRow anySale(int line) {

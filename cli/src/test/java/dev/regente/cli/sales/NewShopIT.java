@@ -58,7 +58,7 @@ class NewShopIT extends PagesFixture {
             createManager();
             SalesClient client = new SalesClient(
                     new NodeList(List.of(NodeAddress.parse(http))),
-                    RetryPolicy.until(Duration.ofMinutes(5)),
+                    RetryPolicy.withDeadline(Duration.ofMinutes(5)),
                     Locale.ENGLISH,
                     false);
             RealCluster.await("the manager exists", () -> {
@@ -86,14 +86,14 @@ class NewShopIT extends PagesFixture {
             browser.await("document.getElementById('first-steps').hidden");
             browser.click("#accounts summary");
             browser.awaitText("#store-list", "Padaria Sul", "padaria-sul");
-            assertThat(browser.accessibilityViolations()).isEmpty();
+            assertThat(browser.findAccessibilityViolations()).isEmpty();
 
             browser.click("#import summary");
             browser.await("document.getElementById('import-file') !== null");
             Path file = Files.writeString(directory.resolve("day.csv"), "Data;Vendedor;Valor\n13/03/2024;Ana;12,50\n");
             browser.find("#import-file").sendKeys(file.toString());
             browser.awaitText("#import", "Padaria Sul: 1 venda", "12,50");
-            assertThat(browser.consoleErrors()).isEmpty();
+            assertThat(browser.drainConsoleErrors()).isEmpty();
         }
     }
 }

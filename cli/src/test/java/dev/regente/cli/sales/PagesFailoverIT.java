@@ -65,7 +65,7 @@ class PagesFailoverIT extends PagesFixture {
 
         cluster.processes().kill(2);
         browser.awaitText("#nodes [data-node='3']", "não conhece coordenador", "desconhecido");
-        assertThat(cluster.client().status())
+        assertThat(cluster.client().fetchStatus())
                 .filteredOn(view -> view.hasResponded())
                 .singleElement()
                 .matches(view -> view.cluster().path("term").asLong() > 0, "keeps the last term");
@@ -97,7 +97,7 @@ class PagesFailoverIT extends PagesFixture {
         browser.awaitText("#coordinator", "O nó 2 coordena");
 
         cluster.processes().start(3);
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -127,12 +127,12 @@ class PagesFailoverIT extends PagesFixture {
 
         browser.press("f");
         browser.awaitText("#full", "Sair da tela cheia");
-        browser.picture("cluster-stage");
+        browser.saveScreenshot("cluster-stage");
         browser.press(Keys.ESCAPE);
         browser.awaitText("#full", "Tela cheia");
 
         // a command is not given up on when it takes long
-        browser.script("const send = fetch; window.fetch = async (url, options) => {"
+        browser.executeScript("const send = fetch; window.fetch = async (url, options) => {"
                 + "if (url.includes('/api/demo/pause')) await new Promise(done => setTimeout(done, 1600));"
                 + "return send(url, options) }");
         browser.click("[data-node='3'] [data-wish='pause']");
@@ -140,8 +140,8 @@ class PagesFailoverIT extends PagesFixture {
         browser.awaitText("[data-node='2'] .state", "coordena");
         browser.awaitText("[data-node='3'] .state", "coordena");
         assertThat(browser.text("#demo-error")).isEmpty();
-        assertThat(browser.consoleErrors()).isEmpty();
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
     }
 
     @Test
@@ -158,7 +158,7 @@ class PagesFailoverIT extends PagesFixture {
         browser.awaitText("#own-total", "lançamento");
         browser.awaitText("#link", "Conectado");
         cluster.restartAll();
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     /** {@code -Dregente.long=true} lets them type 300 sales, in a minute without servers at the end. */
@@ -169,11 +169,11 @@ class PagesFailoverIT extends PagesFixture {
         int rounds = isLong ? 100 : 12;
         List<String> sellers = List.of(SellerPage.ANA, SellerPage.JOAO, SellerPage.PEDRO);
         SellerPage shop = new SellerPage(browser);
-        browser.phone();
+        browser.emulatePhone();
         shop.logIn(cluster.address(1), sellers.get(0));
         for (String seller : sellers.subList(1, 3)) {
-            browser.openCopy();
-            browser.script("sessionStorage.clear()");
+            browser.duplicateTab();
+            browser.executeScript("sessionStorage.clear()");
             shop.logIn(cluster.address(1), seller);
         }
         browser.switchTab();
@@ -210,7 +210,7 @@ class PagesFailoverIT extends PagesFixture {
         shop.awaitNoneWaiting();
 
         assertThat(recordedToday()).containsExactlyInAnyOrderElementsOf(typed);
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     /** Seller and note of each sale that has a note. */
@@ -218,7 +218,7 @@ class PagesFailoverIT extends PagesFixture {
         SalesClient manager = cluster.client();
         manager.login("56789012345", "demo");
         List<String> found = new ArrayList<>();
-        for (JsonNode sale : manager.sales(new SalesQuery(null, null, null, null, null, null, 500, null))
+        for (JsonNode sale : manager.fetchSales(new SalesQuery(null, null, null, null, null, null, 500, null))
                 .path("sales")) {
             if (sale.has("note")) {
                 found.add(sale.path("seller").asText() + " " + sale.path("note").asText());
@@ -234,7 +234,7 @@ class PagesFailoverIT extends PagesFixture {
         cluster.processes().kill(2);
         cluster.processes().kill(3);
         page.choose("max-atacado");
-        browser.openCopy();
+        browser.duplicateTab();
         for (int tab = 0; tab < 2; tab++) {
             RealCluster.await("the page says that nobody serves", () -> !browser.text("#work-error")
                     .isEmpty());
@@ -248,6 +248,6 @@ class PagesFailoverIT extends PagesFixture {
         browser.switchTab();
         browser.awaitText("#best-store", "Max Atacado Sul");
         assertThat(browser.text("#work-error")).isEmpty();
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 }

@@ -22,7 +22,7 @@ abstract class PagesFixture {
 
     @BeforeEach
     void visit() {
-        browser = Browser.newVisitor("pt-BR");
+        browser = Browser.startFreshSession("pt-BR");
         browser.ignoreErrors(
                 // these tests kill nodes: a failed connection is no error of the page
                 "net::ERR_",
@@ -36,7 +36,7 @@ abstract class PagesFixture {
     void takePictures(String name) {
         if (System.getProperty("regente.pictures") != null) {
             for (int i = 0; i < 2; i++) {
-                browser.picture(name + "-" + browser.script("return document.documentElement.lang"));
+                browser.saveScreenshot(name + "-" + browser.executeScript("return document.documentElement.lang"));
                 browser.click("#language");
             }
         }

@@ -47,7 +47,7 @@ public final class RealCluster implements AutoCloseable {
         if (System.getProperty("regente.olderBuild", "").isEmpty()) {
             arguments.add("--no-rehearsal");
         }
-        servers = new SalesCluster(directory, 3).arguments(id -> arguments);
+        servers = new SalesCluster(directory, 3).withServerOptions(id -> arguments);
     }
 
     /** Starts all nodes and waits until the principal serves and holds the sample data. */
@@ -57,7 +57,7 @@ public final class RealCluster implements AutoCloseable {
 
     /** @param build the class path of a node, asked for at each of its starts */
     static RealCluster start(Path directory, IntFunction<String> build, String... more) throws Exception {
-        return new RealCluster(directory, "http", Trust.ofJava(), more).startProcesses(build);
+        return new RealCluster(directory, "http", Trust.ofDefaultTrustStore(), more).startProcesses(build);
     }
 
     /** Starts servers with HTTPS. The options name their certificates, which {@code trust} accepts. */
@@ -73,9 +73,9 @@ public final class RealCluster implements AutoCloseable {
     static RealCluster inThisProcess(String... more) throws Exception {
         Path parent = Files.createDirectories(Path.of("target", "servers"));
         Path directory = Files.createTempDirectory(parent, "");
-        RealCluster cluster = new RealCluster(directory, "http", Trust.ofJava(), more);
+        RealCluster cluster = new RealCluster(directory, "http", Trust.ofDefaultTrustStore(), more);
         for (int id = 3; id > 0; id--) {
-            String[] words = cluster.servers.arguments(directory, id).toArray(String[]::new);
+            String[] words = cluster.servers.buildServerArguments(directory, id).toArray(String[]::new);
             Thread server = new Thread(() -> Main.main(words), "server-" + id);
             server.setDaemon(true);
             server.start();
@@ -85,7 +85,7 @@ public final class RealCluster implements AutoCloseable {
     }
 
     private RealCluster startProcesses(IntFunction<String> build) throws Exception {
-        servers.jvm(id -> List.of("-Xmx128m", "-cp", build.apply(id)));
+        servers.withJvmOptions(id -> List.of("-Xmx128m", "-cp", build.apply(id)));
         try {
             for (int id = 3; id > 0; id--) {
                 servers.processes().start(id); // the principal first: it need not take over from another
@@ -107,7 +107,7 @@ public final class RealCluster implements AutoCloseable {
             return true;
         });
         // a node that started late may not listen yet, and gets its vote only while both others run
-        await("all nodes may vote", () -> client().status().stream()
+        await("all nodes may vote", () -> client().fetchStatus().stream()
                 .allMatch(view -> view.hasResponded() && !view.cluster().hasNonNull("noVote")));
     }
 
@@ -115,7 +115,7 @@ public final class RealCluster implements AutoCloseable {
     LocalDate sampleDate(int number) throws Exception {
         SalesClient manager = client();
         manager.login("56789012345", "demo");
-        for (JsonNode sale : manager.sales(new SalesQuery(null, null, null, null, null, null, 500, null))
+        for (JsonNode sale : manager.fetchSales(new SalesQuery(null, null, null, null, null, null, 500, null))
                 .path("sales")) {
             if (sale.path("id").asText().equals("demo-" + number)) {
                 return LocalDate.parse(sale.path("date").asText());
@@ -127,7 +127,7 @@ public final class RealCluster implements AutoCloseable {
     /** A client that knows all nodes. */
     public SalesClient client() {
         List<NodeAddress> all = processes().ids().stream().map(this::node).toList();
-        return new SalesClient(new NodeList(all), RetryPolicy.until(LIMIT), Locale.ENGLISH, false, trust);
+        return new SalesClient(new NodeList(all), RetryPolicy.withDeadline(LIMIT), Locale.ENGLISH, false, trust);
     }
 
     /** The nodes' addresses as the option {@code --servers} takes them. */
@@ -144,12 +144,12 @@ public final class RealCluster implements AutoCloseable {
     }
 
     private NodeAddress node(int id) {
-        return new NodeAddress(scheme, "127.0.0.1", servers.port(id));
+        return new NodeAddress(scheme, "127.0.0.1", servers.httpPort(id));
     }
 
     /** The node that reports that it serves. */
     public Optional<Integer> serving() throws Exception {
-        for (NodeStatus view : client().status()) {
+        for (NodeStatus view : client().fetchStatus()) {
             if (view.hasResponded() && view.cluster().path("serving").asBoolean()) {
                 return Optional.of(view.cluster().path("self").asInt());
             }
@@ -167,7 +167,7 @@ public final class RealCluster implements AutoCloseable {
         await("all nodes follow one", () -> {
             Optional<Integer> leader = serving();
             return leader.isPresent()
-                    && client().status().stream()
+                    && client().fetchStatus().stream()
                             .allMatch(view -> view.hasResponded()
                                     && view.cluster().path("leader").asInt() == leader.get());
         });

@@ -77,8 +77,9 @@ class RollingUpgradeIT {
     private static boolean caughtUp(RealCluster cluster, int id) throws Exception {
         SalesClient client = cluster.client();
         int coordinator = cluster.serving().orElseThrow();
-        JsonNode view = client.clusterAt(NodeAddress.parse(cluster.address(coordinator)), Duration.ofMinutes(1));
-        JsonNode own = client.clusterAt(NodeAddress.parse(cluster.address(id)), Duration.ofMinutes(1));
+        JsonNode view =
+                client.fetchClusterViewFrom(NodeAddress.parse(cluster.address(coordinator)), Duration.ofMinutes(1));
+        JsonNode own = client.fetchClusterViewFrom(NodeAddress.parse(cluster.address(id)), Duration.ofMinutes(1));
         long end = 0;
         for (JsonNode node : view.path("nodes")) {
             end = Math.max(end, node.path("lastIndex").asLong());
@@ -90,7 +91,7 @@ class RollingUpgradeIT {
     private static void assertEverySaleOnceOnEveryNode(RealCluster cluster, List<UUID> recorded) throws Exception {
         SalesClient manager = cluster.client();
         manager.login(LUCAS, "demo");
-        JsonNode total = manager.report(new ReportQuery(ReportQuery.Kind.SELLER, JOAO, null, null, null, null));
+        JsonNode total = manager.fetchReport(new ReportQuery(ReportQuery.Kind.SELLER, JOAO, null, null, null, null));
         // Two of the sample sales are João's.
         assertThat(total.path("count").asInt()).isEqualTo(recorded.size() + 2);
         for (int id : cluster.processes().ids()) {
@@ -106,7 +107,7 @@ class RollingUpgradeIT {
     }
 
     private static boolean holds(SalesClient client, NodeAddress node, UUID sale) throws Exception {
-        return client.copyAt(node, "/api/sales/" + sale + "?stale=true", Duration.ofMinutes(1))
+        return client.fetchLocalCopyFrom(node, "/api/sales/" + sale + "?stale=true", Duration.ofMinutes(1))
                 .isPresent();
     }
 
@@ -130,7 +131,7 @@ class RollingUpgradeIT {
                 client.login(JOAO, "demo");
                 while (!ended) {
                     UUID id = UUID.randomUUID();
-                    client.sell(Sale.today(id, "martins-1", "1.00"));
+                    client.recordSale(Sale.datedToday(id, "martins-1", "1.00"));
                     recorded.add(id);
                     Thread.sleep(20);
                 }

@@ -29,7 +29,7 @@ record SellerPage(Browser browser) {
     }
 
     void chooseStore(String id) {
-        browser.script(
+        browser.executeScript(
                 "const store = document.getElementById('store'); store.value = arguments[0];"
                         + "store.dispatchEvent(new Event('change', {bubbles: true}))",
                 id);
@@ -37,7 +37,7 @@ record SellerPage(Browser browser) {
 
     /** Types a sale and clicks, without waiting for anything. */
     void sell(String amount, String note) {
-        browser.script(
+        browser.executeScript(
                 "document.getElementById('amount').value = arguments[0]; document.getElementById('note').value ="
                         + " arguments[1]; document.getElementById('record').click()",
                 amount,
@@ -46,12 +46,12 @@ record SellerPage(Browser browser) {
 
     /** Makes all requests of the page fail, as without a network, until it is loaded again. */
     void cutNetwork() {
-        browser.script("window.fetch = () => Promise.reject(new TypeError('no network'))");
+        browser.executeScript("window.fetch = () => Promise.reject(new TypeError('no network'))");
     }
 
     /** Stops the time after which the last sale can no longer be undone, until the page is loaded again. */
     void holdUndo() {
-        browser.script(
+        browser.executeScript(
                 "const set = setTimeout;"
                         + "window.setTimeout = (run, millis, ...more) => set(millis === 15000 ? () => {} : run, millis, ...more)");
     }
@@ -69,6 +69,6 @@ record SellerPage(Browser browser) {
 
     /** The number of sales that wait on this device, of all persons. */
     long waiting() {
-        return browser.number("Object.keys(localStorage).filter(key => key.startsWith('regente.sale.')).length");
+        return browser.evaluateLong("Object.keys(localStorage).filter(key => key.startsWith('regente.sale.')).length");
     }
 }

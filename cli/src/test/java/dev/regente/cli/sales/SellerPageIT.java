@@ -35,7 +35,7 @@ class SellerPageIT extends PagesFixture {
     /** The amounts of this seller's recorded sales with this note. */
     private static List<String> recorded(String seller, String note) throws Exception {
         List<String> found = new ArrayList<>();
-        for (JsonNode sale : manager.sales(new SalesQuery(null, null, seller, null, null, null, 500, null))
+        for (JsonNode sale : manager.fetchSales(new SalesQuery(null, null, seller, null, null, null, 500, null))
                 .path("sales")) {
             if (sale.path("note").asText().equals(note)) {
                 found.add(sale.path("amount").asText());
@@ -56,31 +56,31 @@ class SellerPageIT extends PagesFixture {
         browser.awaitText("#last", "199,90: registrada.");
         browser.awaitText("#own-sales", "199,90", "camisa <b>azul</b>", "Lojas Martins 2");
         assertThat(browser.text("#own-sales li")).as("when it was typed").containsPattern("\\d\\d:\\d\\d");
-        assertThat(browser.focused()).as("ready for the next sale").isEqualTo("amount");
+        assertThat(browser.focusedElementId()).as("ready for the next sale").isEqualTo("amount");
         assertThat(recorded(SellerPage.ANA, "teclado")).containsExactly("199.90");
-        browser.script("location.reload()");
+        browser.executeScript("location.reload()");
         browser.await("document.getElementById('store')?.value === 'martins-2'");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
     void pageFitsPhoneAndHasNoAccessibilityViolations() {
-        browser.phone();
+        browser.emulatePhone();
         shop.logIn(cluster.address(1), SellerPage.ANA);
         shop.sell("1 50", "telefone");
         browser.awaitText("#sale-error", "O que quer dizer “1 50”?");
         takePictures("sell-phone");
         browser.click("#possible button");
         browser.awaitText("#last", "1,50: registrada.");
-        assertThat(browser.tooWide()).as("sideways scrolling on a phone").isFalse();
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.isTooWide()).as("sideways scrolling on a phone").isFalse();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.click("#own-sales li button");
         browser.awaitText("dialog", "Devolução de uma venda", "1,50");
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.click("dialog button.primary");
         browser.awaitText("#last", "Devolução de R$ 1,50: registrada.");
         browser.awaitText("#own-sales", "devolvida");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     /** What is typed after a question or an error replaces the text that was asked about. */
@@ -93,9 +93,9 @@ class SellerPageIT extends PagesFixture {
             browser.press(unclear, Keys.ENTER);
             browser.await("!document.getElementById('question').hidden");
             browser.press("1,50");
-            assertThat(browser.script("return document.getElementById('amount').value"))
+            assertThat(browser.executeScript("return document.getElementById('amount').value"))
                     .isEqualTo("1,50");
-            browser.script("document.getElementById('amount').value = ''");
+            browser.executeScript("document.getElementById('amount').value = ''");
         }
         browser.press("1,50", Keys.ENTER);
         browser.awaitText("#last", "1,50: registrada.");
@@ -132,14 +132,15 @@ class SellerPageIT extends PagesFixture {
             written.add(text.toString());
         }
         List<String> expected = written.stream()
-                .map(text -> Money.parseTyped(text)
+                .map(text -> Money.normalizeUserInput(text)
                         .map(amount -> amount.replace(',', '.'))
                         .orElse("?"))
                 .toList();
         browser.open(cluster.address(1) + "/sell");
-        browser.script("window.written = arguments[0]", written);
-        assertThat(browser.ask("import('/web/amount.js').then(({readAmount}) => written.map(text => readAmount(text)"
-                        + " ?? '?'))"))
+        browser.executeScript("window.written = arguments[0]", written);
+        assertThat(browser.evaluate(
+                        "import('/web/amount.js').then(({readAmount}) => written.map(text => readAmount(text)"
+                                + " ?? '?'))"))
                 .isEqualTo(expected);
         assertThat(expected).filteredOn(amount -> !amount.equals("?")).hasSizeGreaterThan(2_000);
     }
@@ -149,9 +150,10 @@ class SellerPageIT extends PagesFixture {
         shop.logIn(cluster.address(1), SellerPage.ANA);
         shop.holdUndo();
         // no time passes between the clicks
-        browser.script("document.getElementById('amount').value = '44,40'; document.getElementById('note').value ="
-                + " 'duplo'; const now = performance.now(); performance.now = () => now;"
-                + " for (let i = 0; i < 3; i++) document.getElementById('record').click(); delete performance.now");
+        browser.executeScript(
+                "document.getElementById('amount').value = '44,40'; document.getElementById('note').value ="
+                        + " 'duplo'; const now = performance.now(); performance.now = () => now;"
+                        + " for (let i = 0; i < 3; i++) document.getElementById('record').click(); delete performance.now");
         browser.awaitText("#last", "44,40: registrada.");
         assertThat(browser.text("#sale-error")).isEmpty();
         browser.click("#undo");
@@ -166,7 +168,7 @@ class SellerPageIT extends PagesFixture {
         browser.awaitText("#sales", "duplo", "desfeita");
         assertThat(browser.text("#sales tr")).doesNotContain("devol");
         assertThat(browser.text("#sales tr")).as("when it was typed").containsPattern("\\d\\d:\\d\\d");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -181,7 +183,7 @@ class SellerPageIT extends PagesFixture {
         browser.open(cluster.address(1) + "/sell");
         browser.awaitText("#others", "Uma venda de Ana espera neste aparelho");
         shop.enter(SellerPage.JOAO);
-        assertThat(browser.script("return document.getElementById('product').value"))
+        assertThat(browser.executeScript("return document.getElementById('product').value"))
                 .isEqualTo("");
         shop.sell("1,00", "outra pessoa");
         browser.awaitText("#last", "1,00: registrada.");
@@ -193,19 +195,20 @@ class SellerPageIT extends PagesFixture {
         assertThat(browser.text("#others")).isEmpty();
         assertThat(recorded(SellerPage.ANA, "sem rede")).containsExactly("12.30");
         assertThat(recorded(SellerPage.JOAO, "sem rede")).isEmpty();
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
     void listIsUnknownAfterReloadWithoutNetwork() {
-        browser.phone();
+        browser.emulatePhone();
         shop.logIn(cluster.address(1), SellerPage.ANA);
         shop.sell("6,50", "antes da queda");
         browser.awaitText("#last", "6,50: registrada.");
         // a request fails after ten seconds of attempts, which pass at once here
-        browser.beforeEachPage("window.working = fetch; window.late = 0; const now = performance.now.bind(performance);"
-                + "performance.now = () => now() + late;"
-                + "window.fetch = () => { late += 5000; return Promise.reject(new TypeError('no network')) }");
+        browser.runBeforeEachPage(
+                "window.working = fetch; window.late = 0; const now = performance.now.bind(performance);"
+                        + "performance.now = () => now() + late;"
+                        + "window.fetch = () => { late += 5000; return Promise.reject(new TypeError('no network')) }");
         browser.open(cluster.address(1) + "/sell");
         browser.awaitText("#own-sales", "Esta lista pode estar incompleta");
         browser.click("#language");
@@ -213,27 +216,27 @@ class SellerPageIT extends PagesFixture {
         assertThat(browser.text("#own-sales") + browser.text("#own-total")).doesNotContain("No sale", "0");
         takePictures("sell-unknown");
 
-        browser.script("window.fetch = window.working");
+        browser.executeScript("window.fetch = window.working");
         browser.awaitText("#own-sales", "antes da queda");
         assertThat(browser.text("#own-sales")).doesNotContain("unknown");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
     void paymentMethodComesBeforeRecordOnEachScreen() {
         shop.logIn(cluster.address(1), SellerPage.ANA);
         for (int[] size : new int[][] {{320, 380}, {390, 844}, {667, 375}, {844, 390}}) {
-            browser.phone(size[0], size[1]);
-            browser.script("scrollTo(0, 0)");
-            assertThat(List.of("#amount", "#payment", "#record")).allMatch(browser::inWindow);
+            browser.emulatePhone(size[0], size[1]);
+            browser.executeScript("scrollTo(0, 0)");
+            assertThat(List.of("#amount", "#payment", "#record")).allMatch(browser::isInsideWindow);
             assertThat(
-                            browser.script(
+                            browser.executeScript(
                                     "const [payment, record] = ['payment', 'record'].map(id =>"
                                             + " document.getElementById(id).getBoundingClientRect());"
                                             + "return payment.bottom <= record.top || payment.top < record.bottom && payment.right <= record.left"))
                     .as("above or to the left, at %d px", size[0])
                     .isEqualTo(true);
-            assertThat(browser.tooWide()).isFalse();
+            assertThat(browser.isTooWide()).isFalse();
             takePictures("sell-" + size[0]);
         }
     }
@@ -243,7 +246,7 @@ class SellerPageIT extends PagesFixture {
     void saleStaysInListThatWasLoading() {
         shop.logIn(cluster.address(1), SellerPage.ANA);
         shop.awaitList();
-        browser.script("const send = window.fetch; window.fetch = async (url, options) => {"
+        browser.executeScript("const send = window.fetch; window.fetch = async (url, options) => {"
                 + "const answer = await send(url, options);"
                 + "if (options.method === 'GET' && String(url).includes('/api/sales?')) {"
                 + "  window.isRead = true;"
@@ -255,16 +258,16 @@ class SellerPageIT extends PagesFixture {
         browser.await("window.isRead === true");
         shop.sell("8,76", "enquanto carrega");
         browser.awaitText("#own-sales", "enquanto carrega");
-        browser.script("window.deliver()");
+        browser.executeScript("window.deliver()");
         browser.await("window.isDelivered === true");
         assertThat(browser.text("#own-sales")).contains("enquanto carrega");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
     void refusedSaleIsCorrected() throws Exception {
         shop.logIn(cluster.address(1), SellerPage.ANA);
-        browser.script("document.getElementById('store').append(new Option('Fechada', 'closed-store'))");
+        browser.executeScript("document.getElementById('store').append(new Option('Fechada', 'closed-store'))");
         shop.chooseStore("closed-store");
         shop.sell("33,10", "corrigida");
         browser.awaitText("#last", "33,10: não registrada. Esta loja não existe.");
@@ -293,12 +296,13 @@ class SellerPageIT extends PagesFixture {
     @Test
     void sellsWithoutStorageAndWarns() throws Exception {
         shop.logIn(cluster.address(1), SellerPage.ANA);
-        browser.script("Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError') };"
-                + "window.working = window.fetch");
+        browser.executeScript(
+                "Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError') };"
+                        + "window.working = window.fetch");
         shop.cutNetwork();
         shop.sell("7,00", "sem lugar");
         browser.awaitText("#fragile", "Este navegador não guarda dados");
-        browser.script("window.fetch = window.working");
+        browser.executeScript("window.fetch = window.working");
         browser.awaitText("#last", "7,00: registrada.");
         assertThat(browser.text("#fragile")).isEmpty();
         assertThat(recorded(SellerPage.ANA, "sem lugar")).containsExactly("7.00");

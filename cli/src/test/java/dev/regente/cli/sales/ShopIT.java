@@ -46,7 +46,7 @@ class ShopIT extends PagesFixture {
     /** This field of the recorded sales with this note. */
     private static List<String> recorded(String note, String field) throws Exception {
         List<String> found = new ArrayList<>();
-        for (JsonNode sale : manager.sales(new SalesQuery(null, null, null, null, null, null, 500, null))
+        for (JsonNode sale : manager.fetchSales(new SalesQuery(null, null, null, null, null, null, 500, null))
                 .path("sales")) {
             if (sale.path("note").asText().equals(note)) {
                 found.add(sale.path(field).asText());
@@ -57,7 +57,7 @@ class ShopIT extends PagesFixture {
 
     /** Lets the device's wall clock be off by some days, which {@link #setClock} changes. */
     private void startWithClock(int days) {
-        browser.beforeEachPage(
+        browser.runBeforeEachPage(
                 "const Real = Date; window.shift = " + Duration.ofDays(days).toMillis() + ";"
                         + "window.Date = class extends Real {"
                         + "  constructor(...given) { super(...(given.length ? given : [Real.now() + shift])) }"
@@ -65,20 +65,21 @@ class ShopIT extends PagesFixture {
     }
 
     private void setClock(int days) {
-        browser.script("window.shift = arguments[0]", Duration.ofDays(days).toMillis());
+        browser.executeScript(
+                "window.shift = arguments[0]", Duration.ofDays(days).toMillis());
     }
 
     private Object value(String id) {
-        return browser.script("return document.getElementById(arguments[0]).value", id);
+        return browser.executeScript("return document.getElementById(arguments[0]).value", id);
     }
 
     @Test
     void scannedCodeIsNeverRecordedWithoutQuestion() throws Exception {
         shop.logIn(cluster.address(1), SellerPage.ANA);
         for (String usual : List.of("[]", "[900, 1200, 5000000, 5000000, 5000000]")) {
-            browser.script("localStorage.setItem('regente.usual', arguments[0])", usual);
+            browser.executeScript("localStorage.setItem('regente.usual', arguments[0])", usual);
             browser.type("#note", "leitor");
-            browser.script("document.getElementById('amount').select()");
+            browser.executeScript("document.getElementById('amount').select()");
             browser.focus("#amount");
             for (String code : List.of("7891234567895", "0098765", "012", "78912342", "2000123", "4011", "4011")) {
                 browser.press(code, Keys.ENTER);
@@ -87,7 +88,7 @@ class ShopIT extends PagesFixture {
                 assertThat(browser.count("#possible button")).as(code).isEqualTo(mayBeAmount ? 1 : 0);
             }
         }
-        browser.script("localStorage.removeItem('regente.usual')");
+        browser.executeScript("localStorage.removeItem('regente.usual')");
         shop.sell("789.123,42", "leitor");
         browser.awaitText("#sale-error", "789.123,42 é um valor alto");
         shop.sell("4011", "leitor");
@@ -118,13 +119,13 @@ class ShopIT extends PagesFixture {
         String note = "relógio " + List.of(atFirst, atSale, atSending);
         startWithClock(atFirst);
         shop.logIn(cluster.address(1), SellerPage.ANA);
-        browser.script("window.working = window.fetch");
+        browser.executeScript("window.working = window.fetch");
         shop.cutNetwork();
         setClock(atSale);
         shop.sell("11,00", note);
         browser.awaitText("#clock", "O relógio deste aparelho mudou");
         setClock(atSending);
-        browser.script("window.fetch = window.working");
+        browser.executeScript("window.fetch = window.working");
         browser.awaitText("#last", "11,00: registrada.");
         shop.sell("12,00", note);
         browser.awaitText("#last", "12,00: registrada.");
@@ -132,7 +133,7 @@ class ShopIT extends PagesFixture {
         assertThat(recorded(note, "date")).containsExactly(today.toString(), today.toString());
         assertThat(value("date")).isEqualTo(today.toString());
         assertThat(browser.text("#clock")).isEmpty();
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     /** In a sleep the wall clock goes on, and the monotonic one does not. */
@@ -140,7 +141,7 @@ class ShopIT extends PagesFixture {
     void saleAfterNightsSleepHasNewDate() throws Exception {
         startWithClock(-1);
         // the servers' answers come from yesterday, too
-        browser.beforeEachPage("const send = fetch; window.fetch = async (url, options) => {"
+        browser.runBeforeEachPage("const send = fetch; window.fetch = async (url, options) => {"
                 + "const answer = await send(url, options);"
                 + "if (!shift || options.method !== 'GET' || !url.includes('/api/session')) return answer;"
                 + "const body = await answer.json();"
@@ -157,29 +158,29 @@ class ShopIT extends PagesFixture {
 
     @Test
     void resultStandsBelowAmountAboveKeyboard() {
-        browser.phoneWithKeyboard();
+        browser.emulatePhoneWithKeyboard();
         shop.logIn(cluster.address(1), SellerPage.ANA);
         shop.holdUndo();
         browser.focus("#amount");
         browser.press("78912342", Keys.ENTER);
         browser.awaitText("#sale-error", "código");
-        assertThat(browser.inWindow("#question")).isTrue();
+        assertThat(browser.isInsideWindow("#question")).isTrue();
         String ring = "return getComputedStyle(document.getElementById('amount')).outlineColor";
-        Object ringOfError = browser.script(ring);
+        Object ringOfError = browser.executeScript(ring);
         takePictures("sell-keyboard-question");
         browser.focus("#amount");
         browser.press("19,90", Keys.ENTER);
         browser.awaitText("#last", "19,90: registrada.");
 
-        assertThat(List.of("#amount", "#last", "#undo")).allMatch(browser::inWindow);
-        assertThat(browser.script(ring)).isNotEqualTo(ringOfError);
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(List.of("#amount", "#last", "#undo")).allMatch(browser::isInsideWindow);
+        assertThat(browser.executeScript(ring)).isNotEqualTo(ringOfError);
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.press(Keys.TAB);
-        assertThat(browser.focused()).isEqualTo("product");
+        assertThat(browser.focusedElementId()).isEqualTo("product");
         takePictures("sell-keyboard");
         browser.awaitText("#link", "Conectado");
         assertThat(browser.text("body")).doesNotContainIgnoringCase("cluster").doesNotContain("127.0.0.1");
-        browser.viewport(1280, 720);
+        browser.emulateViewport(1280, 720);
         takePictures("sell-desktop");
     }
 
@@ -189,8 +190,8 @@ class ShopIT extends PagesFixture {
         shop.logIn(cluster.address(1), SellerPage.ANA);
         for (String lost : List.of("Sem conexão", "No connection")) {
             for (int width : List.of(320, 375, 440)) {
-                browser.phone(width, 380);
-                assertThat(browser.script(
+                browser.emulatePhone(width, 380);
+                assertThat(browser.executeScript(
                                 "document.getElementById('link').textContent = arguments[0];"
                                         + "const top = document.querySelector('.top');"
                                         + "return top.offsetHeight < 60 && top.scrollWidth <= arguments[1]",
@@ -205,7 +206,7 @@ class ShopIT extends PagesFixture {
 
     @Test
     void returnNeedsNoMinusKey() throws Exception {
-        browser.phone();
+        browser.emulatePhone();
         shop.logIn(cluster.address(1), SellerPage.ANA);
         browser.click("#returned");
         browser.awaitText("#record", "Devolver");
@@ -236,18 +237,18 @@ class ShopIT extends PagesFixture {
 
         browser.awaitText("#payments", "Pix 4 lançamentos", "73,00", "Não informado");
         assertThat(
-                        browser.ask(
+                        browser.evaluate(
                                 "import('/web/payments.js').then(({paymentLines}) => paymentLines({total: '10', count: 4,"
                                         + " payments: [{name: 'PIX', total: '1.10', count: 1}, {name: 'cheque', total: '3', count: 1},"
                                         + " {name: 'pix', total: '2.20', count: 1}]}).map(line => line.name + ' ' + line.total))"))
                 .isEqualTo(List.of("Não informado 3.70", "Pix 3.30", "cheque 3.00"));
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
     void managersPageOpensOnShopsMonthAndNamesIt() throws Exception {
         startWithClock(-45);
-        browser.viewport(1280, 720);
+        browser.emulateViewport(1280, 720);
         page.logInAt(cluster.address(1) + "/");
 
         browser.awaitText("#period-name", "Este mês: ", today.getDayOfMonth() + " de ", " de " + today.getYear());
@@ -256,9 +257,9 @@ class ShopIT extends PagesFixture {
         assertThat(cluster.sampleDate(9)).isEqualTo(today);
         browser.awaitText("#stores", "Lojas Martins 1");
         takePictures("manager-month");
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.click("#all");
         browser.awaitText("#period-name", "Todas as vendas");
-        assertThat(browser.ask("location.search")).isEqualTo("?period=all");
+        assertThat(browser.evaluate("location.search")).isEqualTo("?period=all");
     }
 }

@@ -91,7 +91,7 @@ class WalkThroughIT {
     private static JsonNode report(ReportQuery query) throws Exception {
         SalesClient client = cluster.client();
         client.login(LUCAS, "demo");
-        return client.report(query);
+        return client.fetchReport(query);
     }
 
     private static JsonNode totalOfJoao() throws Exception {
@@ -365,12 +365,12 @@ class WalkThroughIT {
         RealCluster.await("the watch has begun", () -> output.toString().contains("lidera"));
         SalesClient seller = cluster.client();
         seller.login(JOAO, "demo");
-        seller.sell(Sale.today(UUID.randomUUID(), "martins-1", "12.34"));
+        seller.recordSale(Sale.datedToday(UUID.randomUUID(), "martins-1", "12.34"));
         RealCluster.await("the sale is told", () -> output.toString().contains("Venda: R$ 12,34 em martins-1"));
         cluster.restartAll();
         cluster.killCoordinator();
         RealCluster.await("another node leads", () -> cluster.serving().isPresent());
-        seller.sell(Sale.today(UUID.randomUUID(), "martins-1", "43.21"));
+        seller.recordSale(Sale.datedToday(UUID.randomUUID(), "martins-1", "43.21"));
         RealCluster.await("the next sale is told", () -> output.toString().contains("Venda: R$ 43,21 em martins-1"));
         watching.interrupt();
     }

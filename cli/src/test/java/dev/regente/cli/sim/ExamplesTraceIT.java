@@ -70,25 +70,25 @@ class ExamplesTraceIT {
         }
         assertThat(elected).hasSizeGreaterThanOrEqualTo(leads);
 
-        Browser browser = Browser.newVisitor("en");
-        browser.screen(1600, 950);
+        Browser browser = Browser.startFreshSession("en");
+        browser.resizeWindow(1600, 950);
         browser.open(html.toUri() + "?lang=en"); // files share the stored language
         browser.await("!!window.regente && window.regente.ready");
-        browser.ask("regente.view('events')");
-        assertThat(browser.number("regente.size")).isEqualTo(events.size());
-        assertThat(browser.number("regente.elections().length")).isEqualTo(elected.size());
-        assertThat(browser.number("regente.violations().length")).isZero();
+        browser.evaluate("regente.view('events')");
+        assertThat(browser.evaluateLong("regente.size")).isEqualTo(events.size());
+        assertThat(browser.evaluateLong("regente.elections().length")).isEqualTo(elected.size());
+        assertThat(browser.evaluateLong("regente.violations().length")).isZero();
         int change = changeOfCoordinator(events, elected);
-        browser.ask("regente.select(" + change + ")");
+        browser.evaluate("regente.select(" + change + ")");
         assertThat(browser.text("#event")).contains("n" + node(events, change), "leads with token");
         int from = first(events, events.get(change).get("at").asLong() - BEFORE);
         browser.press("a"); // order by time, which shows how long there was no leader
-        browser.ask("regente.zoomTo(" + (events.size() - 1 - from) + ", " + from + ")");
-        browser.picture("example-" + name);
+        browser.evaluate("regente.zoomTo(" + (events.size() - 1 - from) + ", " + from + ")");
+        browser.saveScreenshot("example-" + name);
         browser.press("l");
         browser.await("document.documentElement.lang === 'pt-BR'");
-        browser.picture("example-" + name + ".pt-BR");
-        assertThat(browser.consoleErrors()).isEmpty();
+        browser.saveScreenshot("example-" + name + ".pt-BR");
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     /** The first event in which another node than before is elected. */

@@ -73,7 +73,7 @@ public final class BullyNominator implements Nominator {
     public void begin() {
         if (phase == Phase.IDLE && confirmation.whyIneligible() == null) {
             phase = Phase.CHECKING;
-            node.startTimer(PRECHECK, node.deadlines().answerNanos());
+            node.startTimer(PRECHECK, node.deadlines().answerTimeoutNanos());
             preVote.begin();
             askHigherNodes();
         }
@@ -88,7 +88,7 @@ public final class BullyNominator implements Nominator {
         for (Roster.Member member : node.roster().members()) {
             if (member.role() == Roster.Role.VOTER
                     && node.roster().outranks(member.id(), node.self())
-                    && confirmation.mayAnswer(member.id())
+                    && confirmation.isWorthAsking(member.id())
                     && !failedNominees.contains(member.id())) {
                 higher.add(member.id());
             }
@@ -112,7 +112,7 @@ public final class BullyNominator implements Nominator {
      */
     private long okDeadlineNanos() {
         boolean allowsForPreVote = node.deadlines().isSlow() && node.settings().staggers();
-        return (allowsForPreVote ? 2 : 1) * node.deadlines().answerNanos();
+        return (allowsForPreVote ? 2 : 1) * node.deadlines().answerTimeoutNanos();
     }
 
     private void startCampaign() {
@@ -154,7 +154,7 @@ public final class BullyNominator implements Nominator {
     }
 
     @Override
-    public void campaignFailed() {
+    public void onCampaignFailed() {
         enterPhase(Phase.IDLE);
         sendCannotToWaitingNodes("campaign-failed");
     }
@@ -162,9 +162,9 @@ public final class BullyNominator implements Nominator {
     // ------------------------------------------------------------------ events
 
     @Override
-    public boolean received(NodeId from, int boot, Body body) {
+    public boolean onMessage(NodeId from, int boot, Body body) {
         if (body instanceof PreCheckAnswer answer) {
-            if (phase == Phase.CHECKING && preVote.count(from, answer)) {
+            if (phase == Phase.CHECKING && preVote.countAnswer(from, answer)) {
                 askHigherNodes();
             }
         } else if (body instanceof Election election) {
@@ -194,7 +194,7 @@ public final class BullyNominator implements Nominator {
         // The higher node may need this node's vote, which a node without a data directory cannot give just after its
         // start.
         long ownWait = confirmation.waitAfterStartNanos();
-        long shortest = ownWait == 0 ? 1 : ownWait + node.deadlines().nomineeNanos();
+        long shortest = ownWait == 0 ? 1 : ownWait + node.deadlines().nomineeTimeoutNanos();
         node.startTimer(COORDINATOR, Math.max(shortest, Math.min(withinNanos, longest)));
     }
 
@@ -226,7 +226,7 @@ public final class BullyNominator implements Nominator {
 
     private void sendAliveToWaitingNodes() {
         long withinNanos =
-                confirmation.ownPreVoteAnswer().barredNanos() + node.deadlines().nomineeNanos();
+                confirmation.ownPreVoteAnswer().barredNanos() + node.deadlines().nomineeTimeoutNanos();
         waitingNodes.forEach((each, asker) -> node.send(each, new Alive(asker.boot(), asker.round(), withinNanos)));
         waitingNodes.clear();
     }
@@ -237,7 +237,7 @@ public final class BullyNominator implements Nominator {
     }
 
     @Override
-    public boolean timerFired(String timer) {
+    public boolean onTimer(String timer) {
         switch (timer) {
             case PRECHECK -> {
                 enterPhase(Phase.IDLE);
@@ -260,7 +260,7 @@ public final class BullyNominator implements Nominator {
     }
 
     @Override
-    public void linkDown(NodeId peer) {
+    public void onLinkDown(NodeId peer) {
         if (phase == Phase.ASKING && unanswered.remove(peer)) {
             campaignIfAllAnswered();
         } else if (phase == Phase.WAITING && peer.equals(awaited)) {
@@ -282,9 +282,9 @@ public final class BullyNominator implements Nominator {
     }
 
     @Override
-    public void fields(StateFields state) {
+    public void saveOrRestoreFields(StateFields state) {
         phase = state.constant("phase", phase);
-        preVote.fields(state);
+        preVote.saveOrRestoreFields(state);
         state.nodes("asked", unanswered);
         awaited = state.node("stronger", awaited);
         state.byNode(
@@ -293,6 +293,6 @@ public final class BullyNominator implements Nominator {
                 waitingNodes,
                 (rec, asker) -> rec.with("boot", asker.boot()).with("round", asker.round()),
                 rec -> new Asker(rec.integer("boot"), rec.num("round")));
-        failedNominees.fields(state);
+        failedNominees.saveOrRestoreFields(state);
     }
 }

@@ -214,7 +214,7 @@ public final class ClassicBully extends ClassicKernel {
     }
 
     @Override
-    protected void fields(StateFields state) {
+    protected void saveOrRestoreFields(StateFields state) {
         Roster members = state.value("roster", roster, Roster::toValue, Roster::fromValue);
         if (!state.saving()) {
             setRoster(members);

@@ -40,7 +40,7 @@ final class Admission {
          * Called when this disk may vote from now on. {@code promisedTerm} is the highest term in which other nodes may
          * have voted, or 0 if none has voted.
          */
-        void admitted(long promisedTerm);
+        void onAdmitted(long promisedTerm);
 
         /** Called when a peer's disk was replaced. The votes and acknowledgements of the old disk no longer count. */
         void onDiskReplaced(NodeId peer);
@@ -93,17 +93,17 @@ final class Admission {
     }
 
     /** Returns whether this node may vote and acknowledge. */
-    boolean admitted() {
-        return voter.record().disk().admitted() || !node.enforces(Rule.MUTE_WHEN_NEW);
+    boolean isAdmitted() {
+        return voter.termRecord().disk().admitted() || !node.enforces(Rule.MUTE_WHEN_NEW);
     }
 
     /** Returns whether this disk was restored from an older copy, and has not been admitted since. */
-    boolean isReturned() {
-        return voter.record().disk().returned();
+    boolean isRestoredFromCopy() {
+        return voter.termRecord().disk().returned();
     }
 
     private boolean isNonVoting() {
-        return node.votes() && !admitted();
+        return node.hasVote() && !isAdmitted();
     }
 
     /**
@@ -111,24 +111,25 @@ final class Admission {
      * {@code ExplanationSentences} matches them by pattern, and turns them into sentences for people.
      */
     String findNonVotingReason() {
-        NodeId shownBy = voter.record().conflicts().staleBy();
+        NodeId shownBy = voter.termRecord().conflicts().staleBy();
         if (shownBy != null) {
             return "its disk is stale: it was old or empty at a start, and " + shownBy + " has later members. Only this"
                     + " node has what it accepted since then, under tokens up to " + voter.promisedTerm()
                     + ". Save that, move the data directory away, and run node replace";
         }
-        if (!diskProblem.isEmpty() && node.votes()) {
+        if (!diskProblem.isEmpty() && node.hasVote()) {
             return diskProblem;
         }
         if (replacing && awaitsMembers()) {
-            return "replaces a lost disk, and its peers list it as " + (node.votes() ? "the only voter" : "an observer")
+            return "replaces a lost disk, and its peers list it as "
+                    + (node.hasVote() ? "the only voter" : "an observer")
                     + ": waits for a call of a member; if none comes, give the present members as its peers. A "
                     + "cluster of one node starts with an empty directory, without replace";
         }
         if (!isNonVoting()) {
             return null;
         }
-        if (isReturned()) {
+        if (isRestoredFromCopy()) {
             TreeSet<NodeId> silent = new TreeSet<>(listOtherVotersExcept(accepted.keySet()));
             return "its data directory returned from a copy and may be older than what it has promised: waits for the"
                     + " records of " + silent + "; if one of them is lost for good, replace that node";
@@ -165,10 +166,10 @@ final class Admission {
      * that could accept its disk.
      */
     private boolean awaitsMembers() {
-        if (node.votes()) {
-            return node.otherVoters().isEmpty() && !isReturned();
+        if (node.hasVote()) {
+            return node.otherVoters().isEmpty() && !isRestoredFromCopy();
         }
-        return voter.record().configuration() == null && !follower.isFollowing();
+        return voter.termRecord().configuration() == null && !follower.isFollowing();
     }
 
     private List<NodeId> listOtherVotersExcept(Collection<NodeId> nodes) {
@@ -176,15 +177,15 @@ final class Admission {
     }
 
     void start() {
-        replacing = !admitted() && (replacing || voter.record().disk().replacing());
-        if (replacing && node.votes()) {
+        replacing = !isAdmitted() && (replacing || voter.termRecord().disk().replacing());
+        if (replacing && node.hasVote()) {
             requestReplacement();
         }
-        if (isReturned()) {
+        if (isRestoredFromCopy()) {
             node.explain(Explanation.NON_VOTING, "reason", findNonVotingReason());
-            replaceIfAccepted();
+            completeReplacementIfAccepted();
         }
-        admitIfKnown();
+        admitIfPeersKnowThisDisk();
         scheduleRetry();
     }
 
@@ -192,8 +193,8 @@ final class Admission {
     void onMembersChanged() {
         // The field and the stored flag differ when an observer with a replaced or restored disk turns out to be a
         // voter.
-        if (isNonVoting() && replacing != voter.record().disk().replacing()) {
-            replace(forced);
+        if (isNonVoting() && replacing != voter.termRecord().disk().replacing()) {
+            startReplacement(forced);
         }
     }
 
@@ -205,11 +206,11 @@ final class Admission {
 
     /** Repeats the requests to voters that have not answered, because a message may have been lost. */
     void retry() {
-        if (!admitted()) {
+        if (!isAdmitted()) {
             if (replacing) {
                 requestReplacement();
                 // Check again, because the voter that has not answered may have been removed from the cluster.
-                replaceIfAccepted();
+                completeReplacementIfAccepted();
             } else {
                 listOtherVotersExcept(knowThisDisk).forEach(this::sendGreeting);
             }
@@ -239,8 +240,9 @@ final class Admission {
 
     private void sendGreeting(NodeId peer, boolean wantsAnswer) {
         boolean follows = follower.isFollowing();
-        long known = voter.record().disk().peers().findIdentity(peer);
-        boolean isNew = (isNonVoting() && !isReturned()) || (known != 0 && known == founders.getOrDefault(peer, 0L));
+        long known = voter.termRecord().disk().peers().findIdentity(peer);
+        boolean isNew =
+                (isNonVoting() && !isRestoredFromCopy()) || (known != 0 && known == founders.getOrDefault(peer, 0L));
         node.send(
                 peer,
                 new Greeting(
@@ -254,7 +256,10 @@ final class Admission {
 
     /** Evaluates what the greeting of a peer says about this disk. */
     void handleGreeting(NodeId from, Greeting greeting) {
-        if (!isNonVoting() || isReturned() || !node.otherVoters().contains(from) || greeting.knownIdentity() == 0) {
+        if (!isNonVoting()
+                || isRestoredFromCopy()
+                || !node.otherVoters().contains(from)
+                || greeting.knownIdentity() == 0) {
             return;
         }
         if (greeting.knownIdentity() == node.identity()) {
@@ -263,27 +268,27 @@ final class Admission {
             if (greeting.isNew()) {
                 alsoNew.add(from);
             }
-            admitIfKnown();
+            admitIfPeersKnowThisDisk();
         } else if (knowAnotherDisk.add(from)) {
             node.explain(Explanation.NON_VOTING, "reason", findNonVotingReason());
             if (node.settings().keepsNothing() && greeting.knownIdentity() < 0) {
                 // The peer knows an earlier process of this node that had no disk, so no operator is needed.
-                replace(false);
+                startReplacement(false);
             }
         }
     }
 
-    private void admitIfKnown() {
+    private void admitIfPeersKnowThisDisk() {
         boolean canFormCluster = alsoNew.size() + 1 >= node.quorum() && !(replacing && awaitsMembers());
         boolean knownToAll = !replacing && knowThisDisk.containsAll(node.otherVoters());
-        if (isNonVoting() && !isReturned() && knowAnotherDisk.isEmpty() && (canFormCluster || knownToAll)) {
+        if (isNonVoting() && !isRestoredFromCopy() && knowAnotherDisk.isEmpty() && (canFormCluster || knownToAll)) {
             if (canFormCluster) {
                 alsoNew.forEach(each -> founders.put(each, peers.findIdentity(each)));
             }
             if (voter.isCopy()) {
                 // The copy was made before the first vote, but the original disk may have voted since.
-                requestOwnVotes();
-                replaceIfAccepted();
+                requestRecordsOfOwnVotes();
+                completeReplacementIfAccepted();
             } else {
                 replacing = false;
                 voter.admit();
@@ -295,21 +300,21 @@ final class Admission {
     private void announceAdmission(long promisedTerm) {
         node.stopTimer(RETRY);
         node.connectedPeers().forEach(this::sendGreeting);
-        listener.admitted(promisedTerm);
+        listener.onAdmitted(promisedTerm);
     }
 
     // ------------------------------------------------------------------ replacing, the new disk's side
 
     /** Starts to replace the earlier disk of this node, which is lost for good according to an operator. */
-    void replace(boolean force) {
-        if (!node.votes() && !admitted() && !node.started()) {
+    void startReplacement(boolean force) {
+        if (!node.hasVote() && !isAdmitted() && !node.isStarted()) {
             // The settings list this node as an observer, but the lost disk may have become a voter since.
             replacing = true;
             forced = force;
             return;
         }
         if (!isNonVoting()) {
-            if (!node.started()) {
+            if (!node.isStarted()) {
                 node.explain(Explanation.NOTHING_TO_REPLACE);
             }
             node.publish(
@@ -321,7 +326,7 @@ final class Admission {
         voter.markReplacing();
         requestReplacement();
         scheduleRetry();
-        replaceIfAccepted();
+        completeReplacementIfAccepted();
     }
 
     private void requestReplacement() {
@@ -339,11 +344,11 @@ final class Admission {
         if (!replacing || !isForThisDisk || known == null || known == identity) {
             return;
         }
-        Configuration members = voter.record().configuration();
+        Configuration members = voter.termRecord().configuration();
         boolean isAsAdded = members != null
                 && members.member(from).filter(each -> each.identity() == known).isPresent();
-        if (isReturned() || isAsAdded) {
-            replacePeer(from, identity);
+        if (isRestoredFromCopy() || isAsAdded) {
+            replacePeerDisk(from, identity);
         }
     }
 
@@ -352,7 +357,7 @@ final class Admission {
         if (replacing && isForThisDisk && node.otherVoters().contains(from)) {
             accepted.put(from, answer.promisedTerm());
             longestLeaseNanos = Math.max(longestLeaseNanos, answer.leaseNanos());
-            replaceIfAccepted();
+            completeReplacementIfAccepted();
         }
     }
 
@@ -360,7 +365,7 @@ final class Admission {
         if (answer.toBoot() != node.boot()) {
             return;
         }
-        if (answer.reason().equals(ReplaceRefused.RETURNED) && node.votes() && (admitted() || !replacing)) {
+        if (answer.reason().equals(ReplaceRefused.RETURNED) && node.hasVote() && (isAdmitted() || !replacing)) {
             handleRestoredDisk(from);
         } else if (replacing) {
             node.explain("replace-refused", "by", from, "reason", answer.reason());
@@ -371,7 +376,7 @@ final class Admission {
     private void handleRestoredDisk(NodeId toldBy) {
         node.explain(ElectionKernel.RETURNED_FROM_COPY, "toldBy", toldBy, "promised", voter.promisedTerm());
         listener.onVoteLost();
-        requestOwnVotes();
+        requestRecordsOfOwnVotes();
     }
 
     /**
@@ -380,7 +385,10 @@ final class Admission {
      */
     void handleRunningClone(NodeId toldBy) {
         // The peer repeats its report for as long as both processes run.
-        if (node.started() && node.votes() && admitted() && !node.otherVoters().isEmpty()) {
+        if (node.isStarted()
+                && node.hasVote()
+                && isAdmitted()
+                && !node.otherVoters().isEmpty()) {
             giveUpVote(toldBy, 0);
         }
     }
@@ -391,7 +399,7 @@ final class Admission {
      */
     boolean handleSuperseded(NodeId from, ReplaceRefused refusal) {
         // A peer of release 0.5.0 or earlier sends no boot number.
-        boolean isReturned = refusal.reason().equals(ReplaceRefused.RETURNED) && node.votes() && admitted();
+        boolean isReturned = refusal.reason().equals(ReplaceRefused.RETURNED) && node.hasVote() && isAdmitted();
         if (refusal.toBoot() != node.boot() || (refusal.parseUsedBoot() == 0 && !isReturned)) {
             return false;
         }
@@ -407,36 +415,36 @@ final class Admission {
         // The other process may have voted after these answers were given.
         accepted.clear();
         alsoLost.clear();
-        forced &= !isReturned();
-        replacing |= isReturned();
-        if (replacing && node.votes()) {
+        forced &= !isRestoredFromCopy();
+        replacing |= isRestoredFromCopy();
+        if (replacing && node.hasVote()) {
             requestReplacement();
             scheduleRetry();
-            replaceIfAccepted();
+            completeReplacementIfAccepted();
         } else {
             node.connectedPeers().forEach(this::sendGreeting);
         }
     }
 
     /** Asks all other voters for the votes that a newer version of this disk may have given. */
-    private void requestOwnVotes() {
-        voter.markReturned();
+    private void requestRecordsOfOwnVotes() {
+        voter.markRestoredFromCopy();
         replacing = true;
         requestReplacement();
         scheduleRetry();
     }
 
-    private void replaceIfAccepted() {
+    private void completeReplacementIfAccepted() {
         if (!isNonVoting() || awaitsMembers()) {
             return;
         }
         if (replacing && (knowsEveryTerm() || (forced && accepted.size() + 1 >= node.quorum()))) {
             replacing = false;
             // If no other voter has answered, nobody knows this node's lost votes, so skip far ahead of them.
-            long alone = isReturned() && accepted.isEmpty() ? voter.promisedTerm() + TermRecord.Disk.LEAP : 0;
+            long alone = isRestoredFromCopy() && accepted.isEmpty() ? voter.promisedTerm() + TermRecord.Disk.LEAP : 0;
             long highestPromise = accepted.values().stream().reduce(alone, Math::max);
             knowAnotherDisk.clear();
-            voter.admitAbove(
+            voter.admitWithVotesAboveTerm(
                     highestPromise, Math.max(longestLeaseNanos, node.settings().barrierNanos()));
             announceAdmission(highestPromise);
         }
@@ -457,8 +465,8 @@ final class Admission {
                 && (node.settings().keepsNothing() || accepted.size() + node.quorum() > voters);
     }
 
-    void replacePeer(NodeId peer, long identity) {
-        peers.replace(peer, identity);
+    void replacePeerDisk(NodeId peer, long identity) {
+        peers.replaceDisk(peer, identity);
         listener.onDiskReplaced(peer);
     }
 
@@ -468,20 +476,20 @@ final class Admission {
      */
     void handleLostDisk(NodeId from, boolean isNewDisk, long identity) {
         if (isNewDisk) {
-            replacePeer(from, identity);
+            replacePeerDisk(from, identity);
         }
         accepted.remove(from);
         if (alsoLost.add(from) && replacing) {
             // The other node must know this disk before either of them can be admitted.
             outbox.send(from, new ReplaceRequest());
         }
-        replaceIfAccepted();
+        completeReplacementIfAccepted();
     }
 
     // ------------------------------------------------------------------ state
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         state.nodes("knownTo", knowThisDisk);
         state.nodes("newToo", alsoNew);
         state.byNode("formedWith", "with", "identity", founders);

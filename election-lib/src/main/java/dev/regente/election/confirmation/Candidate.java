@@ -60,11 +60,11 @@ final class Candidate {
         return highestTerm;
     }
 
-    Release release() {
+    Release lastRelease() {
         return release;
     }
 
-    void setRelease(Release lastRelease) {
+    void setLastRelease(Release lastRelease) {
         release = lastRelease;
     }
 
@@ -87,7 +87,7 @@ final class Candidate {
     void start(long leadTerm) {
         end();
         voter.applyRelease(release);
-        long barred = voter.barredNanosForOwnCampaign();
+        long barred = voter.remainingBarrierNanosForOwnCampaign();
         if (barred > 0) {
             waitingForBarrier = true;
             node.host().explain(voter.addBarrierDetails(Explanation.of("waits-for-barrier"), barred));
@@ -99,7 +99,7 @@ final class Candidate {
         long seen = node.enforces(Rule.ABOVE_ALL_SEEN) ? highestTerm : 0;
         term = Math.max(Math.max(seen, leadTerm), voter.promisedTerm()) + 1;
         voter.voteForSelf(term);
-        node.startTimer(DEADLINE, node.deadlines().campaignNanos());
+        node.startTimer(DEADLINE, node.deadlines().campaignTimeoutNanos());
         if (!node.enforces(Rule.OWN_PROMISE_FIRST)) {
             grantedBy.add(node.self());
             requestVotes();
@@ -198,10 +198,10 @@ final class Candidate {
             barredUntilNanos.put(from, node.now() + refusal.barredNanos());
             // Wait for barriers only for a limited time, because a healthy leader keeps renewing them, and only a new
             // pre-vote would reveal that leader.
-            long wanted = refusal.barredNanos() + node.deadlines().campaignNanos();
+            long wanted = refusal.barredNanos() + node.deadlines().campaignTimeoutNanos();
             long latest = startedNanos
                     + node.settings().barrierNanos()
-                    + node.deadlines().nomineeNanos();
+                    + node.deadlines().nomineeTimeoutNanos();
             node.startTimer(DEADLINE, Math.max(1, Math.min(wanted, latest - node.now())));
             scheduleRetry();
             return false;
@@ -236,7 +236,7 @@ final class Candidate {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         term = state.number("term", term);
         startedNanos = state.number("startedNanos", startedNanos);
         waitingForBarrier = state.flag("waitingForBarrier", waitingForBarrier);
@@ -246,7 +246,7 @@ final class Candidate {
         state.byNode("barred", "barred", "untilNanos", barredUntilNanos);
     }
 
-    void saveOrRestoreObserved(StateFields state) {
+    void saveOrRestoreHighestTermAndRelease(StateFields state) {
         highestTerm = state.number("highestTerm", highestTerm);
         release = saveOrRestoreRelease(state, release);
     }

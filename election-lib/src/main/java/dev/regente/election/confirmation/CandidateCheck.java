@@ -69,7 +69,7 @@ final class CandidateCheck {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         eligible = state.flag("eligible", eligible);
         applicationReason = state.text("whyIneligible", applicationReason);
         steppedDown = state.flag("standingDown", steppedDown);

@@ -80,7 +80,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
     private final class AdmissionListener implements Admission.Listener {
         @Override
-        public void admitted(long promisedTerm) {
+        public void onAdmitted(long promisedTerm) {
             roles.observeTerm(promisedTerm);
             if (roles.maySeekLeader()) {
                 roles.preVotes.sendDelayedYes();
@@ -92,7 +92,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         @Override
         public void onDiskReplaced(NodeId peer) {
             roles.discardVotes(peer);
-            roles.nominator.diskReplaced(peer);
+            roles.nominator.onDiskReplaced(peer);
         }
 
         @Override
@@ -132,8 +132,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     }
 
     /** The voter's record in memory, which may not be on disk yet. */
-    public TermRecord record() {
-        return voter.record();
+    public TermRecord termRecord() {
+        return voter.termRecord();
     }
 
     /** Returns whether a write has failed. This node then gives no vote until it is restarted (R1). */
@@ -142,13 +142,13 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     }
 
     /** Returns whether this disk may vote: see rule R13. */
-    public boolean admitted() {
-        return admission.admitted();
+    public boolean isAdmitted() {
+        return admission.isAdmitted();
     }
 
     /** Returns why this voter is non-voting (R13), or null if it may vote or is not a voter. */
-    public String whyMute() {
-        return node.started() ? admission.findNonVotingReason() : null;
+    public String findNonVotingReason() {
+        return node.isStarted() ? admission.findNonVotingReason() : null;
     }
 
     /** Returns why this node may not be a candidate, or null if it may. */
@@ -160,8 +160,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
      * Returns the identity of the disk from which this node accepts messages of {@code peer} (R13); 0 if none is known
      * yet, or if this node or the peer does not vote.
      */
-    public long knownIdentity(NodeId peer) {
-        Long known = node.votes() && node.roster().votes(peer) ? peers.findIdentity(peer) : null;
+    public long findAcceptedDiskIdentity(NodeId peer) {
+        Long known = node.hasVote() && node.roster().votes(peer) ? peers.findIdentity(peer) : null;
         return known == null ? 0 : known;
     }
 
@@ -174,7 +174,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
      * Returns the voters that must store the present members before the leader can change them again; empty if a
      * majority has.
      */
-    public Set<NodeId> awaitedForChange() {
+    public Set<NodeId> findVotersAwaitedForChange() {
         return roles.members.findAwaitedVoters();
     }
 
@@ -184,8 +184,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     }
 
     /** Returns the identity of the known disk of {@code peer}, even if that peer has no vote; 0 if no disk is known. */
-    public long knownDisk(NodeId peer) {
-        return voter.record().disk().peers().findIdentity(peer);
+    public long findKnownDiskIdentity(NodeId peer) {
+        return voter.termRecord().disk().peers().findIdentity(peer);
     }
 
     /** Returns whether this disk is stale, so that the node has left the election (R15). */
@@ -212,7 +212,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         String mute = admission.findNonVotingReason();
         long waitNanos = voter.waitAfterStartNanos(nowNanos);
         if (mute == null && waitNanos > 0) {
-            mute = "it has no disk, so it waits one lease after its start: " + LocalNode.millis(waitNanos) + " ms more";
+            mute = "it has no disk, so it waits one lease after its start: " + LocalNode.toMillis(waitNanos)
+                    + " ms more";
         }
         if (mute != null) {
             NodeId known = follower.knownLeader();
@@ -223,12 +224,12 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         String why = eligibility.whyIneligible();
         Leader leader = roles.leader;
         if (leader.holdsToken()) {
-            long remaining = LocalNode.millis(leader.leadEndNanos() - nowNanos);
+            long remaining = LocalNode.toMillis(leader.leaseEndNanos() - nowNanos);
             Explanation leads = Explanation.of("leads", "token", leader.token(), "remainingMillis", remaining);
             return why == null ? leads : leads.with("mayNotLeadAgain", why);
         }
         if (follower.isFollowing()) {
-            long heard = LocalNode.millis(nowNanos - follower.lastHeardNanos());
+            long heard = LocalNode.toMillis(nowNanos - follower.lastHeardNanos());
             Explanation follows = Explanation.of("follows", "leader", follower.leader(), "term", follower.term())
                     .with("heardMillisAgo", heard);
             return why == null ? follows : follows.with("mayNotLead", why);
@@ -274,14 +275,14 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
                 .map(TermRecord::fromValue)
                 .orElseGet(() -> TermRecord.createEmpty(node.self(), identity));
         if (restored.copy() != last.disk().copy() && node.enforces(Rule.MUTE_WHEN_RETURNED)) {
-            last = last.with(last.disk().returned(restored.copy()));
+            last = last.with(last.disk().asRestoredFromCopy(restored.copy()));
         }
         TermRecord.Disk disk = last.disk();
         Invariant.check(
                 disk.self().equals(node.self()),
                 "own-record",
                 "the stored votes belong to node " + disk.self() + ", but this node is " + node.self());
-        node.setBoot(disk.identity(), disk.boot() + 1);
+        node.setIdentityAndBootNumber(disk.identity(), disk.boot() + 1);
         roles.observeTerm(last.promisedTerm());
         voter.start(last);
         roles.members.start();
@@ -291,7 +292,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     public void durable(long ticket, Host<ElectionMessage> host) {
         roles.members.onDurable(ticket);
         outbox.onDurable(ticket).forEach(this::perform);
-        if (node.started()) {
+        if (node.isStarted()) {
             roles.countVotes();
             roles.countAcks();
         }
@@ -334,7 +335,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     public void linkUp(NodeId peer, Host<ElectionMessage> host) {
         node.connectedPeers().add(peer);
         historyCheck.forget(peer);
-        if (node.started()) {
+        if (node.isStarted()) {
             messages.sendGreeting(peer);
             roles.onPeerConnected();
         }
@@ -351,7 +352,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         if (peer.equals(follower.leader()) && follower.isFollowing()) {
             roles.suspectLeader("connection-closed");
         }
-        roles.nominator.linkDown(peer);
+        roles.nominator.onLinkDown(peer);
     }
 
     @Override
@@ -374,13 +375,13 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             }
             case LeadershipTransfers.DRAIN -> transfers.onConsentTimeout();
             case Leader.HEARTBEAT -> roles.sendHeartbeats();
-            case Leader.AT_RISK -> roles.leader.warnOfLeadEnd();
+            case Leader.AT_RISK -> roles.leader.warnOfLeaseEnd();
             case Leader.LEAD_END -> roles.onLeaseTimer();
             case Candidate.VOTE_AGAIN -> roles.continueCampaign();
             case Candidate.DEADLINE -> roles.onCampaignTimeout();
             case PreferredLeaderTakeover.HOLD_DOWN -> roles.takeover.onHoldDownEnded(eligibility.whyIneligible());
             case PreferredLeaderTakeover.PROBE -> roles.takeover.onProbeTimeout();
-            default -> roles.nominator.timerFired(timer);
+            default -> roles.nominator.onTimer(timer);
         }
     }
 
@@ -403,7 +404,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         } else if (ask instanceof ElectionAsk.TermFloor floor) {
             roles.raiseTermFloor(floor.term());
         } else if (ask instanceof ElectionAsk.Replace replace) {
-            admission.replace(replace.force());
+            admission.startReplacement(replace.force());
         } else if (ask instanceof ElectionAsk.ClockGap gap) {
             handleClockGap(gap.nanos());
         } else if (ask instanceof ElectionAsk.Expired expired) {
@@ -416,7 +417,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             String refused = roles.members.startChange(change.members());
             node.publish(new ElectionNotice.ChangeEnded(refused == null ? "" : refused));
         } else if (ask instanceof ElectionAsk.TellMembers tell) {
-            if (node.started() && !historyCheck.isStale()) {
+            if (node.isStarted() && !historyCheck.isStale()) {
                 roles.members.sendConfiguration(tell.peer());
             }
         } else if (ask instanceof ElectionAsk.Session session) {
@@ -439,7 +440,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         admission.setDiskProblem(reason);
         if (!reason.isEmpty()) {
             roles.resign(Reason.STORAGE_FAILED);
-        } else if (node.started()) {
+        } else if (node.isStarted()) {
             roles.startNomination();
         }
     }
@@ -447,9 +448,9 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     private void setEligible(ElectionAsk.Eligible request) {
         boolean wasEligible = eligibility.isEligible();
         eligibility.setEligible(request);
-        if (node.started() && request.eligible() && !wasEligible) {
+        if (node.isStarted() && request.eligible() && !wasEligible) {
             roles.startNomination();
-        } else if (node.started() && !request.eligible()) {
+        } else if (node.isStarted() && !request.eligible()) {
             roles.becomeIneligible();
         }
     }
@@ -460,7 +461,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
      * refuses other candidates only last longer, which is safe.
      */
     private void handleClockGap(long nanos) {
-        node.explain("clock-gap", "millis", LocalNode.millis(nanos), "led", roles.leader.holdsToken());
+        node.explain("clock-gap", "millis", LocalNode.toMillis(nanos), "led", roles.leader.holdsToken());
         if (node.settings().isLeased() && roles.leader.isSendingHeartbeats()) {
             roles.resign(Reason.CLOCK_GAP);
         }
@@ -473,7 +474,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         } else if (!roster.couldBeLedWith(peer)) {
             node.explain("ignored-member", "peer", peer, "reason", "nobody-could-lead");
         } else if (!roster.member(peer.id()).equals(peer)) {
-            node.update(peer);
+            node.updateMember(peer);
             if (follower.isFollowing()) {
                 roles.takeover.restart();
             }
@@ -484,27 +485,27 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
     @Override
     public Value save() {
-        return StateFields.save("election", this::fields);
+        return StateFields.save("election", this::saveOrRestoreFields);
     }
 
     @Override
     public void restore(Value state) {
-        StateFields.restore(state, this::fields);
+        StateFields.restore(state, this::saveOrRestoreFields);
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    private void fields(StateFields state) {
-        node.fields(state);
+    private void saveOrRestoreFields(StateFields state) {
+        node.saveOrRestoreFields(state);
         closed = state.flag("closed", closed);
-        state.part("peers", peers::fields);
-        state.part("admission", admission::fields);
-        state.part("voter", voter::fields);
-        state.part("handOffs", transfers::fields);
-        roles.fields(state);
-        historyCheck.fields(state);
+        state.part("peers", peers::saveOrRestoreFields);
+        state.part("admission", admission::saveOrRestoreFields);
+        state.part("voter", voter::saveOrRestoreFields);
+        state.part("handOffs", transfers::saveOrRestoreFields);
+        roles.saveOrRestoreFields(state);
+        historyCheck.saveOrRestoreFields(state);
         // This field is saved only after a change, so that recorded runs keep their fingerprints.
         if (state.optional("members", roles.members.hasState())) {
-            state.part("members", roles.members::fields);
+            state.part("members", roles.members::saveOrRestoreFields);
         } else {
             roles.members.clear();
         }

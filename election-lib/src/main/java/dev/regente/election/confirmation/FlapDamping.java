@@ -88,7 +88,7 @@ final class FlapDamping {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         leader = state.node("leader", leader);
         leadStartNanos = state.number("firstNanos", leadStartNanos);
         lastHeardNanos = state.number("lastNanos", lastHeardNanos);

@@ -117,7 +117,7 @@ public final class Follower {
     }
 
     /** Follows a leader that other nodes report, although its heartbeats do not reach this node. */
-    public void followByHearsay(NodeId otherLeader, long otherTerm) {
+    public void followReportedLeader(NodeId otherLeader, long otherTerm) {
         if (otherTerm >= term && !otherLeader.equals(node.self())) {
             leader = otherLeader;
             term = otherTerm;
@@ -152,7 +152,7 @@ public final class Follower {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    public void fields(StateFields state) {
+    public void saveOrRestoreFields(StateFields state) {
         leader = state.node("leader", leader);
         term = state.number("term", term);
         hearsay = state.flag("hearsay", hearsay);

@@ -77,7 +77,7 @@ final class Leader {
         return token;
     }
 
-    long leadEndNanos() {
+    long leaseEndNanos() {
         return leadEndNanos;
     }
 
@@ -108,7 +108,7 @@ final class Leader {
         handOffTarget = target;
     }
 
-    long leadDurationNanos() {
+    long timeAsLeaderNanos() {
         return node.now() - leadStartNanos;
     }
 
@@ -130,7 +130,7 @@ final class Leader {
         acks.clear();
         votersInHigherTerm.clear();
         if (!node.enforces(Rule.ACKS_BEFORE_ACTIVE)) {
-            activate(node.now() + leadNanos());
+            activate(node.now() + leaseDurationNanos());
         }
         sendHeartbeats();
     }
@@ -187,7 +187,7 @@ final class Leader {
             return false;
         }
         earlierAcks.add(from);
-        long until = stampNanos + leadNanos();
+        long until = stampNanos + leaseDurationNanos();
         if (earlierAcks.size() < node.quorum() || until - node.now() <= 0) {
             return false;
         }
@@ -217,7 +217,7 @@ final class Leader {
      * Returns how long the voter {@code id} has acknowledged heartbeats without an interruption as long as the timeout;
      * 0 if it is silent now.
      */
-    long followingNanos(NodeId id) {
+    long timeAsFollowerNanos(NodeId id) {
         return hasRecentAck(id) ? node.now() - followingSince.getOrDefault(id, node.now()) : 0;
     }
 
@@ -255,7 +255,7 @@ final class Leader {
         }
         Arrays.sort(ages, 0, counted);
         int position = node.enforces(Rule.QTH_NEWEST_STAMP) ? node.quorum() : 1;
-        long until = now - ages[position - 1] + leadNanos();
+        long until = now - ages[position - 1] + leaseDurationNanos();
         if (until - now <= 0) {
             return false;
         }
@@ -271,9 +271,9 @@ final class Leader {
         return false;
     }
 
-    private long leadNanos() {
+    private long leaseDurationNanos() {
         boolean isFullLease = node.settings().isLeased() && !node.enforces(Rule.DRIFT_OFF_THE_LEASE);
-        return isFullLease ? node.settings().barrierNanos() : node.settings().leadNanos();
+        return isFullLease ? node.settings().barrierNanos() : node.settings().leadershipValidityNanos();
     }
 
     private void activate(long until) {
@@ -296,10 +296,10 @@ final class Leader {
         node.publish(new ElectionNotice.LeadUntil(token, until));
         long left = until - node.now();
         node.startTimer(LEAD_END, left);
-        node.startTimer(AT_RISK, Math.max(1, left - leadNanos() / 3));
+        node.startTimer(AT_RISK, Math.max(1, left - leaseDurationNanos() / 3));
     }
 
-    void warnOfLeadEnd() {
+    void warnOfLeaseEnd() {
         if (holdsToken() && node.enforces(Rule.EARLY_WARNING)) {
             node.publish(new ElectionNotice.AtRisk(token, leadEndNanos));
         }
@@ -363,7 +363,7 @@ final class Leader {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         leadTerm = state.number("leadTerm", leadTerm);
         ended = state.flag("over", ended);
         token = state.number("token", token);

@@ -50,14 +50,15 @@ final class LeadershipTransfers {
     void handleRequest(NodeId from, int boot, HandOffRequest request) {
         String why = findRefusalReason(from, request.term());
         if (why == null && node.enforces(Rule.DAMPED_RETURN)) {
-            long wait = roles.damping.remainingWaitNanos(from, leader.followingNanos(from), leader.leadDurationNanos());
-            why = wait > 0 ? "held-down for " + LocalNode.millis(wait) + " ms more" : null;
+            long wait = roles.damping.remainingWaitNanos(
+                    from, leader.timeAsFollowerNanos(from), leader.timeAsLeaderNanos());
+            why = wait > 0 ? "held-down for " + LocalNode.toMillis(wait) + " ms more" : null;
         }
         if (why != null) {
             node.explain("keeps-the-lead", "asked-by", from, "reason", why);
             node.send(from, new HandOffDeclined(boot, request.term(), why));
         } else {
-            askOrHandOff(from);
+            requestConsentOrHandOff(from);
         }
     }
 
@@ -68,11 +69,11 @@ final class LeadershipTransfers {
     void offerToBestFollower() {
         NodeId target = findBestFollower();
         if (target != null) {
-            askOrHandOff(target);
+            requestConsentOrHandOff(target);
         }
     }
 
-    private void askOrHandOff(NodeId target) {
+    private void requestConsentOrHandOff(NodeId target) {
         if (node.settings().drains()) {
             leader.setHandOffTarget(target);
             node.startTimer(DRAIN, DRAIN_TIMEOUTS * node.settings().timeoutNanos());
@@ -143,7 +144,7 @@ final class LeadershipTransfers {
         if (target != null && target.equals(leader.handOffTarget())) {
             leader.setHandOffTarget(null);
             node.stopTimer(DRAIN);
-            node.send(target, new HandOffDeclined(peers.boot(target), leader.leadTerm(), reason));
+            node.send(target, new HandOffDeclined(peers.newestBootNumber(target), leader.leadTerm(), reason));
         }
     }
 
@@ -161,7 +162,7 @@ final class LeadershipTransfers {
         NodeId successor = findBestFollower();
         if (successor != null && node.enforces(Rule.END_LEASE_BEFORE_HANDOFF)) {
             long term = leader.leadTerm();
-            roles.endLead(Reason.CLOSED);
+            roles.endLeadership(Reason.CLOSED);
             sendHandOff(term, successor);
         } else {
             roles.resign(Reason.CLOSED);
@@ -182,7 +183,7 @@ final class LeadershipTransfers {
     private void handOff(NodeId target) {
         long term = leader.leadTerm();
         if (node.enforces(Rule.END_LEASE_BEFORE_HANDOFF)) {
-            roles.endLead(Reason.HANDED_OFF);
+            roles.endLeadership(Reason.HANDED_OFF);
             roles.follower.startLeaderTimeout();
             Heir heir = sendHandOff(term, target);
             // This node is a voter too, and may vote for the successor now that its own leadership has ended.
@@ -199,7 +200,7 @@ final class LeadershipTransfers {
      */
     private Heir sendHandOff(long term, NodeId successor) {
         long nextTerm = Math.max(roles.candidate.highestTerm(), voter.promisedTerm()) + 1;
-        Heir heir = new Heir(successor, peers.boot(successor), nextTerm);
+        Heir heir = new Heir(successor, peers.newestBootNumber(successor), nextTerm);
         node.send(successor, new HandOff(term, nextTerm));
         for (NodeId each : node.roster().ids()) {
             if (!each.equals(node.self()) && !each.equals(successor)) {
@@ -227,7 +228,7 @@ final class LeadershipTransfers {
             return;
         }
         roles.observeTerm(handOff.nextTerm() - 1);
-        roles.candidate.setRelease(new Release(from, term));
+        roles.candidate.setLastRelease(new Release(from, term));
         follower.suspectLeader("handed-off");
         roles.takeover.stop();
         roles.nominator.stop();
@@ -247,11 +248,11 @@ final class LeadershipTransfers {
     }
 
     private boolean isConnected(Heir heir) {
-        return node.connectedPeers().contains(heir.node()) && peers.boot(heir.node()) == heir.boot();
+        return node.connectedPeers().contains(heir.node()) && peers.newestBootNumber(heir.node()) == heir.boot();
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         leader.setHandOffTarget(state.node("wanted", leader.handOffTarget()));
         state.nodes("unfit", ineligible);
     }

@@ -79,7 +79,7 @@ final class MembershipHistoryCheck {
 
     /** Returns whether this disk is stale: the node takes no part any more. */
     boolean isStale() {
-        return voter.record().conflicts().staleBy() != null;
+        return voter.termRecord().conflicts().staleBy() != null;
     }
 
     /** Returns whether this node ignores all messages of the peer, except for its configuration. */
@@ -106,7 +106,7 @@ final class MembershipHistoryCheck {
                 || !(isStranger
                         || knowAnotherDisk.contains(from)
                         || isOfEarlierCluster(message)
-                        || mayBeLeftOver(from, message));
+                        || mayPredateRestore(from, message));
     }
 
     // ------------------------------------------------------------------ messages
@@ -131,7 +131,7 @@ final class MembershipHistoryCheck {
         Verdict verdict = before == null || mayHaveChanged ? classify(from, message, id, theirs) : before;
         if (verdict == Verdict.SAME) {
             ignored.remove(from);
-            endLeadIfOvertaken(from, message, theirs);
+            resignIfMembersAreOutdated(from, message, theirs);
             return true;
         }
         // A newer configuration alone is no proof, because its sender may be left over from before a restore. If the
@@ -146,7 +146,7 @@ final class MembershipHistoryCheck {
         }
         // Answer a configuration with this node's own only once, or the two nodes would answer each other for ever.
         boolean mayBeStale = verdict == Verdict.BEHIND || verdict == Verdict.FORKED;
-        if (mayBeStale && node.started() && (theirs == null || before == null)) {
+        if (mayBeStale && node.isStarted() && (theirs == null || before == null)) {
             roles.members.sendConfiguration(from);
         }
         return false;
@@ -161,7 +161,7 @@ final class MembershipHistoryCheck {
             }
         } else if (restored && !isOfEarlierCluster(message)) {
             // Store this now: an observer will accept the new disk, and then no longer report the old one.
-            voter.storeConflicts(voter.record().conflicts().withEarlierDisk(message.identity()));
+            voter.storeConflicts(voter.termRecord().conflicts().withEarlierDisk(message.identity()));
         } else if (hasVote()) {
             knowAnotherDisk.add(from);
         }
@@ -186,19 +186,19 @@ final class MembershipHistoryCheck {
         }
         Configuration mine = roles.members.current();
         Configuration.Id own = roles.members.id();
-        boolean isAlone = hasVote() && node.votes() && node.otherVoters().isEmpty();
+        boolean isAlone = hasVote() && node.hasVote() && node.otherVoters().isEmpty();
         boolean isUnknownThere = knowAnotherDisk.contains(from);
         Optional<Fork> fork = mine == null || theirs == null ? Optional.empty() : Fork.detect(mine, theirs);
         if (fork.isPresent()) {
             boolean forgot =
                     isUnknownThere ? isAlone : node.self().equals(fork.get().soleVoter());
-            return forgot && !mayBeLeftOver(from, message) ? Verdict.PROVES_STALE : Verdict.FORKED;
+            return forgot && !mayPredateRestore(from, message) ? Verdict.PROVES_STALE : Verdict.FORKED;
         }
-        long ahead = id.changes() - own.changes();
+        long ahead = id.changeCount() - own.changeCount();
         if (ahead > 0 && isAlone) {
             // Only this node could have made the next change.
             boolean isProven = !restored || extractKnownDisk(message.body()) == node.identity();
-            return isProven && !mayBeLeftOver(from, message) ? Verdict.PROVES_STALE : Verdict.MAY_BE_AHEAD;
+            return isProven && !mayPredateRestore(from, message) ? Verdict.PROVES_STALE : Verdict.MAY_BE_AHEAD;
         }
         boolean hasLaterTerm = own.term() > id.term() || roles.leader.leadTerm() >= id.term();
         if (ahead > 1 && (hasLaterTerm || (isUnknownThere && roles.follower.isFollowing()))) {
@@ -231,9 +231,9 @@ final class MembershipHistoryCheck {
      * Resigns if this node leads with the support of outdated disks, although later leaders have changed the members.
      * Such a leadership would never end by itself if the real leader is not among the members that this node knows.
      */
-    private void endLeadIfOvertaken(NodeId from, ElectionMessage message, @Nullable Configuration theirs) {
+    private void resignIfMembersAreOutdated(NodeId from, ElectionMessage message, @Nullable Configuration theirs) {
         if (theirs != null
-                && theirs.id().changes() > roles.members.id().changes() + 1
+                && theirs.id().changeCount() > roles.members.id().changeCount() + 1
                 && !node.roster().contains(from)
                 && roles.leader.isLeader(node.now())
                 && mayAdopt(from, message)) {
@@ -242,18 +242,18 @@ final class MembershipHistoryCheck {
     }
 
     private boolean hasVote() {
-        return voter.record().disk().admitted();
+        return voter.termRecord().disk().admitted();
     }
 
     private boolean isOfEarlierCluster(ElectionMessage message) {
-        return restored && voter.record().conflicts().earlierDisks().contains(message.identity());
+        return restored && voter.termRecord().conflicts().earlierDisks().contains(message.identity());
     }
 
     /**
      * Returns whether the sender may belong to the cluster from before the restore, although it knows this disk: a node
      * without a vote accepts any disk, and its message about the earlier one may have been lost.
      */
-    private boolean mayBeLeftOver(NodeId from, ElectionMessage message) {
+    private boolean mayPredateRestore(NodeId from, ElectionMessage message) {
         boolean votesThere = message.body() instanceof NewMembers news
                 && news.members().voters().contains(from);
         return restored && !votesThere && !node.roster().votes(from);
@@ -272,7 +272,8 @@ final class MembershipHistoryCheck {
 
     private void stopAsStale(NodeId shownBy) {
         roles.resign(Reason.SUPERSEDED);
-        voter.storeConflicts(new Conflicts(shownBy, voter.record().conflicts().earlierDisks()));
+        voter.storeConflicts(
+                new Conflicts(shownBy, voter.termRecord().conflicts().earlierDisks()));
         roles.follower.suspectLeader("stale-disk");
         explainIfStale();
     }
@@ -282,7 +283,7 @@ final class MembershipHistoryCheck {
             node.explain(
                     Explanation.STALE_DISK,
                     "shownBy",
-                    voter.record().conflicts().staleBy(),
+                    voter.termRecord().conflicts().staleBy(),
                     "term",
                     voter.promisedTerm());
         }
@@ -294,7 +295,7 @@ final class MembershipHistoryCheck {
      * Saves or restores this part of the kernel's state. Each field is saved only if it is set, so that recorded runs
      * keep their fingerprints.
      */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         restored = state.optional("restored", restored) && state.flag("restored", restored);
         if (state.optional("knowAnotherDisk", !knowAnotherDisk.isEmpty())) {
             state.nodes("knowAnotherDisk", knowAnotherDisk);

@@ -85,7 +85,7 @@ final class Outbox {
     }
 
     /** Queues a step for the kernel to perform as soon as all earlier writes are durable. */
-    void step(Next step) {
+    void enqueueStep(Next step) {
         if (isDurable(lastTicket)) {
             ready.add(step);
         } else {
@@ -126,7 +126,7 @@ final class Outbox {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         lastTicket = state.number("lastTicket", lastTicket);
         durableTicket = state.number("durableTicket", durableTicket);
         state.items("waiting", waiting, Outbox::toValue, Outbox::fromValue);

@@ -23,7 +23,7 @@ record PeerDisks(
         String why = null;
         if (known != null && isNewDisk && peers.hasRecentMessage(from)) {
             why = "the old disk still speaks";
-        } else if (!admission.admitted() && !admission.isReturned()) {
+        } else if (!admission.isAdmitted() && !admission.isRestoredFromCopy()) {
             why = "is new itself";
             admission.handleLostDisk(from, isNewDisk, identity);
         }
@@ -34,14 +34,14 @@ record PeerDisks(
         }
         if (isNewDisk) {
             node.explain("replaced", "node", from);
-            admission.replacePeer(from, identity);
+            admission.replacePeerDisk(from, identity);
         } else if (boot >= TermRecord.Disk.LEAP) {
-            handleReturnedDisk(from, boot);
+            handleRestoredDisk(from, boot);
         }
-        long lease = voter.record().leaseNanos();
+        long lease = voter.termRecord().leaseNanos();
         // If this node's own disk was restored, it may lack the newest votes. Their terms are less than LEAP above the
         // stored term.
-        long promised = voter.promisedTerm() + (admission.isReturned() ? TermRecord.Disk.LEAP : 0);
+        long promised = voter.promisedTerm() + (admission.isRestoredFromCopy() ? TermRecord.Disk.LEAP : 0);
         outbox.send(from, new ReplaceAccepted(identity, boot, promised, lease));
     }
 
@@ -49,7 +49,7 @@ record PeerDisks(
      * Handles the request of a known disk that was restored from a copy. Only a restore makes the boot number (the
      * count of starts) so high.
      */
-    private void handleReturnedDisk(NodeId from, int boot) {
+    private void handleRestoredDisk(NodeId from, int boot) {
         if (peers.recordReadmissionRequest(from, boot)) {
             node.publish(new ElectionNotice.DiskReturned(from));
         }

@@ -66,7 +66,7 @@ final class PeerMessages {
         if (!historyCheck.checkAndAccept(from, message)) {
             return;
         }
-        if (!node.started()) {
+        if (!node.isStarted()) {
             node.explain("ignored-while-starting", "from", from);
             return;
         }
@@ -106,7 +106,7 @@ final class PeerMessages {
         if (body instanceof ReplaceAccepted accepted) {
             admission.learnDiskOf(from, message.identity(), accepted);
         }
-        boolean isNewBoot = message.boot() > peers.boot(from);
+        boolean isNewBoot = message.boot() > peers.newestBootNumber(from);
         if (!peers.acceptSender(from, message)) {
             if (body instanceof Greeting && peers.isOfEarlierBoot(from, message)) {
                 disks.sendRestoredDiskNotice(from, message.boot());
@@ -187,12 +187,12 @@ final class PeerMessages {
             roles.handleRelease(from, preVote.release());
             roles.stagger.onPreVote(from, preVote);
             if (preVote.round() >= 0) {
-                roles.nominator.preVoteReceived(from);
+                roles.nominator.onPreVote(from);
             }
             roles.preVotes.answer(
                     from, boot, preVote, roles.maySeekLeader() && admission.findNonVotingReason() == null);
         } else if (body instanceof Vote vote) {
-            roles.nominator.voteRequested(from);
+            roles.nominator.onVoteRequest(from);
             roles.handleVote(from, boot, vote);
         } else if (body instanceof VoteGranted granted) {
             roles.candidate.addGrant(from, granted.term());
@@ -230,7 +230,7 @@ final class PeerMessages {
                 node.deadlines().recordPreVoteAnswer(from, answer);
             }
         }
-        if (!roles.nominator.received(from, boot, body)) {
+        if (!roles.nominator.onMessage(from, boot, body)) {
             node.explain("ignored-message", "type", body.type(), "from", from);
         }
     }
@@ -267,7 +267,7 @@ final class PeerMessages {
 
     private void handleHeartbeat(NodeId from, int boot, Heartbeat beat) {
         roles.observeTerm(beat.term());
-        if (node.votes() && admission.findNonVotingReason() == null && voter.waitAfterStartNanos(node.now()) == 0) {
+        if (node.hasVote() && admission.findNonVotingReason() == null && voter.waitAfterStartNanos(node.now()) == 0) {
             if (!voter.handleHeartbeat(from, boot, beat, roles.whyIneligible() == null)) {
                 return;
             }
@@ -276,7 +276,7 @@ final class PeerMessages {
             return;
         }
         if (roles.leader.isSendingHeartbeats()) {
-            roles.endLead(Reason.SUPERSEDED);
+            roles.endLeadership(Reason.SUPERSEDED);
         }
         if (beat.active()) {
             roles.followLeader(from, beat.term());

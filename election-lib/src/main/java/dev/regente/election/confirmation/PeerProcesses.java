@@ -84,7 +84,7 @@ final class PeerProcesses {
      */
     boolean checkAndAccept(NodeId from, ElectionMessage message) {
         Long session = sessions.get(from);
-        KnownDisks known = voter.record().disk().peers();
+        KnownDisks known = voter.termRecord().disk().peers();
         if (session == null || (known.has(from) && known.findIdentity(from) != message.identity())) {
             return true;
         }
@@ -116,14 +116,14 @@ final class PeerProcesses {
         if (returns && sender.boot() > returnedBoot) {
             // Store the boot number, because the answer lets the copy vote, and the original must stay superseded even
             // after this node restarts.
-            voter.storeReturnedBoot(from, sender.identity(), sender.boot());
+            voter.storeRestoredBoot(from, sender.identity(), sender.boot());
             answered.put(from, session);
         }
         return true;
     }
 
     private void refuse(NodeId peer, int boot, int newestBoot) {
-        int returnedBoot = voter.record().disk().peers().findRestoredBoot(peer);
+        int returnedBoot = voter.termRecord().disk().peers().findRestoredBoot(peer);
         node.send(
                 peer, ReplaceRefused.forSupersededProcess(boot, Math.max(newestBoot, addRestartReserve(returnedBoot))));
     }
@@ -138,7 +138,7 @@ final class PeerProcesses {
     }
 
     /** Saves the state only if the host reports sessions, so that recorded runs keep their fingerprints. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         if (state.optional("sessions", !sessions.isEmpty())) {
             state.byNode("sessions", "of", "number", sessions);
             state.byNode("newestProcesses", "of", newest, (rec, it) -> it.addTo(rec), PeerProcess::of);

@@ -43,13 +43,13 @@ final class Peers {
     }
 
     /** Returns the newest boot number that was received from {@code peer}, 0 if none was. */
-    int boot(NodeId peer) {
+    int newestBootNumber(NodeId peer) {
         return boots.getOrDefault(peer, 0);
     }
 
     /** Returns the identity of the known disk of {@code peer}, or null. */
     Long findIdentity(NodeId peer) {
-        KnownDisks known = voter.record().disk().peers();
+        KnownDisks known = voter.termRecord().disk().peers();
         return known.has(peer) ? known.findIdentity(peer) : null;
     }
 
@@ -61,13 +61,13 @@ final class Peers {
         Long known = findIdentity(from);
         if (known == null || known != message.identity()) {
             // An observer counts no votes, and is not asked when the disk of a voter is replaced.
-            if (known != null && node.votes() && node.enforces(Rule.KNOWN_IDENTITY)) {
+            if (known != null && node.hasVote() && node.enforces(Rule.KNOWN_IDENTITY)) {
                 node.explain("ignored-stranger", "from", from, "reason", "another-disk");
                 return false;
             }
-            replace(from, message.identity());
+            replaceDisk(from, message.identity());
         }
-        if (message.boot() < boot(from)) {
+        if (message.boot() < newestBootNumber(from)) {
             node.explain("ignored-earlier-life", "from", from, "boot", message.boot());
             return false;
         }
@@ -83,7 +83,7 @@ final class Peers {
     }
 
     /** Accepts the disk {@code identity} in place of the known disk of node {@code id}. */
-    void replace(NodeId id, long identity) {
+    void replaceDisk(NodeId id, long identity) {
         boots.remove(id);
         lastHeardNanos.remove(id);
         identityWriteTickets.put(id, voter.storeIdentity(id, identity));
@@ -95,7 +95,7 @@ final class Peers {
      */
     boolean isOfEarlierBoot(NodeId from, ElectionMessage message) {
         Long known = findIdentity(from);
-        return known != null && known == message.identity() && message.boot() < boot(from);
+        return known != null && known == message.identity() && message.boot() < newestBootNumber(from);
     }
 
     /** Stops counting a peer that has forgotten a vote, until it requests readmission. */
@@ -122,7 +122,7 @@ final class Peers {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         state.nodes("links", node.connectedPeers());
         state.byNode("boots", "of", boots, (rec, boot) -> rec.with("number", boot), rec -> rec.integer("number"));
         state.byNode("heardNanos", "of", "number", lastHeardNanos);
@@ -143,6 +143,6 @@ final class Peers {
         } else {
             returnedBoots.clear();
         }
-        processes.fields(state);
+        processes.saveOrRestoreFields(state);
     }
 }

@@ -51,7 +51,7 @@ final class PreVotes {
         boolean follows = !leads && follower.isFollowing();
         NodeId known = leads ? node.self() : follows ? follower.leader() : null;
         long term = leads ? leader.leadTerm() : follows ? follower.term() : 0;
-        return new PreCheckAnswer(boot, round, yes, known, term, voter.barredNanos(to), voter.promisedTerm());
+        return new PreCheckAnswer(boot, round, yes, known, term, voter.remainingBarrierNanos(to), voter.promisedTerm());
     }
 
     /** Sends a yes to all nodes that got a no. */
@@ -66,7 +66,7 @@ final class PreVotes {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         state.byNode(
                 "waiting",
                 "asked",

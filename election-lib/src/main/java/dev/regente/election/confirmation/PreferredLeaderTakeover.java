@@ -134,7 +134,7 @@ final class PreferredLeaderTakeover {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         requestDue = state.flag("due", requestDue);
         probeNumber = state.number("probe", probeNumber);
         state.nodes("answered", answered);

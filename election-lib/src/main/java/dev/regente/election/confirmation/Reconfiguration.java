@@ -52,7 +52,7 @@ final class Reconfiguration {
     /** Returns the present configuration; null if the members are still those in the settings. */
     @Nullable
     Configuration current() {
-        return voter.record().configuration();
+        return voter.termRecord().configuration();
     }
 
     Configuration.Id id() {
@@ -64,8 +64,8 @@ final class Reconfiguration {
     void start() {
         Configuration current = current();
         if (current != null) {
-            node.setMembers(current.roster(node.self()));
-            node.setStored(current.id());
+            node.setMembers(current.toRoster(node.self()));
+            node.setStoredConfiguration(current.id());
             announce(current);
         }
     }
@@ -88,7 +88,7 @@ final class Reconfiguration {
     void onDurable(long durableTicket) {
         if (ticket != 0 && ticket <= durableTicket) {
             ticket = 0;
-            node.setStored(id());
+            node.setStoredConfiguration(id());
             if (leader.isSendingHeartbeats()) {
                 sendConfigurationToAll();
             }
@@ -102,7 +102,8 @@ final class Reconfiguration {
         Configuration current = current();
         if (current != null && ticket == 0) {
             node.send(
-                    peer, new NewMembers(current, voter.record().disk().peers().findIdentity(peer)));
+                    peer,
+                    new NewMembers(current, voter.termRecord().disk().peers().findIdentity(peer)));
         }
     }
 
@@ -129,7 +130,7 @@ final class Reconfiguration {
                 && next.members().equals(now.members());
         ticket = voter.storeConfiguration(keepsHistory ? next.with(now.history()) : next);
         storedBy.clear();
-        node.setMembers(next.roster(node.self()));
+        node.setMembers(next.toRoster(node.self()));
         for (Configuration.Member each : next.members()) {
             boolean isNewVoter = each.votes() && !(before.contains(each.id()) && before.votes(each.id()));
             // This node may have missed that the member was removed, and added again with another disk.
@@ -154,12 +155,13 @@ final class Reconfiguration {
         if (!added.id().equals(node.self())) {
             Long known = peers.findIdentity(added.id());
             if (known == null || known != added.identity()) {
-                peers.replace(added.id(), added.identity());
+                peers.replaceDisk(added.id(), added.identity());
             }
-        } else if (added.identity() == node.identity() && !voter.record().disk().admitted()) {
+        } else if (added.identity() == node.identity()
+                && !voter.termRecord().disk().admitted()) {
             if (voter.isCopy()) {
                 // The copy was made while this node was an observer, but the original disk may have voted since.
-                voter.markReturned();
+                voter.markRestoredFromCopy();
             } else {
                 voter.admit();
             }
@@ -244,7 +246,8 @@ final class Reconfiguration {
         try {
             changed = now == null
                     ? new Configuration(leader.leadTerm(), 0, identified)
-                    : now.next(leader.leadTerm(), identified, voter.record().collectRemovedMembers());
+                    : now.createNextVersion(
+                            leader.leadTerm(), identified, voter.termRecord().collectRemovedMembers());
         } catch (IllegalArgumentException e) {
             return e.getMessage();
         }
@@ -281,7 +284,7 @@ final class Reconfiguration {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         ticket = state.number("ticket", ticket);
         state.nodes("storedBy", storedBy);
     }

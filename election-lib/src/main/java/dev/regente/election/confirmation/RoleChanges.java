@@ -102,7 +102,7 @@ final class RoleChanges implements Nominator.Confirmation {
      * lasted.
      */
     private void onLeaderActive() {
-        candidate.setRelease(null);
+        candidate.setLastRelease(null);
         stagger.stop();
         node.stopTimer(RETRY);
         node.startTimer(STABLE, 2 * node.settings().timeoutNanos());
@@ -123,7 +123,7 @@ final class RoleChanges implements Nominator.Confirmation {
 
     /** Ends the wait after a start early, if all voters have sent greetings and none of them follows a leader. */
     void endStartGraceIfAllGreeted() {
-        if (node.started()
+        if (node.isStarted()
                 && eligibility.findNonVotingReason() == null
                 && follower.nodesWithoutLeader().containsAll(node.otherVoters())
                 && !follower.isFollowing()) {
@@ -170,7 +170,7 @@ final class RoleChanges implements Nominator.Confirmation {
      */
     void handleRelease(NodeId sender, Release release) {
         if (release != null && follower.isFollowing(release.leader(), release.term())) {
-            candidate.setRelease(release);
+            candidate.setLastRelease(release);
             if (sender.equals(release.leader())) {
                 suspectLeader("released");
             } else {
@@ -196,7 +196,7 @@ final class RoleChanges implements Nominator.Confirmation {
             nominator.begin();
         } else {
             node.explain("cannot-stand", "reason", why);
-            if (node.votes()) {
+            if (node.hasVote()) {
                 follower.startLeaderTimeout();
             }
         }
@@ -220,7 +220,7 @@ final class RoleChanges implements Nominator.Confirmation {
     public void backOff(String reason) {
         long longest = longestBackOffNanos();
         failures++;
-        node.explain("backs-off", "reason", reason, "mostMillis", LocalNode.millis(longest));
+        node.explain("backs-off", "reason", reason, "mostMillis", LocalNode.toMillis(longest));
         node.host().startTimer(RETRY, node.settings().timeoutNanos() / 4, longest);
     }
 
@@ -256,7 +256,7 @@ final class RoleChanges implements Nominator.Confirmation {
 
     /** Handles the VOTE of another node. */
     void handleVote(NodeId from, int boot, Vote vote) {
-        if (!node.votes()) {
+        if (!node.hasVote()) {
             return;
         }
         // The successor that a resigning leader names may be no member in this node's configuration.
@@ -303,7 +303,7 @@ final class RoleChanges implements Nominator.Confirmation {
     private void giveWayTo(NodeId other) {
         node.explain("gives-way", "to", other);
         if (leader.isSendingHeartbeats()) {
-            endLead(Reason.SUPERSEDED);
+            endLeadership(Reason.SUPERSEDED);
         }
         endCandidacy();
         node.stopTimer(Follower.LEADER_SILENT);
@@ -339,7 +339,7 @@ final class RoleChanges implements Nominator.Confirmation {
             if (won) {
                 leader.end(Reason.QUORUM_LOST);
             }
-            nominator.campaignFailed();
+            nominator.onCampaignFailed();
             backOff(reason);
         } else if (won) {
             // The new term did not become active. The old token stays valid until its lease expires.
@@ -373,7 +373,7 @@ final class RoleChanges implements Nominator.Confirmation {
                 Candidate.DEADLINE,
                 node.settings().timeoutNanos() + node.settings().barrierNanos());
         members.stampWithTerm(term);
-        leader.beginWonTerm(term, candidate.release());
+        leader.beginWonTerm(term, candidate.lastRelease());
         if (leader.token() == term) {
             // The term is active already only if the rule ACKS_BEFORE_ACTIVE is off.
             handleActivation();
@@ -445,7 +445,7 @@ final class RoleChanges implements Nominator.Confirmation {
         leader.addVoterInHigherTerm(voterId);
         if (!leader.canReachQuorum()) {
             if (leader.holdsToken()) {
-                endLead(Reason.SUPERSEDED);
+                endLeadership(Reason.SUPERSEDED);
                 follower.startLeaderTimeout();
             } else {
                 onCampaignFailed("superseded");
@@ -470,7 +470,7 @@ final class RoleChanges implements Nominator.Confirmation {
         if (members.shouldAdopt(newer)) {
             members.install(newer);
             endCandidacy();
-            if (node.started()) {
+            if (node.isStarted()) {
                 startNomination();
             }
         }
@@ -483,13 +483,13 @@ final class RoleChanges implements Nominator.Confirmation {
         if (leader.isExpired() && !node.enforces(Rule.HEARTBEATS_STOP)) {
             leader.revoke(Reason.QUORUM_LOST);
         } else if (leader.isExpired()) {
-            endLead(Reason.QUORUM_LOST);
+            endLeadership(Reason.QUORUM_LOST);
             follower.startLeaderTimeout();
         }
     }
 
     /** Ends the leadership, or the won term, for good. */
-    void endLead(Reason reason) {
+    void endLeadership(Reason reason) {
         boolean led = leader.holdsToken();
         candidate.end();
         leader.end(reason);
@@ -512,7 +512,7 @@ final class RoleChanges implements Nominator.Confirmation {
         candidate.end();
         nominator.stop();
         if (leader.isSendingHeartbeats()) {
-            endLeadAndNotify(reason);
+            endLeadershipAndNotify(reason);
             follower.startLeaderTimeout();
         }
     }
@@ -520,15 +520,15 @@ final class RoleChanges implements Nominator.Confirmation {
     /** Gives up the leadership, because this node cannot vote any more (rule R1). */
     void onStorageFailure() {
         if (leader.isSendingHeartbeats()) {
-            endLeadAndNotify(Reason.STORAGE_FAILED);
+            endLeadershipAndNotify(Reason.STORAGE_FAILED);
         }
         candidate.end();
         nominator.stop();
     }
 
-    private void endLeadAndNotify(Reason reason) {
+    private void endLeadershipAndNotify(Reason reason) {
         long term = leader.leadTerm();
-        endLead(reason);
+        endLeadership(reason);
         node.sendToAll(new Resigned(term, null));
     }
 
@@ -561,7 +561,7 @@ final class RoleChanges implements Nominator.Confirmation {
 
     @Override
     public void sendPreVotes(long round) {
-        node.sendToVoters(new PreCheck(round, candidate.release()));
+        node.sendToVoters(new PreCheck(round, candidate.lastRelease()));
     }
 
     @Override
@@ -575,35 +575,38 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     @Override
-    public void followByHearsay(NodeId other, long term) {
-        follower.followByHearsay(other, term);
+    public void followReportedLeader(NodeId other, long term) {
+        follower.followReportedLeader(other, term);
     }
 
     // ------------------------------------------------------------------ state
 
     /** Saves or restores the state. The names must not change: recorded runs contain them. */
-    void fields(StateFields state) {
-        state.part("preChecks", preVotes::fields);
+    void saveOrRestoreFields(StateFields state) {
+        state.part("preChecks", preVotes::saveOrRestoreFields);
         state.part("watch", follower::saveOrRestoreStartGrace);
-        state.part("following", follower::fields);
+        state.part("following", follower::saveOrRestoreFields);
         state.part("standing", this::saveOrRestoreCandidate);
-        state.part("candidacy", candidate::fields);
-        state.part("tenure", leader::fields);
-        state.part("preempting", takeover::fields);
-        state.part("damping", damping::fields);
-        stagger.fields(state);
+        state.part("candidacy", candidate::saveOrRestoreFields);
+        state.part("tenure", leader::saveOrRestoreFields);
+        state.part("preempting", takeover::saveOrRestoreFields);
+        state.part("damping", damping::saveOrRestoreFields);
+        stagger.saveOrRestoreFields(state);
         state.value(
-                "nominator", nominator, each -> StateFields.save(each.name(), each::fields), this::restoreNominator);
+                "nominator",
+                nominator,
+                each -> StateFields.save(each.name(), each::saveOrRestoreFields),
+                this::restoreNominator);
     }
 
     private Nominator restoreNominator(Value saved) {
-        StateFields.restore(saved, nominator::fields);
+        StateFields.restore(saved, nominator::saveOrRestoreFields);
         return nominator;
     }
 
     private void saveOrRestoreCandidate(StateFields state) {
-        eligibility.fields(state);
-        candidate.saveOrRestoreObserved(state);
+        eligibility.saveOrRestoreFields(state);
+        candidate.saveOrRestoreHighestTermAndRelease(state);
         termFloor = state.number("termFloor", termFloor);
         failures = state.integer("failures", failures);
     }

@@ -81,7 +81,7 @@ public record TermRecord(
          * Marks that this record may be older than the node's last vote. A disk that is not admitted yet only records
          * the copy, which takes effect at its admission: until then it is not known to belong to this node.
          */
-        Disk returned(long newCopy) {
+        Disk asRestoredFromCopy(long newCopy) {
             boolean voted = admitted || returned;
             int nextBoot = boot == 0 ? 0 : (int) Math.min(Integer.MAX_VALUE - LEAP, (long) boot + LEAP);
             return new Disk(self, identity, nextBoot, peers, false, voted || replacing, newCopy, voted);

@@ -62,7 +62,7 @@ final class Voter {
     }
 
     /** The record in memory, which may not be on disk yet. */
-    TermRecord record() {
+    TermRecord termRecord() {
         return record;
     }
 
@@ -90,7 +90,7 @@ final class Voter {
     void start(TermRecord restored) {
         boolean mayHavePromised = restored.promisedTerm() > 0
                 || (node.settings().keepsNothing()
-                        && node.votes()
+                        && node.hasVote()
                         && !node.otherVoters().isEmpty());
         record = restored.withNextBoot(node.settings().barrierNanos());
         ackedTerm = record.ackedTerm();
@@ -124,7 +124,7 @@ final class Voter {
     }
 
     /** Returns how long a barrier still prevents this voter from helping the given node; 0 if none does. */
-    long barredNanos(NodeId who) {
+    long remainingBarrierNanos(NodeId who) {
         return !hasBarrier || who.equals(barrierLeader) ? 0 : Math.max(0, barrierUntilNanos - node.now());
     }
 
@@ -132,13 +132,13 @@ final class Voter {
      * Returns how long a barrier bars the given node; 0 if {@code rule} is off, except in the quarantine after a
      * restart.
      */
-    private long barredNanos(NodeId who, Rule rule) {
-        return barrierTerm == 0 || node.enforces(rule) ? barredNanos(who) : 0;
+    private long remainingBarrierNanos(NodeId who, Rule rule) {
+        return barrierTerm == 0 || node.enforces(rule) ? remainingBarrierNanos(who) : 0;
     }
 
     /** Returns how long a barrier still prevents a campaign of this node itself (rule R2). */
-    long barredNanosForOwnCampaign() {
-        return barredNanos(node.self(), Rule.BARRIER_ON_VOTE);
+    long remainingBarrierNanosForOwnCampaign() {
+        return remainingBarrierNanos(node.self(), Rule.BARRIER_ON_VOTE);
     }
 
     /** Returns the leader that the running barrier protects, or null. */
@@ -148,7 +148,7 @@ final class Voter {
 
     Explanation addBarrierDetails(Explanation why, long barredNanos) {
         return why.with("barrier", barrierLeader == null ? "quarantine" : barrierLeader)
-                .with("remainingMillis", LocalNode.millis(barredNanos));
+                .with("remainingMillis", LocalNode.toMillis(barredNanos));
     }
 
     /**
@@ -188,7 +188,7 @@ final class Voter {
         long term = vote.term();
         boolean retry = term == promisedTerm() && from.equals(record.promisedTo());
         boolean isOtherCandidate = term == promisedTerm() && !retry;
-        long barredNanos = barredNanos(from, Rule.BARRIER_ON_VOTE);
+        long barredNanos = remainingBarrierNanos(from, Rule.BARRIER_ON_VOTE);
         VoteGranted granted = new VoteGranted(boot, term);
         if (writeFailed || term < promisedTerm() || (isOtherCandidate && node.enforces(Rule.PROMISE_ONCE))) {
             refuse(from, boot, vote, 0);
@@ -248,7 +248,7 @@ final class Voter {
         boolean isOtherLeader =
                 term == record.ackedTerm() && !leader.equals(record.ackedLeader()) && !hasUnacknowledgedPromise;
         boolean refused = term < promisedTerm() || (isOtherLeader && node.enforces(Rule.ONE_ACKED_LEADER));
-        long barred = refused ? 0 : barredNanos(leader, Rule.BARRIER_ON_ACK);
+        long barred = refused ? 0 : remainingBarrierNanos(leader, Rule.BARRIER_ON_ACK);
         if (refused || barred > 0) {
             Explanation why = Explanation.of("refused-heartbeat", "term", term, "from", leader);
             node.host().explain(refused ? why.with("promised", promisedTerm()) : addBarrierDetails(why, barred));
@@ -268,12 +268,12 @@ final class Voter {
      * Acknowledges this node's own heartbeat (rule R3). A leader is a voter too, and bound by its own vote and barrier.
      */
     void ackSelf(long term, long stampNanos) {
-        if (writeFailed || term < promisedTerm() || barredNanos(node.self(), Rule.BARRIER_ON_ACK) > 0) {
+        if (writeFailed || term < promisedTerm() || remainingBarrierNanos(node.self(), Rule.BARRIER_ON_ACK) > 0) {
             return;
         }
         Next next = Next.step(Kind.OWN_ACK, term, stampNanos);
         if (acknowledge(node.self(), term)) {
-            outbox.step(next);
+            outbox.enqueueStep(next);
         } else {
             outbox.write(record, next);
         }
@@ -317,10 +317,10 @@ final class Voter {
     }
 
     /** Records that this disk was restored from an older copy, and raises the boot number. */
-    void markReturned() {
+    void markRestoredFromCopy() {
         // Even a disk that was not yet admitted when it was copied may have voted since.
-        write(record.disk().asAdmitted().returned(record.disk().copy()));
-        node.setBoot(node.identity(), record.boot());
+        write(record.disk().asAdmitted().asRestoredFromCopy(record.disk().copy()));
+        node.setIdentityAndBootNumber(node.identity(), record.boot());
     }
 
     /** Records that another process has used a copy of this disk, and continues in a boot above {@code usedBoot}. */
@@ -330,8 +330,8 @@ final class Voter {
         TermRecord.Disk disk = record.disk();
         // A disk that was never admitted may not belong to this node, so the clone matters only once it is admitted.
         hasClone |= !disk.admitted() && !disk.returned();
-        write((disk.admitted() ? disk.returned(disk.copy()) : disk).withBootAbove(usedBoot));
-        node.setBoot(node.identity(), record.boot());
+        write((disk.admitted() ? disk.asRestoredFromCopy(disk.copy()) : disk).withBootAbove(usedBoot));
+        node.setIdentityAndBootNumber(node.identity(), record.boot());
     }
 
     /** Returns whether this disk is a restored copy, or another process has used a copy of it. */
@@ -343,7 +343,7 @@ final class Voter {
      * Admits this disk as the replacement of a lost one. It starts a quarantine, because it cannot know the barriers of
      * the lost disk.
      */
-    void admitAbove(long term, long leaseNanos) {
+    void admitWithVotesAboveTerm(long term, long leaseNanos) {
         Kind kind = record.disk().returned() ? Kind.UP_TO_DATE : Kind.REPLACED;
         record = record.asReplacementOfLostDisk(Math.max(term, promisedTerm()), leaseNanos);
         startQuarantine(leaseNanos, null);
@@ -356,7 +356,7 @@ final class Voter {
     }
 
     /** Stores the boot number with which the disk of a peer has returned from a copy. */
-    void storeReturnedBoot(NodeId peer, long identity, int boot) {
+    void storeRestoredBoot(NodeId peer, long identity, int boot) {
         write(record.disk().withPeer(peer, identity, boot));
     }
 
@@ -380,7 +380,7 @@ final class Voter {
     // ------------------------------------------------------------------ state
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         record = state.value("record", record, TermRecord::toValue, TermRecord::fromValue);
         ackedTerm = state.number("ackedTerm", ackedTerm);
         hasBarrier = state.flag("barrier", hasBarrier);
@@ -391,6 +391,6 @@ final class Voter {
         writeFailed = state.flag("mute", writeFailed);
         // This field is saved only if it is true, so that recorded runs keep their fingerprints.
         hasClone = state.optional("hasClone", hasClone) && state.flag("hasClone", hasClone);
-        outbox.fields(state);
+        outbox.saveOrRestoreFields(state);
     }
 }

@@ -28,7 +28,7 @@ public final class CheckThreads {
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                work -> Waits.daemon(name, work));
+                work -> Waits.createDaemon(name, work));
         // Discard checks that are submitted after the shutdown.
         threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }

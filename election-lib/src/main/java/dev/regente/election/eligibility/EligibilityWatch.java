@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
  * the check itself runs on another thread, and the loop does not wait for it.
  */
 public final class EligibilityWatch {
-    private static final Log LOG = Log.of(EligibilityWatch.class).queued();
+    private static final Log LOG = Log.of(EligibilityWatch.class).alwaysQueued();
     private static final Objection NOT_YET = new Objection("its eligibility check has not answered yet", false);
 
     /**
@@ -69,12 +69,12 @@ public final class EligibilityWatch {
         this.check = check;
         this.threads = threads;
         this.loop = loop;
-        this.nextCall = timers.timer(this::callCheck);
-        this.timeout = timers.timer(this::onTimeout);
+        this.nextCall = timers.createTimer(this::callCheck);
+        this.timeout = timers.createTimer(this::onTimeout);
     }
 
     /** Returns the last answer of the check. */
-    Objection answer() {
+    Objection lastResult() {
         return answer;
     }
 
@@ -104,7 +104,7 @@ public final class EligibilityWatch {
             hasCallStarted = false;
             threads.execute(() -> {
                 hasCallStarted = true;
-                Objection found = call();
+                Objection found = runCheckAndCatch();
                 // Without an answer, the check would never be called again.
                 SupervisedThread.retryOnOutOfMemory(Long.MAX_VALUE, () -> loop.execute(() -> handleAnswer(found)));
             });
@@ -112,7 +112,7 @@ public final class EligibilityWatch {
     }
 
     /** Calls the check, and converts an exception to an objection. Runs outside the event loop. */
-    private Objection call() {
+    private Objection runCheckAndCatch() {
         try {
             return check.question().call();
         } catch (Throwable e) {

@@ -70,8 +70,9 @@ public final class Objections {
         // for with stepDown().
         if (leads.getAsBoolean()) {
             for (EligibilityWatch check : checks) {
-                if (check.answer().endsLead()) {
-                    election.accept(new ElectionAsk.StepDown(0, check.answer().reason()));
+                if (check.lastResult().endsLead()) {
+                    election.accept(
+                            new ElectionAsk.StepDown(0, check.lastResult().reason()));
                     return;
                 }
             }
@@ -84,8 +85,8 @@ public final class Objections {
             reasons.add(requested.reason());
         }
         for (EligibilityWatch check : checks) {
-            if (!check.answer().equals(Objection.NONE)) {
-                reasons.add(check.answer().reason());
+            if (!check.lastResult().equals(Objection.NONE)) {
+                reasons.add(check.lastResult().reason());
             }
         }
         return reasons.isEmpty() ? requested : new ElectionAsk.Eligible(false, String.join("; ", reasons));

@@ -140,7 +140,7 @@ public final class FileGuard implements FencingGuard {
             while (!lock.admit(file, token)) {
                 // Another process still locks the token file, although its lock file was deleted. Wait for that
                 // process.
-                wait.pause(GuardLock.OTHER_PROCESS);
+                wait.pauseBeforeRetry(GuardLock.OTHER_PROCESS);
             }
             admitted = true;
             return lock;

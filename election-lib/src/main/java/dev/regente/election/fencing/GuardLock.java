@@ -49,7 +49,7 @@ final class GuardLock {
         try {
             lock.lockFile = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             while (!ProcessLock.tryLock(lock.lockFile)) {
-                wait.pause(OTHER_PROCESS);
+                wait.pauseBeforeRetry(OTHER_PROCESS);
             }
             isAcquired = true;
             return lock;

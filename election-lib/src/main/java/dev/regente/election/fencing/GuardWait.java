@@ -47,7 +47,7 @@ final class GuardWait {
     }
 
     /** Calls {@link #warnOrTimeOut}, and then sleeps briefly before the next attempt. */
-    void pause(String owner) throws IOException {
+    void pauseBeforeRetry(String owner) throws IOException {
         warnOrTimeOut(owner);
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
         throwIfInterrupted();

@@ -4,7 +4,7 @@ import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.jdbc.Dialect;
 import dev.regente.election.jdbc.IdleLimit;
 import dev.regente.election.jdbc.Table;
-import dev.regente.election.jdbc.TablePlace;
+import dev.regente.election.jdbc.TableLocation;
 import dev.regente.election.jdbc.Tables;
 import dev.regente.election.jdbc.TenantTables;
 import dev.regente.election.jdbc.Transaction;
@@ -52,7 +52,7 @@ public final class JdbcGuard {
 
     private final String resource;
     private final String table;
-    private final TablePlace place;
+    private final TableLocation place;
 
     /** Work inside a transaction, with a result; it must neither commit nor roll back. */
     @FunctionalInterface
@@ -68,13 +68,13 @@ public final class JdbcGuard {
         void run(Connection connection) throws SQLException, X;
     }
 
-    private JdbcGuard(String resource, String table, TablePlace place) {
+    private JdbcGuard(String resource, String table, TableLocation place) {
         if (resource.isEmpty() || resource.length() > MAX_RESOURCE_LENGTH) {
             throw new IllegalArgumentException("the name of a guarded resource must have 1 to " + MAX_RESOURCE_LENGTH
                     + " characters, not " + resource.length());
         }
         this.resource = resource;
-        this.table = TablePlace.checkName(table);
+        this.table = TableLocation.checkName(table);
         this.place = place;
     }
 
@@ -84,7 +84,7 @@ public final class JdbcGuard {
      * @param resource the name of the guarded resource, such as that of the election; it has one row
      */
     public static JdbcGuard of(String resource) {
-        return new JdbcGuard(resource, TABLE, TablePlace.DEFAULT);
+        return new JdbcGuard(resource, TABLE, TableLocation.DEFAULT);
     }
 
     /** Returns a guard for the same resource in another table. */
@@ -107,7 +107,7 @@ public final class JdbcGuard {
 
     /** Returns a guard whose {@link #prepare} fails if the table is missing, and only adds the row. */
     public JdbcGuard neverCreateTables() {
-        return new JdbcGuard(resource, table, place.neverCreating());
+        return new JdbcGuard(resource, table, place.withoutTableCreation());
     }
 
     /**
@@ -137,7 +137,7 @@ public final class JdbcGuard {
     }
 
     /** Finds the guard's table through {@code connection}, on which no statement of a transaction may have run yet. */
-    private Table findTable(DataSource database, Connection connection, TablePlace where) throws SQLException {
+    private Table findTable(DataSource database, Connection connection, TableLocation where) throws SQLException {
         TenantTables tables = Tables.of(database, connection, where);
         Table known = tables.findCached(connection, where.qualify(table));
         if (known != null) {
@@ -249,12 +249,14 @@ public final class JdbcGuard {
         @Override
         public @Nullable Duration prepare(Connection connection) throws SQLException {
             row = new TokenRow(
-                    findTable(database, connection, place.neverCreating()), resource, computeStatementTimeout(limit));
+                    findTable(database, connection, place.withoutTableCreation()),
+                    resource,
+                    computeStatementTimeout(limit));
             return limit;
         }
 
         @Override
-        public void make(Connection connection) throws SQLException {
+        public void acquire(Connection connection) throws SQLException {
             try {
                 row.admit(connection, token);
             } catch (SQLException e) {
@@ -263,7 +265,7 @@ public final class JdbcGuard {
         }
 
         @Override
-        public boolean holds(Connection connection) throws SQLException {
+        public boolean isStillHeld(Connection connection) throws SQLException {
             return row.raiseToken(connection, token);
         }
     }

@@ -63,7 +63,7 @@ public final class AtomicFiles {
     /**
      * Returns the permissions for a new file, such as {@code rw-------}; none if the file system does not support them.
      */
-    public static FileAttribute<?>[] permissions(Path file, String permissions) {
+    public static FileAttribute<?>[] createPermissionAttributes(Path file, String permissions) {
         boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
         return posix
                 ? new FileAttribute<?>[] {

@@ -67,7 +67,7 @@ public final class JvmLock {
         }
     }
 
-    private static long currentThread() {
+    private static long currentThreadId() {
         return Thread.currentThread().getId();
     }
 
@@ -76,7 +76,7 @@ public final class JvmLock {
         synchronized (name) {
             boolean free = readState() == null;
             if (free) {
-                setState(new State(currentThread(), 0, NO_VALUE));
+                setState(new State(currentThreadId(), 0, NO_VALUE));
             }
             return free;
         }
@@ -104,7 +104,7 @@ public final class JvmLock {
                 return acquired;
             } finally {
                 State latest = readState();
-                setState(new State(acquired ? currentThread() : latest.owner, latest.waiting - 1, latest.value));
+                setState(new State(acquired ? currentThreadId() : latest.owner, latest.waiting - 1, latest.value));
             }
         }
     }
@@ -121,7 +121,7 @@ public final class JvmLock {
     public boolean isHeldByCurrentThread() {
         synchronized (name) {
             State now = readState();
-            return now != null && now.owner == currentThread();
+            return now != null && now.owner == currentThreadId();
         }
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * discards it if that fails. Used by one thread.
  */
 public final class BorrowedConnection implements AutoCloseable {
-    private static final Log LOG = Log.of(BorrowedConnection.class).queued();
+    private static final Log LOG = Log.of(BorrowedConnection.class).alwaysQueued();
     /**
      * The socket timeout. It is longer than the statement timeout, so that the server cancels a statement before the
      * socket is given up.

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * stays.
  */
 public final class IdleLimit {
-    private static final Log LOG = Log.of(IdleLimit.class).queued();
+    private static final Log LOG = Log.of(IdleLimit.class).alwaysQueued();
     private static final String POSTGRESQL_SETTING = "'idle_in_transaction_session_timeout'";
 
     private static final List<String> MYSQL_SETTINGS = List.of("wait_timeout");

@@ -30,7 +30,7 @@ public final class Tables {
     @FunctionalInterface
     public interface Definition {
         /** Returns the statement that creates the table {@code name}. */
-        String of(String name, Dialect dialect);
+        String formatCreateStatement(String name, Dialect dialect);
     }
 
     /** A weak key that compares a {@code DataSource} by identity, and lets it be garbage-collected. */
@@ -67,7 +67,7 @@ public final class Tables {
      *
      * @throws SQLException if the database cannot be used, or the table is missing and cannot or must not be created
      */
-    public static Table find(DataSource database, TablePlace place, String table, Definition definition)
+    public static Table find(DataSource database, TableLocation place, String table, Definition definition)
             throws SQLException {
         Tables tables = of(database);
         String name = place.qualify(table);
@@ -84,11 +84,11 @@ public final class Tables {
      * Returns the tables in the database to which {@code connection} leads. The {@code DataSource} may route other
      * connections to other databases.
      */
-    public static TenantTables of(DataSource database, Connection connection, TablePlace place) throws SQLException {
+    public static TenantTables of(DataSource database, Connection connection, TableLocation place) throws SQLException {
         return of(database).findTenantTables(connection, place);
     }
 
-    private TenantTables findTenantTables(Connection connection, TablePlace place) throws SQLException {
+    private TenantTables findTenantTables(Connection connection, TableLocation place) throws SQLException {
         DatabaseMetaData server = connection.getMetaData();
         List<String> schemas = place.isPerTenant() ? Dialect.of(connection).querySearchPath(connection) : List.of();
         return tenants.computeIfAbsent(

@@ -49,7 +49,8 @@ public final class TenantTables {
     }
 
     /** Returns a table as {@link Tables#find} does, on a connection in auto-commit mode. */
-    public Table find(Connection connection, TablePlace place, String name, Definition definition) throws SQLException {
+    public Table find(Connection connection, TableLocation place, String name, Definition definition)
+            throws SQLException {
         if (!found.containsKey(name)) {
             Table first = lookUp(connection, place, name, definition);
             if (found.putIfAbsent(name, first) == null) {
@@ -59,7 +60,7 @@ public final class TenantTables {
         return found.get(name);
     }
 
-    private Table lookUp(Connection connection, TablePlace place, String name, Definition definition)
+    private Table lookUp(Connection connection, TableLocation place, String name, Definition definition)
             throws SQLException {
         Dialect dialect = Dialect.of(connection);
         List<String> present = dialect.querySearchPath(connection);
@@ -97,7 +98,7 @@ public final class TenantTables {
                         "the table " + home + " does not exist, and automatic table creation is turned off" + hint,
                         missing);
             }
-            create(connection, home, definition.of(home, dialect), hint, missing);
+            create(connection, home, definition.formatCreateStatement(home, dialect), hint, missing);
         }
         return new Table(home);
     }

@@ -41,13 +41,13 @@ public final class Transaction {
         }
 
         /** Makes the claim by writing or locking a row, or throws so that the work does not begin. */
-        void make(Connection connection) throws SQLException;
+        void acquire(Connection connection) throws SQLException;
 
         /**
          * Returns whether the claim is still in force. Called before the commit, on databases that cannot identify a
          * transaction.
          */
-        boolean holds(Connection connection) throws SQLException;
+        boolean isStillHeld(Connection connection) throws SQLException;
     }
 
     /**
@@ -62,7 +62,7 @@ public final class Transaction {
             try {
                 Connection connection = borrowed.connection();
                 borrowed.begin(claim.prepare(connection));
-                claim.make(connection);
+                claim.acquire(connection);
                 BorrowedConnection.Work<Boolean> isSame = markTransaction(connection, claim);
                 T result = work.run(connection);
                 requireSameTransaction(connection, isSame);
@@ -84,7 +84,7 @@ public final class Transaction {
             throw new SQLException("a transaction is required, but the connection is in auto-commit mode", ENDED);
         }
         if (needsClaim(connection)) {
-            claim.make(connection);
+            claim.acquire(connection);
         }
         BorrowedConnection.Work<Boolean> isSame = Dialect.of(connection) == Dialect.POSTGRESQL
                 ? markWithSetting(connection)
@@ -127,7 +127,7 @@ public final class Transaction {
                 return later -> execute(later, "RELEASE " + SAVEPOINT);
             }
             default -> {
-                return claim::holds;
+                return claim::isStillHeld;
             }
         }
     }

@@ -91,14 +91,14 @@ public final class EventLoop implements Timers {
     }
 
     /** Returns whether the caller runs on the loop. */
-    public boolean inLoop() {
+    public boolean isInEventLoop() {
         return thread.isCurrent();
     }
 
     /** Queues a task for the loop, in the order of the calls. The queue is unbounded. Thread-safe. */
     public void execute(Runnable task) {
         tasks.add(task);
-        if (!inLoop() && !wakeupPending.getAndSet(true)) {
+        if (!isInEventLoop() && !wakeupPending.getAndSet(true)) {
             selector.wakeup();
         }
     }
@@ -126,7 +126,7 @@ public final class EventLoop implements Timers {
     }
 
     @Override
-    public LoopTimer timer(Runnable action) {
+    public LoopTimer createTimer(Runnable action) {
         return new LoopTimer(timers, this, action);
     }
 

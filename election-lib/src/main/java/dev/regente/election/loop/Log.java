@@ -35,7 +35,7 @@ public final class Log {
      * Returns a variant of this log that queues its lines whichever thread calls it. It is meant for code that must
      * never block, such as {@code close()}.
      */
-    public Log queued() {
+    public Log alwaysQueued() {
         return new Log(logger, true);
     }
 

@@ -73,7 +73,7 @@ public final class LogQueue {
         Runnable register = () -> Runtime.getRuntime().addShutdownHook(atExit);
         Runnable unregister = () -> Runtime.getRuntime().removeShutdownHook(atExit);
         lineBeganNanos = NanoClock.nanos();
-        hasWriter = tryRun(0, () -> Waits.inBackground("regente-log", () -> writeAll(unregister)));
+        hasWriter = tryRun(0, () -> Waits.runInBackground("regente-log", () -> writeAll(unregister)));
         if (hasWriter) {
             tryRun(0, register);
         }

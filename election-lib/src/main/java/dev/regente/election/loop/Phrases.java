@@ -10,7 +10,7 @@ public final class Phrases {
     private Phrases() {}
 
     /** Formats a node for a message, as in "node 2". */
-    public static String node(NodeId id) {
+    public static String formatNode(NodeId id) {
         return "node " + id.number();
     }
 
@@ -32,7 +32,7 @@ public final class Phrases {
      * Translates the election protocol's internal reason why a node does not vote into a plain clause, such as "its
      * data directory is new, ...".
      */
-    public static String nonVotingReason(String kernelReason) {
+    public static String describeNonVotingReason(String kernelReason) {
         String sentence =
                 Explanation.of(Explanation.NON_VOTING, "reason", kernelReason).toSentence();
         return sentence.substring(sentence.indexOf(": ") + 2, sentence.length() - 1);
@@ -43,7 +43,7 @@ public final class Phrases {
      *
      * @param code the reason as events give it, such as {@code quorum-lost}; an unknown one is returned unchanged
      */
-    public static String revokeReason(String code) {
+    public static String describeRevokeReason(String code) {
         return switch (code) {
             case "quorum-lost" -> "a majority of the voters did not answer in time";
             case "handed-off" -> "it transferred leadership to another node";

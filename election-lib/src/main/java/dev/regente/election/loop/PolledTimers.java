@@ -14,7 +14,7 @@ public final class PolledTimers implements Timers {
 
     /** Creates a stopped timer. Thread-safe. */
     @Override
-    public LoopTimer timer(Runnable action) {
+    public LoopTimer createTimer(Runnable action) {
         return new LoopTimer(queue, this, action);
     }
 

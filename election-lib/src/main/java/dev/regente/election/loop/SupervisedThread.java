@@ -23,7 +23,7 @@ public final class SupervisedThread {
     @FunctionalInterface
     public interface Step {
         /** Does the next part of the work. Returns false when all is done. */
-        boolean next() throws Throwable;
+        boolean runNext() throws Throwable;
     }
 
     private static final class MarkerThread extends Thread {
@@ -89,7 +89,7 @@ public final class SupervisedThread {
                     onFailure.accept(failure);
                     failure = null;
                 }
-                continues = step.next();
+                continues = step.runNext();
                 failuresInARow = 0;
             } catch (Throwable e) {
                 failure = failure == null ? e : failure;
@@ -136,7 +136,7 @@ public final class SupervisedThread {
      * Runs a logging call and ignores its exceptions, so that a broken logger cannot stop working code. Only an {@code
      * OutOfMemoryError} is thrown, because a retry may succeed.
      */
-    public static void log(Runnable line) {
+    public static void logSafely(Runnable line) {
         try {
             line.run();
         } catch (OutOfMemoryError e) {

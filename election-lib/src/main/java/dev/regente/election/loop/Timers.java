@@ -6,5 +6,5 @@ public interface Timers {
     long now();
 
     /** Creates a stopped timer. */
-    LoopTimer timer(Runnable action);
+    LoopTimer createTimer(Runnable action);
 }

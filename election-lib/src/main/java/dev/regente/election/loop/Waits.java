@@ -43,12 +43,12 @@ public final class Waits {
     }
 
     /** Runs a task on a new daemon thread. */
-    public static void inBackground(String name, Runnable task) {
-        daemon(name, task).start();
+    public static void runInBackground(String name, Runnable task) {
+        createDaemon(name, task).start();
     }
 
     /** Creates a daemon thread, and does not start it. */
-    public static Thread daemon(String name, Runnable task) {
+    public static Thread createDaemon(String name, Runnable task) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         return thread;

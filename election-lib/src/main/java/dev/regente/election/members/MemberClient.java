@@ -38,7 +38,7 @@ public final class MemberClient {
          * Sends the request and returns the node's answer.
          *
          * @throws MeshException if no answer arrives */
-        String ask(NodeId node, String address, String question) throws MeshException, InterruptedException;
+        String sendRequest(NodeId node, String address, String question) throws MeshException, InterruptedException;
     }
 
     private final Transport transport;
@@ -78,7 +78,7 @@ public final class MemberClient {
             if (!asked.add(place)) {
                 continue;
             }
-            MemberAnswer answer = ask(node, new MemberRequest.Show());
+            MemberAnswer answer = sendRequest(node, new MemberRequest.Show());
             if (answer instanceof Listing listing) {
                 Optional<NodeId> leader = listing.findLeader();
                 if (leader.equals(Optional.of(node))) {
@@ -139,7 +139,7 @@ public final class MemberClient {
                                 + " stop it, move its data directory away, and start it with --peers listing the members, and"
                                 + " itself as /observer. If it is a voter already, run 'regente node replace' there");
             }
-            MemberAnswer answer = lastLeader == null ? explainMissingLeader(found) : askLeader(lastLeader, request);
+            MemberAnswer answer = lastLeader == null ? explainMissingLeader(found) : sendToLeader(lastLeader, request);
             if (answer instanceof Done || answer instanceof Refused) {
                 return answer;
             }
@@ -163,7 +163,7 @@ public final class MemberClient {
             return false;
         }
         try {
-            String text = transport.ask(add.id(), add.address(), MemberCodec.encode(new MemberRequest.Show()));
+            String text = transport.sendRequest(add.id(), add.address(), MemberCodec.encode(new MemberRequest.Show()));
             if (!(MemberCodec.decodeAnswer(text) instanceof Listing listing)) {
                 return false;
             }
@@ -184,8 +184,8 @@ public final class MemberClient {
                 .orElse(Wait.NO_LEADER);
     }
 
-    private MemberAnswer askLeader(NodeId leader, MemberRequest.Change request) throws InterruptedException {
-        MemberAnswer answer = ask(leader, request);
+    private MemberAnswer sendToLeader(NodeId leader, MemberRequest.Change request) throws InterruptedException {
+        MemberAnswer answer = sendRequest(leader, request);
         if (answer instanceof Redirect redirect) {
             addresses.put(redirect.leader(), redirect.address());
             lastLeader = redirect.leader();
@@ -197,9 +197,10 @@ public final class MemberClient {
      * Sends a request to one node. If it does not answer, returns {@link Wait}, because the node may have failed and
      * another may lead next.
      */
-    private MemberAnswer ask(NodeId node, MemberRequest request) throws InterruptedException {
+    private MemberAnswer sendRequest(NodeId node, MemberRequest request) throws InterruptedException {
         try {
-            return MemberCodec.decodeAnswer(transport.ask(node, addresses.get(node), MemberCodec.encode(request)));
+            return MemberCodec.decodeAnswer(
+                    transport.sendRequest(node, addresses.get(node), MemberCodec.encode(request)));
         } catch (MeshException e) {
             lastLeader = null;
             return new Wait(request instanceof MemberRequest.Show ? e.getMessage() : node + " does not answer");

@@ -123,16 +123,16 @@ public final class MemberService {
                     .orElse(Wait.NO_LEADER);
         }
         MemberAnswer answer = rights.findRefusalReason(
-                        asker, change, kernel.record().collectRemovedMembers())
+                        asker, change, kernel.termRecord().collectRemovedMembers())
                 .or(host::findReasonMembersAreFixed)
                 .<MemberAnswer>map(Refused::new)
                 .orElseGet(() -> advanceChange(change));
-        log(change, asker, answer);
+        logChangeRequest(change, asker, answer);
         return answer;
     }
 
     /** Logs a change request with its sender when it first arrives, and again with its result. */
-    private void log(Change change, AdminRequest.Asker asker, MemberAnswer answer) {
+    private void logChangeRequest(Change change, AdminRequest.Asker asker, MemberAnswer answer) {
         String outcome = answer instanceof Wait ? "" : ": " + MemberCodec.encode(answer);
         String line = TerminalText.replaceUnsafe(asker + " asks to " + MemberCodec.encode(change) + outcome, " ");
         if (!line.equals(lastLogged)) {
@@ -153,7 +153,7 @@ public final class MemberService {
             lines.add(new Line(each.id(), each.role(), each.address(), leads + describeState(each, links)));
         }
         boolean changes = kernel.token() > 0 && kernel.configuration() != null;
-        return new Listing(lines, changes ? List.copyOf(kernel.awaitedForChange()) : List.of());
+        return new Listing(lines, changes ? List.copyOf(kernel.findVotersAwaitedForChange()) : List.of());
     }
 
     private String describeState(Member member, Map<NodeId, String> links) {
@@ -180,7 +180,7 @@ public final class MemberService {
         if (kernel.configuration() == null) {
             return requestChange(host.members(), "all nodes are storing the current list of members");
         }
-        Set<NodeId> behind = kernel.awaitedForChange();
+        Set<NodeId> behind = kernel.findVotersAwaitedForChange();
         if (!behind.isEmpty()) {
             return new Wait("a majority must store the present members before the next change; waiting for " + behind);
         }
@@ -220,7 +220,7 @@ public final class MemberService {
                     id + " must connect before it gets a vote: start it, with itself as /observer in its peers (" + link
                             + ")");
         }
-        long disk = hasUnknownDisk(id) ? loop.connectedDisk(id) : 0;
+        long disk = hasUnknownDisk(id) ? loop.getPeerDirectoryId(id) : 0;
         List<Member> members = replaceMember(new Member(id, add.role(), present.priority(), add.address(), disk));
         return refuseUnknownDisk(add)
                 .or(() -> add.force() ? Optional.empty() : checkMajorityRemains(members, id))
@@ -228,8 +228,8 @@ public final class MemberService {
     }
 
     private boolean hasUnknownDisk(NodeId id) {
-        long known = kernel.knownDisk(id);
-        long connected = loop.connectedDisk(id);
+        long known = kernel.findKnownDiskIdentity(id);
+        long connected = loop.getPeerDirectoryId(id);
         return known != 0 && connected != 0 && known != connected;
     }
 
@@ -298,7 +298,7 @@ public final class MemberService {
      *     counted as unreachable
      */
     private Optional<MemberAnswer> checkMajorityRemains(List<Member> next, NodeId changed) {
-        Roster roster = new Configuration(0, 0, next).roster(self);
+        Roster roster = new Configuration(0, 0, next).toRoster(self);
         Map<NodeId, String> links = loop.describeLinks();
         Set<NodeId> silent = new TreeSet<>(roster.voters());
         silent.removeIf(each -> each.equals(self)
@@ -326,7 +326,7 @@ public final class MemberService {
 
     /** Asks the kernel to change the members. Returns what the change is waiting for now. */
     private MemberAnswer requestChange(List<Member> members, String step) {
-        Optional<String> reason = host.findReasonToWait(new Configuration(0, 0, members).roster(self));
+        Optional<String> reason = host.findReasonToWait(new Configuration(0, 0, members).toRoster(self));
         if (reason.isPresent()) {
             return new Wait(reason.get());
         }

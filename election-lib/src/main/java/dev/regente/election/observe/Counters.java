@@ -76,7 +76,7 @@ public final class Counters implements ElectionMetrics {
 
     @Override
     public void echo(int peer, long nanos) {
-        getOrAdd(echoes, Integer.toString(peer), new Histogram(ROUND_TRIP_BUCKETS))
+        getOrCreateForLabel(echoes, Integer.toString(peer), new Histogram(ROUND_TRIP_BUCKETS))
                 .record(nanos);
     }
 
@@ -96,10 +96,10 @@ public final class Counters implements ElectionMetrics {
     }
 
     private static void add(Map<String, LongAdder> counts, String label, long n) {
-        getOrAdd(counts, label, new LongAdder()).add(n);
+        getOrCreateForLabel(counts, label, new LongAdder()).add(n);
     }
 
-    private static <V> V getOrAdd(Map<String, V> all, String label, V fresh) {
+    private static <V> V getOrCreateForLabel(Map<String, V> all, String label, V fresh) {
         V present = all.get(label);
         if (present != null) {
             return present;

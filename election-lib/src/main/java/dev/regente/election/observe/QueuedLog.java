@@ -21,7 +21,7 @@ public final class QueuedLog {
 
     /** Returns a variant of this log that queues the lines of all threads, and not only those of a node's threads. */
     public QueuedLog onAllThreads() {
-        return new QueuedLog(log.queued());
+        return new QueuedLog(log.alwaysQueued());
     }
 
     /** Logs at the level DEBUG. */

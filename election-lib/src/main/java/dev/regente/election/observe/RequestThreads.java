@@ -35,7 +35,7 @@ final class RequestThreads implements Executor {
         while (running.size() >= LIMIT) {
             waitOrInterruptOldest();
         }
-        Thread thread = Waits.daemon(name, () -> run(request));
+        Thread thread = Waits.createDaemon(name, () -> run(request));
         thread.start();
         running.put(thread, NanoClock.nanos());
     }

@@ -28,7 +28,7 @@ final class WatchedThreads extends ThreadGroup {
     public void uncaughtException(Thread thread, Throwable e) {
         SupervisedThread.retryOnOutOfMemory(
                 Long.MAX_VALUE,
-                () -> SupervisedThread.log(() -> LOG.error(
+                () -> SupervisedThread.logSafely(() -> LOG.error(
                         "{}: the thread {} of its HTTP endpoint has ended: if the endpoint does not answer any more,"
                                 + " restart the process",
                         node,

@@ -162,9 +162,9 @@ public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Ha
         identity = state.number("identity", identity);
         leader = state.node("leader", leader);
         closed = state.flag("closed", closed);
-        fields(state);
+        saveOrRestoreFields(state);
     }
 
     /** Saves or restores the state of the algorithm. */
-    protected abstract void fields(StateFields state);
+    protected abstract void saveOrRestoreFields(StateFields state);
 }

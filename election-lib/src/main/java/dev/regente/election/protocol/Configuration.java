@@ -37,7 +37,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
             throw new IllegalArgumentException("a configuration needs a version of 0 or more and at most "
                     + MOST_MEMBERS + " members, but has version " + version + " and " + members.size() + " members");
         }
-        roster(members); // Creating the roster also rejects a repeated id.
+        toRoster(members); // Creating the roster also rejects a repeated id.
     }
 
     /** Creates a configuration of which no history is known. */
@@ -75,7 +75,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
         /**
          * Returns the number of changes so far. The first change only stores the members of the settings, as version 0.
          */
-        public long changes() {
+        public long changeCount() {
             return equals(FIRST) ? 0 : version + 1;
         }
 
@@ -105,14 +105,14 @@ public record Configuration(long term, long version, List<Member> members, Histo
      *
      * @param earlier the ids of nodes that were members at some time, and may be missing from the history
      */
-    public Configuration next(long leadTerm, List<Member> changed, Collection<NodeId> earlier) {
+    public Configuration createNextVersion(long leadTerm, List<Member> changed, Collection<NodeId> earlier) {
         List<NodeId> known = new ArrayList<>(earlier);
-        known.addAll(ids(members));
+        known.addAll(extractIds(members));
         return new Configuration(
-                leadTerm, version + 1, changed, history.append(createHistoryStep(), known, ids(changed)));
+                leadTerm, version + 1, changed, history.append(createHistoryStep(), known, extractIds(changed)));
     }
 
-    private static List<NodeId> ids(List<Member> members) {
+    private static List<NodeId> extractIds(List<Member> members) {
         return members.stream().map(Member::id).toList();
     }
 
@@ -151,15 +151,15 @@ public record Configuration(long term, long version, List<Member> members, Histo
     }
 
     /** Returns the roster for the given node. A node that is no longer a member is added as an observer. */
-    public Roster roster(NodeId self) {
+    public Roster toRoster(NodeId self) {
         List<Member> all = new ArrayList<>(members);
         if (member(self).isEmpty()) {
             all.add(new Member(self, Role.OBSERVER, 0, "", 0));
         }
-        return roster(all);
+        return toRoster(all);
     }
 
-    private static Roster roster(List<Member> members) {
+    private static Roster toRoster(List<Member> members) {
         return new Roster(members.stream()
                 .map(each -> new Roster.Member(each.id(), each.role(), each.priority()))
                 .toList());

@@ -53,18 +53,18 @@ public final class Deadlines {
     }
 
     /** Returns how long to wait for an answer that needs one round trip. */
-    public long answerNanos() {
+    public long answerTimeoutNanos() {
         return isSlow ? timeoutNanos : timeoutNanos / 2;
     }
 
     /** Returns how long a campaign may take: a disk write on this node, a round trip, and a write at the voters. */
-    public long campaignNanos() {
+    public long campaignTimeoutNanos() {
         return isSlow ? 3 * timeoutNanos : timeoutNanos;
     }
 
     /** Returns how long other nodes should wait for a nominee, after the previous leader's lease has expired. */
-    public long nomineeNanos() {
-        return campaignNanos() + timeoutNanos;
+    public long nomineeTimeoutNanos() {
+        return campaignTimeoutNanos() + timeoutNanos;
     }
 
     /** Records that the given round of pre-votes timed out. */
@@ -126,7 +126,7 @@ public final class Deadlines {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         boolean hasMissed = missedRound > 0 || missedTerm > 0 || !missedHops.isEmpty();
         if (state.optional(FIELD, hasMissed || overtaken > 0 || !saidNo.isEmpty())) {
             state.part(FIELD, part -> {

@@ -131,7 +131,7 @@ public record ElectionSettings(
     }
 
     /** Returns these settings with or without the application's consent to leadership transfers. */
-    public ElectionSettings withDraining(boolean asksFirst) {
+    public ElectionSettings withTransferConsent(boolean asksFirst) {
         return new ElectionSettings(self, roster, safety, times, preemption, asksFirst, keepsNothing, staggers);
     }
 
@@ -160,7 +160,7 @@ public record ElectionSettings(
      * acknowledged. At the level {@code leased} this is the lease (rule R4). At the other levels, where leadership is
      * only advisory, it is the timeout (rule R7).
      */
-    public long leadNanos() {
+    public long leadershipValidityNanos() {
         return isLeased() ? times.ownLeaseNanos() : times.timeoutNanos;
     }
 

@@ -42,7 +42,7 @@ public final class FailedNominees {
     }
 
     /** Saves or restores this part of the nominator's state. */
-    public void fields(StateFields state) {
+    public void saveOrRestoreFields(StateFields state) {
         state.byNode(
                 "passedOver",
                 "passed",

@@ -78,7 +78,7 @@ public final class LocalNode {
     }
 
     /** Updates a member with the role and priority that it has reported. */
-    public void update(Roster.Member member) {
+    public void updateMember(Roster.Member member) {
         roster = roster.with(member);
     }
 
@@ -90,7 +90,7 @@ public final class LocalNode {
     }
 
     /** Records that {@code configuration} is durable, so that all further messages carry its id. */
-    public void setStored(Configuration.Id configuration) {
+    public void setStoredConfiguration(Configuration.Id configuration) {
         stored = configuration;
     }
 
@@ -98,9 +98,9 @@ public final class LocalNode {
      * Adds or updates a member. This is needed with a lease store, whose candidates are not configured in advance. The
      * size of a majority stays the same.
      */
-    public void join(Roster.Member member) {
+    public void addOrUpdateMember(Roster.Member member) {
         if (roster.contains(member.id())) {
-            update(member);
+            updateMember(member);
         } else {
             List<Roster.Member> members = new ArrayList<>(roster.members());
             members.add(member);
@@ -111,7 +111,7 @@ public final class LocalNode {
     }
 
     /** Removes a member that has joined. */
-    public void leave(NodeId id) {
+    public void removeMember(NodeId id) {
         roster = new Roster(roster.members().stream()
                 .filter(member -> !member.id().equals(id))
                 .toList());
@@ -129,7 +129,7 @@ public final class LocalNode {
     }
 
     /** Returns whether this node has a vote. */
-    public boolean votes() {
+    public boolean hasVote() {
         return roster.votes(self);
     }
 
@@ -154,7 +154,7 @@ public final class LocalNode {
     }
 
     /** Sets the identity of the data directory, and how many times this node has started. */
-    public void setBoot(long ownIdentity, int number) {
+    public void setIdentityAndBootNumber(long ownIdentity, int number) {
         identity = ownIdentity;
         boot = number;
     }
@@ -162,7 +162,7 @@ public final class LocalNode {
     /**
      * Returns whether the boot number (the count of this node's starts) is durable. No message may be sent before that.
      */
-    public boolean started() {
+    public boolean isStarted() {
         return started;
     }
 
@@ -227,7 +227,7 @@ public final class LocalNode {
     // ------------------------------------------------------------------ state
 
     /** Saves or restores this part of the kernel's state. */
-    public void fields(StateFields state) {
+    public void saveOrRestoreFields(StateFields state) {
         identity = state.number("identity", identity);
         boot = state.integer("boot", boot);
         started = state.flag("started", started);
@@ -246,11 +246,11 @@ public final class LocalNode {
         quorum = state.optional("quorum", quorum != settings.roster().quorum())
                 ? state.integer("quorum", quorum)
                 : settings.roster().quorum();
-        deadlines.fields(state);
+        deadlines.saveOrRestoreFields(state);
     }
 
     /** Converts nanoseconds to milliseconds for an explanation. A negative duration becomes 0. */
-    public static long millis(long nanos) {
+    public static long toMillis(long nanos) {
         return Math.max(0, nanos) / 1_000_000;
     }
 }

@@ -26,27 +26,27 @@ public interface Nominator {
      * @param boot how many times the sender has started
      * @return false if the nominator does not handle this kind of message
      */
-    boolean received(NodeId from, int boot, ElectionMessage.Body body);
+    boolean onMessage(NodeId from, int boot, ElectionMessage.Body body);
 
     /** Called when another node sends a pre-vote, and so wants to be a candidate. The kernel answers it. */
-    default void preVoteReceived(NodeId from) {}
+    default void onPreVote(NodeId from) {}
 
     /** Called when another node requests this node's vote. The kernel grants or refuses it. */
-    default void voteRequested(NodeId from) {}
+    default void onVoteRequest(NodeId from) {}
 
     /** Handles a timer; returns false if it is not the nominator's. */
-    boolean timerFired(String timer);
+    boolean onTimer(String timer);
 
     /** Handles the end of the connection with {@code peer}. */
-    default void linkDown(NodeId peer) {}
+    default void onLinkDown(NodeId peer) {}
 
     /** Called when a peer's data directory was replaced, so that its count of starts begins at 1 again (rule R13). */
-    default void diskReplaced(NodeId peer) {}
+    default void onDiskReplaced(NodeId peer) {}
 
     /**
      * Called when a campaign that the nominator started has failed. The kernel backs off, then calls {@link #begin}.
      */
-    void campaignFailed();
+    void onCampaignFailed();
 
     /** Explains what the nominator is doing. */
     Explanation explain();
@@ -55,7 +55,7 @@ public interface Nominator {
     String name();
 
     /** Saves or restores this part of the kernel's state. */
-    void fields(StateFields state);
+    void saveOrRestoreFields(StateFields state);
 
     /** The operations that a nominator needs from the election kernel, which confirms a nominee as the leader. */
     interface Confirmation {
@@ -81,7 +81,7 @@ public interface Nominator {
         }
 
         /** Returns whether it is worth asking {@code peer} to campaign. */
-        default boolean mayAnswer(NodeId peer) {
+        default boolean isWorthAsking(NodeId peer) {
             return node().connectedPeers().contains(peer);
         }
 
@@ -109,7 +109,7 @@ public interface Nominator {
         void withdraw();
 
         /** Follows a leader that other nodes report, although its heartbeats do not reach this node. */
-        void followByHearsay(NodeId leader, long term);
+        void followReportedLeader(NodeId leader, long term);
 
         /** Gives up for now; the kernel calls {@link Nominator#begin} again later. */
         void backOff(String reason);

@@ -60,16 +60,16 @@ public final class PreVoteRound {
     }
 
     /** Counts an answer; returns false if it does not belong to this round. */
-    public boolean count(NodeId from, PreCheckAnswer answer) {
+    public boolean countAnswer(NodeId from, PreCheckAnswer answer) {
         boolean isThisRound = answer.round() == round && answer.toBoot() == node.boot();
         if (isThisRound) {
-            count(from, answer.yes(), answer.leader(), answer.term());
+            countAnswer(from, answer.yes(), answer.leader(), answer.term());
         }
         return isThisRound;
     }
 
     /** Counts the answer of a voter. If the answer is no, also records the leader that the voter still follows. */
-    public void count(NodeId voter, boolean agrees, NodeId leader, long term) {
+    public void countAnswer(NodeId voter, boolean agrees, NodeId leader, long term) {
         if (agrees) {
             yes.add(voter);
         } else if (leader != null && term >= namedTerm) {
@@ -82,7 +82,7 @@ public final class PreVoteRound {
     public void giveUp() {
         node.deadlines().recordMissedRound(round);
         if (namedLeader != null) {
-            confirmation.followByHearsay(namedLeader, namedTerm);
+            confirmation.followReportedLeader(namedLeader, namedTerm);
         }
         confirmation.backOff(
                 hasMajority()
@@ -91,7 +91,7 @@ public final class PreVoteRound {
     }
 
     /** Saves or restores this part of the nominator's state. */
-    public void fields(StateFields state) {
+    public void saveOrRestoreFields(StateFields state) {
         round = state.number("round", round);
         state.nodes("yes", yes);
         namedLeader = state.node("named", namedLeader);

@@ -98,7 +98,7 @@ public final class Stagger {
     }
 
     private void deferToHigherRanked() {
-        waitFor(Phase.DEFERRING, remainingLeaseNanos() + node.deadlines().answerNanos() + turnsToNanos(place));
+        waitFor(Phase.DEFERRING, remainingLeaseNanos() + node.deadlines().answerTimeoutNanos() + turnsToNanos(place));
     }
 
     private boolean outranksThisNode(NodeId peer) {
@@ -134,7 +134,7 @@ public final class Stagger {
      * Saves or restores this part of the kernel's state. Nothing is saved while idle, so recorded runs keep their
      * fingerprints.
      */
-    public void fields(StateFields state) {
+    public void saveOrRestoreFields(StateFields state) {
         phase = state.optional(FIELD, phase != Phase.IDLE) ? state.constant(FIELD, phase) : Phase.IDLE;
         if (phase == Phase.FOREWARNED) {
             forewarnedNanos = state.number("forewarnedNanos", forewarnedNanos);

@@ -56,21 +56,21 @@ public final class RandomNominator implements Nominator {
     }
 
     @Override
-    public boolean received(NodeId from, int boot, Body body) {
+    public boolean onMessage(NodeId from, int boot, Body body) {
         if (!(body instanceof PreCheckAnswer answer)) {
             return false;
         }
-        if (phase == Phase.CHECKING && preVote.count(from, answer)) {
+        if (phase == Phase.CHECKING && preVote.countAnswer(from, answer)) {
             campaignIfAgreed();
         }
         return true;
     }
 
     @Override
-    public boolean timerFired(String timer) {
+    public boolean onTimer(String timer) {
         if (timer.equals(SLOT)) {
             enterPhase(Phase.CHECKING);
-            node.startTimer(PRECHECK, node.deadlines().answerNanos());
+            node.startTimer(PRECHECK, node.deadlines().answerTimeoutNanos());
             preVote.begin();
             campaignIfAgreed();
         } else if (timer.equals(PRECHECK)) {
@@ -94,7 +94,7 @@ public final class RandomNominator implements Nominator {
     }
 
     @Override
-    public void campaignFailed() {
+    public void onCampaignFailed() {
         enterPhase(Phase.IDLE);
     }
 
@@ -109,8 +109,8 @@ public final class RandomNominator implements Nominator {
     }
 
     @Override
-    public void fields(StateFields state) {
+    public void saveOrRestoreFields(StateFields state) {
         phase = state.constant("phase", phase);
-        preVote.fields(state);
+        preVote.saveOrRestoreFields(state);
     }
 }

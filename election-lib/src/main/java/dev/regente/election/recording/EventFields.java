@@ -16,7 +16,7 @@ public final class EventFields {
      * Describes what an event concerns: a timer, a disk write, a peer or a request. Returns {@code otherwise} for all
      * other events.
      */
-    public static String subject(Event<?> event, String otherwise) {
+    public static String describeSubject(Event<?> event, String otherwise) {
         if (event instanceof Event.TimerFired<?> timer) {
             return timer.timer();
         } else if (event instanceof Event.Durable<?> durable) {
@@ -55,7 +55,7 @@ public final class EventFields {
      *     state
      */
     public static void addState(JsonLine event, Value before, Value after) {
-        Map<String, String> shown = before == null ? FlatState.of(after) : FlatState.change(before, after);
+        Map<String, String> shown = before == null ? FlatState.of(after) : FlatState.diff(before, after);
         if (before == null || !shown.isEmpty()) {
             event.with(before == null ? "state" : "change", shown);
         }

@@ -32,7 +32,7 @@ public final class FlatState {
     }
 
     /** Returns the changes between two states: new texts by path, null for removed ones. */
-    public static Map<String, String> change(Map<String, String> before, Map<String, String> after) {
+    public static Map<String, String> diff(Map<String, String> before, Map<String, String> after) {
         Map<String, String> change = new TreeMap<>();
         before.keySet().forEach(path -> {
             if (!after.containsKey(path)) {
@@ -51,16 +51,16 @@ public final class FlatState {
      * Returns the changes between two saved states. This is fast if little has changed, because equal parts are not
      * converted to text.
      */
-    public static Map<String, String> change(Value before, Value after) {
+    public static Map<String, String> diff(Value before, Value after) {
         if (!(before instanceof Value.Rec old)
                 || !(after instanceof Value.Rec now)
                 || !old.fields().keySet().equals(now.fields().keySet())) {
-            return change(of(before), of(after));
+            return diff(of(before), of(after));
         }
         Map<String, String> change = new TreeMap<>();
         now.fields().forEach((name, part) -> {
             if (!part.equals(old.get(name))) {
-                change.putAll(change(of(name, old.get(name)), of(name, part)));
+                change.putAll(diff(of(name, old.get(name)), of(name, part)));
             }
         });
         return change;

@@ -56,7 +56,7 @@ public final class PublishedRole {
     }
 
     /** Adds the role to a trace event. */
-    public void write(JsonLine event, boolean down) {
+    public void writeTo(JsonLine event, boolean down) {
         event.with("role", down ? "down" : leads ? "leader" : leader != null ? "follower" : "seeking")
                 .with("term", term);
         if (leader != null) {

@@ -89,7 +89,7 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
         leadUntilNanos = NO_END;
         line.with("event", events).with("at", realHost.now() - startNanos).with("node", subject.node());
         line.with("kind", KINDS.get(event.getClass())).with("part", subject.part());
-        String what = EventFields.subject(event, "");
+        String what = EventFields.describeSubject(event, "");
         if (!what.isEmpty()) {
             line.with("what", what);
         }
@@ -128,7 +128,7 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
 
     private void writeLine() {
         if (roleChanged) {
-            role.write(effects, false);
+            role.writeTo(effects, false);
         }
         if (leadUntilNanos < NO_END) {
             effects.with("leadUntil", leadUntilNanos - startNanos);

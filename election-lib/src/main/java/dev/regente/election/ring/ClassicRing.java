@@ -309,7 +309,7 @@ public abstract class ClassicRing extends ClassicKernel {
     // ------------------------------------------------------------------ state
 
     @Override
-    protected final void fields(StateFields state) {
+    protected final void saveOrRestoreFields(StateFields state) {
         lastHop = state.number("lastHop", lastHop);
         state.nodes("gone", disconnected);
         state.values("pending", pending, Pending::toValue, Pending::from, each -> each.message()

@@ -22,11 +22,11 @@ final class LapForwarder {
     /** A lap that was sent and not acknowledged yet. */
     private record Pending(Lap lap, NodeId to) {
         Value toValue() {
-            return Value.rec("pending").with("lap", LapState.toValue(lap)).with("to", to);
+            return Value.rec("pending").with("lap", LapSerializer.toValue(lap)).with("to", to);
         }
 
         static Pending from(Value.Rec rec) {
-            return new Pending(LapState.readLap(rec.rec("lap")), rec.node("to"));
+            return new Pending(LapSerializer.readLap(rec.rec("lap")), rec.node("to"));
         }
     }
 
@@ -47,8 +47,8 @@ final class LapForwarder {
     }
 
     /** Returns how long to wait for an acknowledgement. */
-    long hopNanos() {
-        return Math.max(1, node.deadlines().answerNanos());
+    long ackTimeoutNanos() {
+        return Math.max(1, node.deadlines().answerTimeoutNanos());
     }
 
     void forward(Lap lap) {
@@ -59,11 +59,11 @@ final class LapForwarder {
             return;
         }
         lastHop++;
-        sendAfter(node.self(), lap.withNextHop(lastHop));
+        sendToNodeAfter(node.self(), lap.withNextHop(lastHop));
     }
 
     /** Sends a lap to the next connected node after {@code last} that it has not passed; its initiator comes last. */
-    private void sendAfter(NodeId last, Lap lap) {
+    private void sendToNodeAfter(NodeId last, Lap lap) {
         NodeId initiator = lap.id().initiator();
         List<NodeId> order = node.roster().voters();
         boolean isLast = last.equals(initiator) && !last.equals(node.self());
@@ -94,7 +94,7 @@ final class LapForwarder {
 
     private void send(NodeId to, Lap lap) {
         pending.put(lap.hop(), new Pending(lap, to));
-        node.startTimer(HOP + lap.hop(), hopNanos());
+        node.startTimer(HOP + lap.hop(), ackTimeoutNanos());
         node.send(to, lap);
     }
 
@@ -109,7 +109,7 @@ final class LapForwarder {
         if (!timer.startsWith(HOP)) {
             return false;
         }
-        handleUnacknowledgedHop(Long.parseLong(timer.substring(HOP.length())), hopNanos());
+        handleUnacknowledgedHop(Long.parseLong(timer.substring(HOP.length())), ackTimeoutNanos());
         return true;
     }
 
@@ -145,12 +145,12 @@ final class LapForwarder {
             // No other node is left, so send the lost message again.
             send(to, lap);
         } else {
-            sendAfter(to, lap);
+            sendToNodeAfter(to, lap);
         }
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         lastHop = state.number("lastHop", lastHop);
         state.values("pending", pending, Pending::toValue, Pending::from, each -> each.lap()
                 .hop());

@@ -92,7 +92,7 @@ final class LapResult {
     }
 
     /** Returns whether no connected node that may lead outranks this node; failed nominees do not count. */
-    boolean isBestConnected() {
+    boolean isHighestRankedConnectedNode() {
         return node.roster().members().stream()
                 .map(Roster.Member::id)
                 .noneMatch(each -> mayLead(each)
@@ -106,7 +106,7 @@ final class LapResult {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
-        state.values("visited", visited, LapState::toValue, LapState::readEntry, LapEntry::node);
+    void saveOrRestoreFields(StateFields state) {
+        state.values("visited", visited, LapSerializer::toValue, LapSerializer::readEntry, LapEntry::node);
     }
 }

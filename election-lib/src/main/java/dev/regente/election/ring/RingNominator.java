@@ -28,7 +28,7 @@ import java.util.TreeSet;
  * docs/internals/protocol/ring.md}: hops are acknowledged and dead successors skipped; a lap has a number, a hop limit
  * and a deadline, after which its initiator starts the next; a node handles each lap once; only a node with proven
  * links to a majority is nominated; voters that the lap did not reach are asked directly; a nominee that does not
- * become active is skipped for a while; and a slow lap is not awaited ({@link LateLap}).
+ * become active is skipped for a while; and a slow lap is not awaited ({@link LapTimeout}).
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
@@ -51,7 +51,7 @@ public final class RingNominator implements Nominator {
     private final LocalNode node;
     private final LapForwarder forwarder;
     private final LapResult lapResult;
-    private final LateLap lateLap;
+    private final LapTimeout lateLap;
     private final FailedNominees failedNominees;
     private final SeenLaps seenLaps = new SeenLaps();
 
@@ -73,7 +73,7 @@ public final class RingNominator implements Nominator {
         this.failedNominees = new FailedNominees(node);
         this.forwarder = new LapForwarder(node, this::handleReturnedLap);
         this.lapResult = new LapResult(node, failedNominees);
-        this.lateLap = new LateLap(confirmation);
+        this.lateLap = new LapTimeout(confirmation);
         this.preVote = new PreVoteRound(confirmation);
     }
 
@@ -86,8 +86,8 @@ public final class RingNominator implements Nominator {
     }
 
     /** Returns the deadline of a lap, which allows for a few skipped nodes. */
-    private long lapNanos() {
-        return timeoutNanos() + countVoters() * forwarder.hopNanos() / 2;
+    private long lapTimeoutNanos() {
+        return timeoutNanos() + countVoters() * forwarder.ackTimeoutNanos() / 2;
     }
 
     // ------------------------------------------------------------------ laps of this node
@@ -101,10 +101,11 @@ public final class RingNominator implements Nominator {
         lapReturned = false;
         lapResult.clear();
         answeredBy.clear();
-        node.startTimer(LAP, lapNanos());
+        node.startTimer(LAP, lapTimeoutNanos());
         lateLap.onLapSent();
         preVote.begin();
-        forwarder.forward(new Nominate(currentLapId(), 0, 2 * countVoters(), lapNanos(), List.of(createOwnEntry())));
+        forwarder.forward(
+                new Nominate(currentLapId(), 0, 2 * countVoters(), lapTimeoutNanos(), List.of(createOwnEntry())));
     }
 
     private LapId currentLapId() {
@@ -132,7 +133,8 @@ public final class RingNominator implements Nominator {
         lapReturned = true;
         for (LapEntry entry : own.entries()) {
             lapResult.add(entry);
-            preVote.count(entry.node(), entry.yes() && node.roster().votes(entry.node()), entry.leader(), entry.term());
+            preVote.countAnswer(
+                    entry.node(), entry.yes() && node.roster().votes(entry.node()), entry.leader(), entry.term());
         }
         // Wait briefly for pending answers, because a voter that said no may still change its answer to yes.
         node.startTimer(LAP, timeoutNanos() / 2);
@@ -192,14 +194,15 @@ public final class RingNominator implements Nominator {
         long highest = lapResult.findHighestPromisedTerm();
         confirmation.observeTerm(highest);
         long within =
-                clampWait(lapResult.findLongestLeaseWait() + node.deadlines().nomineeNanos());
+                clampWait(lapResult.findLongestLeaseWait() + node.deadlines().nomineeTimeoutNanos());
         boolean own = best.equals(node.self());
         if (own) {
             enterPhase(Phase.STANDING);
         } else {
             waitFor(best, within);
         }
-        forwarder.forward(new Nominated(currentLapId(), 0, 2 * countVoters(), lapNanos(), best, highest, within));
+        forwarder.forward(
+                new Nominated(currentLapId(), 0, 2 * countVoters(), lapTimeoutNanos(), best, highest, within));
         if (own) {
             confirmation.campaign();
         }
@@ -217,7 +220,7 @@ public final class RingNominator implements Nominator {
 
     /** Gives the candidate for which this node has voted time to win. */
     private void waitForCandidate() {
-        waitFor(null, node.deadlines().nomineeNanos());
+        waitFor(null, node.deadlines().nomineeTimeoutNanos());
     }
 
     private void restart() {
@@ -249,14 +252,14 @@ public final class RingNominator implements Nominator {
     }
 
     @Override
-    public void campaignFailed() {
+    public void onCampaignFailed() {
         enterPhase(Phase.IDLE);
     }
 
     // ------------------------------------------------------------------ answers
 
     @Override
-    public boolean received(NodeId from, int boot, Body body) {
+    public boolean onMessage(NodeId from, int boot, Body body) {
         if (body instanceof Lap lap) {
             node.send(from, new HopAck(boot, lap.hop()));
             handleLap(lap);
@@ -266,7 +269,7 @@ public final class RingNominator implements Nominator {
                 forwarder.onHopAck(ack.hop());
             }
         } else if (body instanceof PreCheckAnswer answer) {
-            if (phase == Phase.LAP && preVote.count(from, answer)) {
+            if (phase == Phase.LAP && preVote.countAnswer(from, answer)) {
                 handleDirectAnswer(from);
             }
         } else if (body instanceof Cannot cannot) {
@@ -282,12 +285,12 @@ public final class RingNominator implements Nominator {
     }
 
     @Override
-    public void preVoteReceived(NodeId from) {
+    public void onPreVote(NodeId from) {
         lateLap.onPreVote(from);
     }
 
     @Override
-    public void voteRequested(NodeId from) {
+    public void onVoteRequest(NodeId from) {
         lateLap.onVoteRequest(from);
     }
 
@@ -298,7 +301,7 @@ public final class RingNominator implements Nominator {
             nominateOrGiveUp(false);
             return;
         }
-        if (canWinByDirectAnswers() && lapResult.isBestConnected()) {
+        if (canWinByDirectAnswers() && lapResult.isHighestRankedConnectedNode()) {
             // The lap cannot change the result any more.
             nominateSelf();
         }
@@ -395,7 +398,7 @@ public final class RingNominator implements Nominator {
     // ------------------------------------------------------------------ other events
 
     @Override
-    public boolean timerFired(String timer) {
+    public boolean onTimer(String timer) {
         switch (timer) {
             case LAP -> {
                 if (!lapReturned) {
@@ -403,7 +406,7 @@ public final class RingNominator implements Nominator {
                 }
                 nominateOrGiveUp(true);
             }
-            case LateLap.TIMER -> handleLateLap();
+            case LapTimeout.TIMER -> handleLateLap();
             case COORDINATOR -> {
                 if (nominee != null) {
                     failedNominees.add(nominee);
@@ -418,7 +421,7 @@ public final class RingNominator implements Nominator {
     }
 
     @Override
-    public void linkDown(NodeId peer) {
+    public void onLinkDown(NodeId peer) {
         answeredBy.remove(peer);
         forwarder.onLinkDown(peer);
         if (phase == Phase.WAITING && peer.equals(nominee)) {
@@ -427,7 +430,7 @@ public final class RingNominator implements Nominator {
     }
 
     @Override
-    public void diskReplaced(NodeId peer) {
+    public void onDiskReplaced(NodeId peer) {
         seenLaps.forget(peer);
     }
 
@@ -448,16 +451,16 @@ public final class RingNominator implements Nominator {
     }
 
     @Override
-    public void fields(StateFields state) {
+    public void saveOrRestoreFields(StateFields state) {
         phase = state.constant("phase", phase);
-        preVote.fields(state);
+        preVote.saveOrRestoreFields(state);
         state.nodes("answered", answeredBy);
         lapReturned = state.flag("back", lapReturned);
         nominee = state.node("nominee", nominee);
-        lapResult.fields(state);
-        lateLap.fields(state);
-        seenLaps.fields(state);
-        failedNominees.fields(state);
-        state.part("hops", forwarder::fields);
+        lapResult.saveOrRestoreFields(state);
+        lateLap.saveOrRestoreFields(state);
+        seenLaps.saveOrRestoreFields(state);
+        failedNominees.saveOrRestoreFields(state);
+        state.part("hops", forwarder::saveOrRestoreFields);
     }
 }

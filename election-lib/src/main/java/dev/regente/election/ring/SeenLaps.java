@@ -37,7 +37,7 @@ final class SeenLaps {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         state.byNode(
                 "seen",
                 "seen",

@@ -51,7 +51,7 @@ final class AlignedTimers {
     /** A set of timers that fire together. */
     private final class Round {
         private final Set<Timer> members = new LinkedHashSet<>();
-        private final LoopTimer timer = timers.timer(this::fire);
+        private final LoopTimer timer = timers.createTimer(this::fire);
 
         private void fire() {
             firingRound = this;

@@ -23,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
  * queued and called. Thread-safe.
  */
 public final class CallbackThread {
-    private static final Log LOG = Log.of(CallbackThread.class).queued();
+    private static final Log LOG = Log.of(CallbackThread.class).alwaysQueued();
 
     /**
      * The queue length above which the node stops. It leaves room for a failure that queues several callbacks for each
@@ -81,7 +81,7 @@ public final class CallbackThread {
         isNeeded = true;
         if (thread == null) {
             SupervisedThread created =
-                    new SupervisedThread("regente-" + node + "-listener", this::callNext, this::rememberFailure);
+                    new SupervisedThread("regente-" + node + "-listener", this::runNextCallback, this::rememberFailure);
             created.start();
             thread = created;
         }
@@ -134,8 +134,8 @@ public final class CallbackThread {
      * Creates a timer that fires on the callback thread when no callback is queued, even if the event loop is blocked.
      * Only callbacks may start and stop it.
      */
-    public LoopTimer timer(Runnable action) {
-        return timers.timer(action);
+    public LoopTimer createTimer(Runnable action) {
+        return timers.createTimer(action);
     }
 
     boolean isOverloaded() {
@@ -168,31 +168,31 @@ public final class CallbackThread {
             LOG.error(
                     "{} stopped waiting for the application's callbacks to finish: {}",
                     self,
-                    describe(),
+                    describeRunningCallback(),
                     captureStuckStackTrace());
         }
     }
 
     /** Returns how long the current callback has been running, in milliseconds; 0 if none is running. */
-    public long stuckMillis() {
+    public long currentCallbackMillis() {
         return isBusy ? (NanoClock.nanos() - busySinceNanos) / 1_000_000 : 0;
     }
 
     /** Describes a callback that has run for too long; empty if there is none. */
     public Optional<String> describeIfStuck() {
-        return stuckMillis() > Waits.LIMIT_MILLIS ? Optional.of(describe()) : Optional.empty();
+        return currentCallbackMillis() > Waits.LIMIT_MILLIS ? Optional.of(describeRunningCallback()) : Optional.empty();
     }
 
     /** Logs a callback that has run for too long, once. */
     void logIfStuck() {
         if (!isReported && describeIfStuck().isPresent()) {
             isReported = true;
-            LOG.warn("{}: a callback is stuck: {}", self, describe(), captureStuckStackTrace());
+            LOG.warn("{}: a callback is stuck: {}", self, describeRunningCallback(), captureStuckStackTrace());
         }
     }
 
-    String describe() {
-        return running + " has not returned for " + stuckMillis() + " ms; " + queued.get()
+    String describeRunningCallback() {
+        return running + " has not returned for " + currentCallbackMillis() + " ms; " + queued.get()
                 + " more callbacks are queued behind it";
     }
 
@@ -207,7 +207,7 @@ public final class CallbackThread {
         return current == null ? new StackTraceElement[0] : current.stackTrace();
     }
 
-    private boolean callNext() {
+    private boolean runNextCallback() {
         isBusy = false;
         isReported = false;
         if (unloggedFailure != null) {
@@ -272,7 +272,7 @@ public final class CallbackThread {
         Throwable failure = unloggedFailure;
         unloggedFailure = null;
         try {
-            SupervisedThread.log(() ->
+            SupervisedThread.logSafely(() ->
                     LOG.error("{}: the application's callback {} threw an exception", self, unloggedName, failure));
         } catch (OutOfMemoryError e) {
             // Logging is retried before the next callback, or after a short delay.

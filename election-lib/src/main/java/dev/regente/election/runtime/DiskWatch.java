@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * the node runs. Used on the event loop only.
  */
 final class DiskWatch {
-    private static final Log LOG = Log.of(DiskThread.class).queued();
+    private static final Log LOG = Log.of(DiskThread.class).alwaysQueued();
     private static final int MIN_TICKS_UNTIL_HUNG = 5;
 
     /**
@@ -47,7 +47,7 @@ final class DiskWatch {
                 + ticksUntilHung * times.tickNanos() / 1_000_000_000 + " s: check the disk";
     }
 
-    Optional<String> problem() {
+    Optional<String> currentProblem() {
         return problem.isEmpty() ? Optional.empty() : Optional.of(problem);
     }
 

@@ -102,7 +102,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         Map<String, List<Value>> records = new TreeMap<>();
         setup.stores().forEach((name, store) -> records.put(name, store.takeRestored()));
         long copy =
-                setup.stores().values().stream().mapToLong(Store::copy).max().orElse(0);
+                setup.stores().values().stream().mapToLong(Store::copyId).max().orElse(0);
         deliver(new Event.Started<>(new Restored(records, copy), identity));
     }
 
@@ -146,7 +146,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
 
     @Override
     public void onMessage(NodeId from, byte[] payload) {
-        if (node.isCutOff(this, from)) {
+        if (node.mustIgnorePeer(this, from)) {
             return;
         }
         M message;
@@ -203,10 +203,10 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     }
 
     void sendToPeer(NodeId to, M message) {
-        if (node.isCutOff(this, to)) {
+        if (node.mustIgnorePeer(this, to)) {
             return;
         }
-        byte[] payload = setup.codec().encode(downgradeFor(to, message));
+        byte[] payload = setup.codec().encode(adaptToPeerVersion(to, message));
         if (message instanceof ElectionMessage) {
             node.mesh.send(to, channel, payload);
         } else {
@@ -215,7 +215,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     }
 
     @SuppressWarnings("unchecked") // it returns a message of the type that it gets
-    private M downgradeFor(NodeId peer, M message) {
+    private M adaptToPeerVersion(NodeId peer, M message) {
         return message instanceof ElectionMessage it
                         && it.body() instanceof ElectionMessage.NewMembers
                         && !node.mesh.hasChannel(peer, NodeLoop.HISTORY)
@@ -227,7 +227,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
         long least = Math.max(0, atLeastNanos);
         long spread = Math.max(0, atMostNanos - least);
-        timers.computeIfAbsent(timer, name -> node.loop.timer(() -> onTimerFired(name)))
+        timers.computeIfAbsent(timer, name -> node.loop.createTimer(() -> onTimerFired(name)))
                 .start(spread == 0 ? least : least + node.random.nextLong(spread + 1));
     }
 
@@ -268,7 +268,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         if (setup.meter() != null && notice instanceof ElectionNotice it) {
             setup.meter().onNotice(it, now());
         }
-        setup.listener().published(notice, now());
+        setup.listener().onNotice(notice, now());
     }
 
     @Override
@@ -276,6 +276,6 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         if (explanations.isDebugEnabled()) {
             explanations.debug("{}: {}", node.self, explanation);
         }
-        setup.listener().explained(explanation, now());
+        setup.listener().onExplanation(explanation, now());
     }
 }

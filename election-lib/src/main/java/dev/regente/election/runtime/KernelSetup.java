@@ -35,10 +35,10 @@ public record KernelSetup<M>(
     /** Receives the notices and explanations of a kernel. Called on the event loop: methods must not block. */
     public interface Listener {
         /** Called when the kernel has published a notice; {@code nanos} is the time of the node's monotonic clock. */
-        void published(Notice notice, long nanos);
+        void onNotice(Notice notice, long nanos);
 
         /** Called when the kernel has explained why it did, refused or ignored something. */
-        void explained(Explanation explanation, long nanos);
+        void onExplanation(Explanation explanation, long nanos);
 
         /** Describes the state of an election that has no leader, for the log. */
         default String describeLeaderlessState() {

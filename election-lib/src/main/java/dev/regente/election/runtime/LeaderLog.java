@@ -130,10 +130,10 @@ final class LeaderLog {
         this.view = view;
         this.info = text -> info.accept("Node " + self.number() + text);
         this.warn = text -> warn.accept("Node " + self.number() + text);
-        watchVoters();
+        updatePeerReminders();
     }
 
-    private void watchVoters() {
+    private void updatePeerReminders() {
         peerReminders.keySet().retainAll(roster.voters());
         for (NodeId voter : roster.voters()) {
             if (!voter.equals(self)) {
@@ -152,7 +152,7 @@ final class LeaderLog {
             info.accept(": the voters are now " + Phrases.formatNodes(members.voters()) + ".");
         }
         roster = members;
-        watchVoters();
+        updatePeerReminders();
     }
 
     /** Logs which peers this node needs for a majority, unless it needs none. Called when the node starts. */
@@ -208,7 +208,7 @@ final class LeaderLog {
                 .computeIfAbsent(leader, any -> new ClockRate(2 * driftPpm))
                 .recordAndMeasureDriftPpm(sentNanos, now);
         if (slower != 0 && clockReminder.updateAndCheckDue(true, now)) {
-            warn.accept(": the clock of " + Phrases.node(leader) + " has been running "
+            warn.accept(": the clock of " + Phrases.formatNode(leader) + " has been running "
                     + formatPercent(Math.abs(slower))
                     + " % "
                     + (slower > 0 ? "slower" : "faster") + " than this node's clock. A difference above "
@@ -221,7 +221,7 @@ final class LeaderLog {
         return String.format(Locale.ROOT, "%.1f", ppm / PPM_OF_A_PERCENT);
     }
 
-    private void process(String election, ElectionNotice notice, long now) {
+    private void collectLogEvents(String election, ElectionNotice notice, long now) {
         if (notice instanceof ElectionNotice.Elected it) {
             addEvent(" is now the leader", "", election, "token " + it.token());
         } else if (notice instanceof ElectionNotice.Revoked it) {
@@ -231,7 +231,7 @@ final class LeaderLog {
                     election,
                     "token " + it.token());
         } else if (notice instanceof ElectionNotice.DiskReturned it) {
-            warn.accept(": the data directory of " + Phrases.node(it.peer())
+            warn.accept(": the data directory of " + Phrases.formatNode(it.peer())
                     + " may have been restored from an older copy."
                     + " That node cannot vote" + formatElectionNames(List.of(election))
                     + " until it has heard from all other"
@@ -243,19 +243,19 @@ final class LeaderLog {
             hasKnownLeader = true;
             String leader = it.leader() + " " + it.term();
             if (!leader.equals(leaders.put(election, leader)) && !it.leader().equals(self)) {
-                addEvent(" follows " + Phrases.node(it.leader()), "", election, "term " + it.term());
+                addEvent(" follows " + Phrases.formatNode(it.leader()), "", election, "term " + it.term());
             }
         }
     }
 
     private String describeRevocation(String election, ElectionNotice.Revoked revoked) {
-        String general = Phrases.revokeReason(
+        String general = Phrases.describeRevokeReason(
                 revoked.reason().name().toLowerCase(Locale.ROOT).replace('_', '-'));
         return switch (revoked.reason()) {
             case QUORUM_LOST -> view.describeRenewalFailure().orElse(general);
             case HANDED_OFF ->
                 findTransferTarget(election)
-                        .map(target -> "it transferred leadership to " + Phrases.node(target))
+                        .map(target -> "it transferred leadership to " + Phrases.formatNode(target))
                         .orElse(general);
             case CLOSED -> election.isEmpty() ? general : "it has left that election";
             default -> general;
@@ -282,7 +282,7 @@ final class LeaderLog {
 
     /** Writes lines for all notices since the last call. */
     void flush() {
-        queuedNotices.forEach(each -> process(each.election(), each.notice(), each.nanos()));
+        queuedNotices.forEach(each -> collectLogEvents(each.election(), each.notice(), each.nanos()));
         queuedNotices.clear();
         events.values().forEach(each -> info.accept(each.toString()));
         events.clear();
@@ -351,10 +351,10 @@ final class LeaderLog {
             String link = links.getOrDefault(peer, Mesh.CONNECTED);
             boolean connected = link.equals(Mesh.CONNECTED);
             if (connected && reminder.hasWarned()) {
-                info.accept(" is connected to " + Phrases.node(peer) + " again.");
+                info.accept(" is connected to " + Phrases.formatNode(peer) + " again.");
             }
             if (reminder.updateAndCheckDue(hasLeaders && !connected, now)) {
-                warn.accept(": " + Phrases.node(peer) + " has been unavailable for "
+                warn.accept(": " + Phrases.formatNode(peer) + " has been unavailable for "
                         + formatDuration(now - reminder.sinceNanos()) + " (" + link
                         + "). The cluster tolerates one failure fewer until that node is back.");
             }

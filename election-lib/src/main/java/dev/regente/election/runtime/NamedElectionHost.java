@@ -82,7 +82,7 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     @Override
     public Map<NodeId, String> describeLinks() {
         Map<NodeId, String> states = new TreeMap<>(super.describeLinks());
-        states.replaceAll((peer, state) -> node.mesh.isUp(peer) && channel.isOpen(this) && !isLinked(peer)
+        states.replaceAll((peer, state) -> node.mesh.isConnected(peer) && channel.isOpen(this) && !isLinked(peer)
                 ? "connected, but the election is not open there"
                 : state);
         return states;

@@ -16,7 +16,7 @@ import dev.regente.election.tcp.Mesh;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
 import dev.regente.election.tcp.OwnAddress;
-import dev.regente.election.wire.Parts;
+import dev.regente.election.wire.MessageParts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +75,7 @@ public final class NodeLoop {
          *
          * @param hasFailed whether the node has failed; otherwise an invariant is broken or a limit is exceeded
          */
-        void stopped(String reason, boolean hasFailed);
+        void onStopped(String reason, boolean hasFailed);
 
         /**
          * Returns a file of the data directory that was deleted or replaced; empty if none was. Called on the disk
@@ -89,7 +89,7 @@ public final class NodeLoop {
         void closeStores();
 
         /** Called last, when the node has ended and queues no more callbacks. This method may block. */
-        void ended(boolean hasFailed);
+        void onEnded(boolean hasFailed);
     }
 
     private final MeshConfig config;
@@ -126,7 +126,7 @@ public final class NodeLoop {
         channels.add(PeerClocks.CHANNEL);
         channels.add(MEMBERS);
         channels.add(HISTORY);
-        channels.add(Parts.CHANNEL);
+        channels.add(MessageParts.CHANNEL);
         this.config = store.addSharedKey(config).withChannels(channels);
         try {
             this.loop = new EventLoop("regente-" + config.self() + "-loop", new LoopOwner());
@@ -202,8 +202,8 @@ public final class NodeLoop {
     }
 
     /** Returns whether the caller runs on the event loop. */
-    public boolean inLoop() {
-        return loop.inLoop();
+    public boolean isInEventLoop() {
+        return loop.isInEventLoop();
     }
 
     /** Returns timers that fire on the loop. Start and stop them there. */
@@ -212,7 +212,7 @@ public final class NodeLoop {
     }
 
     /** Returns the host of a kernel that this node was created with. */
-    public <M> KernelHost<M> host(KernelSetup<M> kernel) {
+    public <M> KernelHost<M> findHost(KernelSetup<M> kernel) {
         return node.findHost(kernel);
     }
 
@@ -249,16 +249,16 @@ public final class NodeLoop {
      * Returns the identity of the data directory that this peer uses, or 0 if the peer is not connected. Call it on the
      * event loop.
      */
-    public long connectedDisk(NodeId peer) {
-        return node.mesh.connectedDisk(peer);
+    public long getPeerDirectoryId(NodeId peer) {
+        return node.mesh.getPeerDirectoryId(peer);
     }
 
     /**
      * Returns the random number that identifies the peer's process, or 0 if the peer is not connected. Call it on the
      * event loop.
      */
-    public long connectedSession(NodeId peer) {
-        return node.mesh.connectedSession(peer);
+    public long getPeerSessionId(NodeId peer) {
+        return node.mesh.getPeerSessionId(peer);
     }
 
     /** Closes all connections and drops their queued messages. The node then reconnects. Call it on the event loop. */
@@ -275,7 +275,7 @@ public final class NodeLoop {
     }
 
     /** Runs a task on the loop. Returns false if the node is not running. */
-    public boolean run(Runnable work) {
+    public boolean runOnLoop(Runnable work) {
         if (!isRunning()) {
             return false;
         }
@@ -291,7 +291,7 @@ public final class NodeLoop {
         CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
         Runnable giveUp = () -> answer.complete(Optional.empty());
         pendingTasks.add(giveUp);
-        boolean isQueued = run(() -> {
+        boolean isQueued = runOnLoop(() -> {
             if (!answer.isDone()) {
                 answer.complete(Optional.of(task.get()));
             }
@@ -309,7 +309,7 @@ public final class NodeLoop {
      * second.
      */
     public <T> Optional<T> query(Supplier<T> state) {
-        if (loop.inLoop() && isRunning()) {
+        if (loop.isInEventLoop() && isRunning()) {
             return Optional.of(state.get());
         }
         CompletableFuture<Optional<T>> answer = submit(state);
@@ -361,7 +361,7 @@ public final class NodeLoop {
     // --- elections that share a channel
 
     /**
-     * Creates an election for the shared channel, which {@link #open} opens.
+     * Creates an election for the shared channel, which {@link #openElection} opens.
      *
      * @param profile describes this node's role in the election to the peers
      */
@@ -374,8 +374,8 @@ public final class NodeLoop {
      *
      * @param first called on the event loop; requests that {@code first} sends reach the election before any others
      */
-    public void open(NamedElectionHost election, Runnable first) {
-        run(() -> {
+    public void openElection(NamedElectionHost election, Runnable first) {
+        runOnLoop(() -> {
             if (node.isRunning()) {
                 node.shared.open(election);
                 first.run();
@@ -384,7 +384,7 @@ public final class NodeLoop {
     }
 
     /** Closes an election on the shared channel, if it is open. Call it on the event loop. */
-    public void close(NamedElectionHost election) {
+    public void closeElection(NamedElectionHost election) {
         if (node.isRunning() && node.shared.isOpen(election)) {
             node.shared.close(election);
         }
@@ -394,13 +394,13 @@ public final class NodeLoop {
 
     /**
      * Begins a graceful shutdown. The kernels handle their last requests and send their messages, then the connections
-     * and the stores are closed, and finally {@link Owner#ended} is called.
+     * and the stores are closed, and finally {@link Owner#onEnded} is called.
      *
      * @param last called on the event loop before the kernels stop; it may send requests to them
      * @param lingerNanos how long the connections stay open after the kernels have stopped
      */
     public void stop(Runnable last, long lingerNanos) {
-        run(() -> {
+        runOnLoop(() -> {
             if (node.isRunning()) {
                 last.run();
                 // Stop in a separate event, so that the messages of the last requests are sent first.
@@ -412,7 +412,7 @@ public final class NodeLoop {
     private void stopAndClose(long lingerNanos) {
         if (node.isRunning()) {
             node.stop();
-            loop.timer(shutdown::closeAll).start(lingerNanos);
+            loop.createTimer(shutdown::closeAll).start(lingerNanos);
         }
     }
 

@@ -86,8 +86,8 @@ final class NodeShutdown {
 
     private void reportStopOnce() {
         if (reason != null && !isReported) {
-            owner.stopped(reason, failure != null);
-            SupervisedThread.log(() -> LOG.error("{} stops: {}", logName, reason, failure));
+            owner.onStopped(reason, failure != null);
+            SupervisedThread.logSafely(() -> LOG.error("{} stops: {}", logName, reason, failure));
             isReported = true;
         }
     }
@@ -112,7 +112,7 @@ final class NodeShutdown {
             owner.closeStores();
         }
         onEnded.run();
-        owner.ended(failure != null);
+        owner.onEnded(failure != null);
     }
 
     /**

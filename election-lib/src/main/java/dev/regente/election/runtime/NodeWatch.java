@@ -6,7 +6,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.kernel.LeaseKernel;
-import dev.regente.election.loop.ClockWatch;
+import dev.regente.election.loop.ClockStopDetector;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
@@ -36,7 +36,7 @@ final class NodeWatch implements LeaderLog.View {
 
     private final RunningNode node;
     private final String logName;
-    private final ClockWatch clocks = new ClockWatch();
+    private final ClockStopDetector clocks = new ClockStopDetector();
     private final PeerClocks peerClocks;
     /** The log of leader changes, or null if it is turned off. */
     private LeaderLog leaderLog;
@@ -66,7 +66,7 @@ final class NodeWatch implements LeaderLog.View {
         clockTolerance = tolerance;
         leaderLog = new LeaderLog(
                 node.self, roster, driftPpm, this, line -> LEADER.info("{}", line), line -> LEADER.warn("{}", line));
-        logTimer = node.loop.timer(leaderLog::flush);
+        logTimer = node.loop.createTimer(leaderLog::flush);
     }
 
     void changeMembers(Roster members, boolean isMember) {
@@ -118,7 +118,7 @@ final class NodeWatch implements LeaderLog.View {
                     logName,
                     gap / 1_000_000,
                     clocks.describeCause());
-            if (clocks.maybeSuspended()) {
+            if (clocks.mayHaveBeenSuspended()) {
                 peerClocks.onMonotonicClockStopped();
             }
             List.copyOf(node.hosts()).forEach(host -> host.setup().listener().onClockStopped(gap));
@@ -209,8 +209,8 @@ final class NodeWatch implements LeaderLog.View {
     public String nonVotingReason() {
         for (KernelHost<?> host : node.hosts()) {
             ElectionKernel election = host.setup().election();
-            if (election != null && election.whyMute() != null) {
-                return Phrases.nonVotingReason(election.whyMute());
+            if (election != null && election.findNonVotingReason() != null) {
+                return Phrases.describeNonVotingReason(election.findNonVotingReason());
             }
         }
         return null;

@@ -112,7 +112,7 @@ final class PeerClocks implements Mesh.Receiver {
     private void requestTime(NodeId peer) {
         long now = nanos.getAsLong();
         asked.put(peer, now);
-        send.accept(peer, new ByteWriter().u8(ASK).signed(now).toByteArray());
+        send.accept(peer, new ByteWriter().writeByte(ASK).writeSigned(now).toByteArray());
     }
 
     /**
@@ -132,7 +132,12 @@ final class PeerClocks implements Mesh.Receiver {
             long stamp = in.readSigned();
             long wall = wallMillis.getAsLong();
             send.accept(
-                    peer, new ByteWriter().u8(ANSWER).signed(stamp).signed(wall).toByteArray());
+                    peer,
+                    new ByteWriter()
+                            .writeByte(ANSWER)
+                            .writeSigned(stamp)
+                            .writeSigned(wall)
+                            .toByteArray());
         } else if (kind == ANSWER) {
             long stamp = in.readSigned();
             long wall = in.readSigned();

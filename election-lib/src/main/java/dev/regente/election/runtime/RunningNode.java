@@ -144,7 +144,7 @@ final class RunningNode implements Mesh.Listener {
      * Returns whether an attached kernel must not talk to this peer, because the node's election ignores the peer. See
      * {@link ElectionKernel#ignores}.
      */
-    boolean isCutOff(KernelHost<?> kernel, NodeId peer) {
+    boolean mustIgnorePeer(KernelHost<?> kernel, NodeId peer) {
         if (kernel.setup().election() != null) {
             return false;
         }
@@ -166,7 +166,7 @@ final class RunningNode implements Mesh.Listener {
         Mesh.Disk disk = Mesh.Disk.FIRST;
         for (KernelHost<?> host : hosts()) {
             ElectionKernel election = host.setup().election();
-            long known = election == null ? 0 : election.knownIdentity(peer);
+            long known = election == null ? 0 : election.findAcceptedDiskIdentity(peer);
             if (known == identity) {
                 return Mesh.Disk.KNOWN;
             }

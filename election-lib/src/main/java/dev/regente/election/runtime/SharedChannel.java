@@ -70,7 +70,7 @@ final class SharedChannel implements Mesh.Receiver {
         elections.put(host.name(), host);
         node.watch.onElectionOpened(host.name());
         node.disk.runAfterWrites(() -> start(host));
-        node.diskWatch.problem().ifPresent(host.setup().listener()::onDiskProblem);
+        node.diskWatch.currentProblem().ifPresent(host.setup().listener()::onDiskProblem);
     }
 
     private void start(NamedElectionHost host) {
@@ -94,7 +94,7 @@ final class SharedChannel implements Mesh.Receiver {
         for (Connection connection : connections.values()) {
             connection.byNumber.values().remove(host);
             if (connection.up && host.isStarted()) {
-                connection.out.close(host.number());
+                connection.out.writeElectionClosed(host.number());
                 scheduleFlush();
             }
         }
@@ -204,7 +204,7 @@ final class SharedChannel implements Mesh.Receiver {
         }
 
         void announce(NamedElectionHost host) {
-            out.open(host.number(), host.name(), host.profile());
+            out.writeElectionOpened(host.number(), host.name(), host.profile());
             scheduleFlush();
         }
 

@@ -22,7 +22,7 @@ final class TimingCheck {
     static Optional<String> describeProblem(ElectionSettings settings, long roundTripNanos, long writeNanos) {
         long needed = settings.heartbeatNanos() + roundTripNanos + writeNanos;
         boolean exceedsTimeout = needed >= settings.timeoutNanos();
-        boolean exceedsLease = settings.isLeased() && needed >= settings.leadNanos();
+        boolean exceedsLease = settings.isLeased() && needed >= settings.leadershipValidityNanos();
         if (!exceedsTimeout && !exceedsLease) {
             return Optional.empty();
         }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.jdbc.Table;
-import dev.regente.election.jdbc.TablePlace;
+import dev.regente.election.jdbc.TableLocation;
 import dev.regente.election.jdbc.Tables;
 import dev.regente.election.jdbc.Transaction;
 import java.sql.Connection;
@@ -29,7 +29,7 @@ public final class JdbcSlots implements SlotStore {
 
     private final DataSource database;
     private final String table;
-    private final TablePlace place;
+    private final TableLocation place;
     /** The prefix of each row's key: the cluster's name and a colon, or empty. */
     private final String prefix;
 
@@ -41,12 +41,12 @@ public final class JdbcSlots implements SlotStore {
     }
 
     JdbcSlots(DataSource database, String table) {
-        this(database, table, TablePlace.DEFAULT, "");
+        this(database, table, TableLocation.DEFAULT, "");
     }
 
-    private JdbcSlots(DataSource database, String table, TablePlace place, String prefix) {
+    private JdbcSlots(DataSource database, String table, TableLocation place, String prefix) {
         this.database = database;
-        this.table = TablePlace.checkName(table);
+        this.table = TableLocation.checkName(table);
         this.place = place;
         this.prefix = prefix;
     }
@@ -66,12 +66,12 @@ public final class JdbcSlots implements SlotStore {
      * table. The name of the schema must be spelled exactly as the database stores it.
      */
     public JdbcSlots orInSchema(String schema) {
-        return new JdbcSlots(database, table, place.orInSchema(schema), prefix);
+        return new JdbcSlots(database, table, place.withFallbackSchema(schema), prefix);
     }
 
     /** Returns a store that fails if its table is missing. */
     public JdbcSlots neverCreateTables() {
-        return new JdbcSlots(database, table, place.neverCreating(), prefix);
+        return new JdbcSlots(database, table, place.withoutTableCreation(), prefix);
     }
 
     /**
@@ -161,14 +161,14 @@ public final class JdbcSlots implements SlotStore {
         Table slotsTable = findOrCreateTable();
         Transaction.Claim claim = new Transaction.Claim() {
             @Override
-            public void make(Connection connection) throws SQLException {
+            public void acquire(Connection connection) throws SQLException {
                 if (!update(connection, slotsTable, job, expected, slot)) {
                     throw new ClaimLostException();
                 }
             }
 
             @Override
-            public boolean holds(Connection connection) throws SQLException {
+            public boolean isStillHeld(Connection connection) throws SQLException {
                 return read(connection, slotsTable, job).filter(slot::equals).isPresent();
             }
         };

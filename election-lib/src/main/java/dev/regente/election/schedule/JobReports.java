@@ -239,7 +239,7 @@ final class JobReports implements JobNotices {
 
     /** Warns of a run that may hang. The heartbeat thread calls this, so the line is queued instead of written. */
     void warnOfOverrun(Instant slot, long millis) {
-        LOG.queued()
+        LOG.alwaysQueued()
                 .warn(
                         "{}: the run scheduled for {} has been running for {} s, and the next one is due. No"
                                 + " instance starts another run until it ends, and other jobs on the same thread wait too."

@@ -143,7 +143,7 @@ final class LockHost {
             }
             afterHeartbeat.run();
         } catch (IOException | SQLException | RuntimeException | OutOfMemoryError e) {
-            LOG.queued().debug("{}: could not write a heartbeat for the job's lock", rows.job(), e);
+            LOG.alwaysQueued().debug("{}: could not write a heartbeat for the job's lock", rows.job(), e);
         }
         return true;
     }

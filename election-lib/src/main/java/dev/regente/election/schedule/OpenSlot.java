@@ -63,13 +63,13 @@ public final class OpenSlot {
             private final String name = "regente-attempt-" + UUID.randomUUID();
 
             @Override
-            public void make(Connection watched) throws SQLException {
+            public void acquire(Connection watched) throws SQLException {
                 attemptRow = name;
                 store.insertInTransaction(watched, name, new SlotStore.Slot(time(), 0, false));
             }
 
             @Override
-            public boolean holds(Connection watched) throws SQLException {
+            public boolean isStillHeld(Connection watched) throws SQLException {
                 return store.readInTransaction(watched, name).isPresent();
             }
         });

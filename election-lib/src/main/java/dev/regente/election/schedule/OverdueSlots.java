@@ -76,7 +76,7 @@ final class OverdueSlots {
             }
             // Slots from before this job's creation may belong to another schedule or a former name.
             Instant from = rows.readLastSlotAt(now).filter(createdAt::isBefore).orElse(createdAt);
-            Instant next = slots.next(from);
+            Instant next = slots.nextSlotAfter(from);
             quietUntil = next == null ? Instant.MAX : next.plus(GRACE);
             int late = slots.countBetween(from, now.minus(GRACE));
             int overdue = late == 0 || (!countsDuringRuns && lock.observeOtherRun()) ? 0 : late;

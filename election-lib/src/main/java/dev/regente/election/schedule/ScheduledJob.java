@@ -359,7 +359,7 @@ public final class ScheduledJob {
                     waitsUntilLate);
             kernel.beginPoll(settings, now);
             reports.setElection(election);
-            for (Step step; (step = kernel.next(findTokenForNextStep(now), LockHost.monotonicMillis())) != null; ) {
+            for (Step step; (step = kernel.nextStep(findTokenForNextStep(now), LockHost.monotonicMillis())) != null; ) {
                 lock.startOrStopHeartbeats();
                 if (step instanceof Step.Work slot) {
                     doWork(slot);

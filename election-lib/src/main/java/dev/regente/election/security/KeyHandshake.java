@@ -4,7 +4,7 @@ import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.wire.ByteReader;
 import dev.regente.election.wire.ByteWriter;
-import dev.regente.election.wire.Control;
+import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.FrameAuthenticator;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -82,9 +82,13 @@ public final class KeyHandshake {
     /** Creates the OPEN message, with which the dialling side begins the handshake. */
     public byte[] createOpenMessage() {
         ByteWriter out = new ByteWriter();
-        out.u8(Control.KEY_OPEN).unsigned(VERSION).text(cluster).node(self).node(peer);
-        out.bytes(nonce).unsigned(keys.ids().size());
-        keys.ids().forEach(out::text);
+        out.writeByte(ControlFrames.KEY_OPEN)
+                .writeUnsigned(VERSION)
+                .writeText(cluster)
+                .writeNode(self)
+                .writeNode(peer);
+        out.writeBytes(nonce).writeUnsigned(keys.ids().size());
+        keys.ids().forEach(out::writeText);
         opening = out.toByteArray();
         return opening.clone();
     }
@@ -94,20 +98,20 @@ public final class KeyHandshake {
      *
      * @return the payload of the answer, or null for none
      * @throws MalformedMessage if the payload is not the handshake message that is expected next
-     * @throws HandshakeRefused if the proof is not valid; the handshake has then failed
+     * @throws HandshakeRefusedException if the proof is not valid; the handshake has then failed
      */
-    public byte[] handle(byte[] payload) throws MalformedMessage, HandshakeRefused {
+    public byte[] handle(byte[] payload) throws MalformedMessage, HandshakeRefusedException {
         ByteReader in = new ByteReader(payload);
         int kind = in.readByte();
         Phase before = phase;
         phase = Phase.FAILED;
-        if (before == Phase.EXPECTS_OPEN && kind == Control.KEY_OPEN) {
+        if (before == Phase.EXPECTS_OPEN && kind == ControlFrames.KEY_OPEN) {
             return handleOpen(payload, in);
         }
-        if (before == Phase.EXPECTS_ACCEPT && kind == Control.KEY_ACCEPT) {
+        if (before == Phase.EXPECTS_ACCEPT && kind == ControlFrames.KEY_ACCEPT) {
             return handleAccept(in);
         }
-        if (before == Phase.EXPECTS_PROOF && kind == Control.KEY_PROOF) {
+        if (before == Phase.EXPECTS_PROOF && kind == ControlFrames.KEY_PROOF) {
             byte[] proof = in.readBytes(PROOF_BYTES);
             in.expectEnd();
             verifyProof(proof);
@@ -117,9 +121,10 @@ public final class KeyHandshake {
         throw new MalformedMessage("an unexpected handshake message");
     }
 
-    private byte[] handleOpen(byte[] payload, ByteReader in) throws MalformedMessage, HandshakeRefused {
+    private byte[] handleOpen(byte[] payload, ByteReader in) throws MalformedMessage, HandshakeRefusedException {
         if (in.readIntUpTo(Integer.MAX_VALUE) != VERSION) {
-            throw new HandshakeRefused("it uses a version of the key handshake that " + self + " does not support");
+            throw new HandshakeRefusedException(
+                    "it uses a version of the key handshake that " + self + " does not support");
         }
         String theirCluster = in.readText(MAX_CLUSTER);
         NodeId from = in.readNode();
@@ -130,27 +135,27 @@ public final class KeyHandshake {
             offered.add(in.readText(SharedKeys.MAX_ID_CHARS));
         }
         in.expectEnd();
-        if (from == null || to == null || !offered.stream().allMatch(SharedKeys::isId)) {
+        if (from == null || to == null || !offered.stream().allMatch(SharedKeys::isValidKeyName)) {
             throw new MalformedMessage(
                     "a handshake message with a missing sender, a missing receiver or an invalid key name");
         }
         peer = from;
         if (!theirCluster.equals(cluster)) {
-            throw new HandshakeRefused("the other side belongs to the cluster '" + theirCluster + "', but " + self
-                    + " belongs to '" + cluster + "'");
+            throw new HandshakeRefusedException("the other side belongs to the cluster '" + theirCluster + "', but "
+                    + self + " belongs to '" + cluster + "'");
         }
         if (!to.equals(self)) {
-            throw new HandshakeRefused(
+            throw new HandshakeRefusedException(
                     from + " tried to connect to " + to + ", but reached " + self + ": check the peers of " + from);
         }
         if (from.equals(self)) {
-            throw new HandshakeRefused("both nodes have the id " + self + ": give each node its own");
+            throw new HandshakeRefusedException("both nodes have the id " + self + ": give each node its own");
         }
         for (String id : offered) {
             key = key == null ? keys.find(id) : key;
         }
         if (key == null) {
-            throw new HandshakeRefused(
+            throw new HandshakeRefusedException(
                     "none of its keys " + offered + " is among the keys " + keys.ids() + " of " + self);
         }
         byte[] choice = encodeKeyChoice(key.id(), nonce);
@@ -159,40 +164,40 @@ public final class KeyHandshake {
         expectedProof = derived.expand("proof of the dialler");
         phase = Phase.EXPECTS_PROOF;
         return new ByteWriter()
-                .u8(Control.KEY_ACCEPT)
-                .bytes(choice)
-                .bytes(proof)
+                .writeByte(ControlFrames.KEY_ACCEPT)
+                .writeBytes(choice)
+                .writeBytes(proof)
                 .toByteArray();
     }
 
-    private byte[] handleAccept(ByteReader in) throws MalformedMessage, HandshakeRefused {
+    private byte[] handleAccept(ByteReader in) throws MalformedMessage, HandshakeRefusedException {
         String id = in.readText(SharedKeys.MAX_ID_CHARS);
         byte[] theirNonce = in.readBytes(NONCE_BYTES);
         byte[] proof = in.readBytes(PROOF_BYTES);
         in.expectEnd();
         key = keys.find(id);
         if (key == null) {
-            throw new HandshakeRefused("it chose a key that was not offered");
+            throw new HandshakeRefusedException("it chose a key that was not offered");
         }
         Hkdf derived = deriveKeys(opening, encodeKeyChoice(id, theirNonce));
         expectedProof = derived.expand("proof of the acceptor");
         verifyProof(proof);
         phase = Phase.DONE;
         return new ByteWriter()
-                .u8(Control.KEY_PROOF)
-                .bytes(derived.expand("proof of the dialler"))
+                .writeByte(ControlFrames.KEY_PROOF)
+                .writeBytes(derived.expand("proof of the dialler"))
                 .toByteArray();
     }
 
-    private void verifyProof(byte[] proof) throws HandshakeRefused {
+    private void verifyProof(byte[] proof) throws HandshakeRefusedException {
         if (!MessageDigest.isEqual(proof, expectedProof)) {
-            throw new HandshakeRefused("its key " + key.id() + " differs from the key " + key.id() + " of " + self
-                    + ": copy one key file to all nodes");
+            throw new HandshakeRefusedException("its key " + key.id() + " differs from the key " + key.id() + " of "
+                    + self + ": copy one key file to all nodes");
         }
     }
 
     private static byte[] encodeKeyChoice(String id, byte[] acceptorsNonce) {
-        return new ByteWriter().text(id).bytes(acceptorsNonce).toByteArray();
+        return new ByteWriter().writeText(id).writeBytes(acceptorsNonce).toByteArray();
     }
 
     private Hkdf deriveKeys(byte[] opening, byte[] choice) {

@@ -119,7 +119,7 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
         byte[] bytes = SecretFile.readPrivate("the key store", file);
         char[] passwordChars = password == null
                 ? new char[0]
-                : SecretFile.firstLine("the password", password).toCharArray();
+                : SecretFile.readFirstLine("the password", password).toCharArray();
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(new ByteArrayInputStream(bytes), passwordChars);

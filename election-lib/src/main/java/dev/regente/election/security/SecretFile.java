@@ -25,7 +25,7 @@ public final class SecretFile {
      *
      * @param what the kind of file for messages, such as {@code "the password"}
      */
-    public static String firstLine(String what, Path file) throws CredentialException {
+    public static String readFirstLine(String what, Path file) throws CredentialException {
         return new String(readPrivate(what, file), StandardCharsets.UTF_8)
                 .lines()
                 .findFirst()

@@ -66,7 +66,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
 
     private SharedKeys.Key parse(String content, int number) throws CredentialException {
         String[] words = content.split("\\s+");
-        if (words.length != 2 || !SharedKeys.isId(words[0])) {
+        if (words.length != 2 || !SharedKeys.isValidKeyName(words[0])) {
             throw createLineError(
                     number, "a line is a name (1 to 32 of A-Z a-z 0-9 . _ -) and the key in hexadecimal digits");
         }
@@ -130,7 +130,10 @@ public record SharedKeyFile(Path file) implements CredentialSource {
         Path draft = null;
         try {
             draft = Files.createTempFile(
-                    directory, file.getFileName() + ".", ".new", AtomicFiles.permissions(directory, "rw-------"));
+                    directory,
+                    file.getFileName() + ".",
+                    ".new",
+                    AtomicFiles.createPermissionAttributes(directory, "rw-------"));
             Files.writeString(draft, text);
             if (replace) {
                 AtomicFiles.replace(draft, file);

@@ -86,7 +86,7 @@ public final class SharedKeys implements Credentials {
     }
 
     /** Returns whether these keys still contain the key that the handshake used. */
-    public boolean containKeyOf(KeyHandshake handshake) {
+    public boolean containsKeyOf(KeyHandshake handshake) {
         Key used = handshake.key();
         return used == null || used.isSameAs(find(used.id()));
     }
@@ -96,7 +96,7 @@ public final class SharedKeys implements Credentials {
         return "keys " + ids();
     }
 
-    static boolean isId(String text) {
+    static boolean isValidKeyName(String text) {
         return text.matches("[A-Za-z0-9._-]{1," + MAX_ID_CHARS + "}");
     }
 

@@ -92,23 +92,23 @@ public final class TlsIdentity implements Credentials {
     /**
      * Returns the nodes that the other side's certificate names, after the handshake.
      *
-     * @throws HandshakeRefused if it names no node of this cluster
+     * @throws HandshakeRefusedException if it names no node of this cluster
      */
-    public Set<NodeId> extractPeerNodes(SSLEngine engine) throws HandshakeRefused {
+    public Set<NodeId> extractPeerNodes(SSLEngine engine) throws HandshakeRefusedException {
         try {
             Set<NodeId> nodes = NodeName.findNodesIn(getPeerChain(engine)[0], cluster);
             if (nodes.isEmpty()) {
-                throw new HandshakeRefused("its certificate names no node of the cluster '" + cluster
+                throw new HandshakeRefusedException("its certificate names no node of the cluster '" + cluster
                         + "': it needs a subject alternative name like URI:" + NodeName.of(cluster, NodeId.of(1)));
             }
             return nodes;
         } catch (SSLPeerUnverifiedException e) {
-            throw new HandshakeRefused("it has shown no certificate");
+            throw new HandshakeRefusedException("it has shown no certificate");
         }
     }
 
     /** Returns whether this node still trusts the peer's certificate on an open connection. */
-    public boolean stillAccepts(SSLEngine engine) {
+    public boolean stillTrustsPeer(SSLEngine engine) {
         try {
             trust.checkClientTrusted(getPeerChain(engine), "UNKNOWN");
             return true;

@@ -57,7 +57,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             boolean created = !Files.exists(directory);
             // Only the owner may read it, because an application's records may contain secrets.
-            AtomicFiles.createDirectories(directory, AtomicFiles.permissions(directory, "rwx------"));
+            AtomicFiles.createDirectories(directory, AtomicFiles.createPermissionAttributes(directory, "rwx------"));
             if (created) {
                 AtomicFiles.makeDurable(directory.toAbsolutePath().getParent());
             }

@@ -210,7 +210,7 @@ final class DiskCopyDetector {
     private static void writeMarker(Path directory, long copy) throws IOException {
         Path next = directory.resolve("marks.next");
         Files.deleteIfExists(next);
-        Files.createFile(next, AtomicFiles.permissions(next, "rw-------"));
+        Files.createFile(next, AtomicFiles.createPermissionAttributes(next, "rw-------"));
         boolean hasTime = trySetFixedModificationTime(next);
         Map<String, String> marks = readIdentifyingAttributes(next);
         if (!hasTime) {

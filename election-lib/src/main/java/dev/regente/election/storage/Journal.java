@@ -78,7 +78,7 @@ public final class Journal extends StoreFile {
         // The previous process may have ended between a write and its fsync, or the fsync failed. The last batch may
         // then be in the system's cache but not on the disk. Write it again, because after a failed fsync the system
         // treats its cache as written.
-        long last = scan.lastBatch();
+        long last = scan.lastBatchOffset();
         FileBytes.write(channel, last, FileBytes.read(channel, last, Math.toIntExact(end - last)));
         channel.force(true);
         allocated = channel.size();

@@ -31,8 +31,8 @@ final class JournalBatch {
     record Header(long sequence, int length, int count, int zeroSectors, int payloadCrc) {
 
         /** Returns the number of bytes that the batch occupies in the file, including header and padding. */
-        long span() {
-            return roundUp(HEADER + (long) length);
+        long paddedLength() {
+            return roundUpToSector(HEADER + (long) length);
         }
     }
 
@@ -42,14 +42,14 @@ final class JournalBatch {
         return ByteBuffer.allocate(SECTOR).putLong(0, FILE_MAGIC);
     }
 
-    static long roundUp(long bytes) {
+    static long roundUpToSector(long bytes) {
         return (bytes + SECTOR - 1) / SECTOR * SECTOR;
     }
 
     /** Encodes a batch, padded to whole sectors. */
     static ByteBuffer encode(long sequence, List<byte[]> records) {
         long length = records.stream().mapToLong(record -> 4L + record.length).sum();
-        ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(roundUp(HEADER + length)));
+        ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(roundUpToSector(HEADER + length)));
         out.position(HEADER);
         records.forEach(record -> out.putInt(record.length).put(record));
         out.clear();

@@ -55,7 +55,7 @@ final class JournalScan {
     }
 
     /** Returns the offset of the last complete batch, or {@link #end} if there is none. */
-    long lastBatch() {
+    long lastBatchOffset() {
         return lastBatch;
     }
 
@@ -91,14 +91,14 @@ final class JournalScan {
             throw createDamagedException(
                     position, "expected batch " + (sequence + 1) + ", but found batch " + header.sequence());
         }
-        if (position + header.span() > size) {
+        if (position + header.paddedLength() > size) {
             partialWrite = true;
             return false;
         }
-        ByteBuffer batch = FileBytes.read(channel, position, Math.toIntExact(header.span()));
+        ByteBuffer batch = FileBytes.read(channel, position, Math.toIntExact(header.paddedLength()));
         if (JournalBatch.computePayloadChecksum(batch) != header.payloadCrc()) {
             boolean isPartial = JournalBatch.countZeroSectors(batch) > header.zeroSectors();
-            if (isPartial && isZeroFrom(position + header.span())) {
+            if (isPartial && isZeroFrom(position + header.paddedLength())) {
                 partialWrite = true;
                 return false;
             }
@@ -106,7 +106,7 @@ final class JournalScan {
         }
         decode(batch.slice(JournalBatch.HEADER, header.length()), header);
         lastBatch = position;
-        position += header.span();
+        position += header.paddedLength();
         sequence = header.sequence();
         return true;
     }

@@ -62,7 +62,7 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /** Opens a store that keeps all records since the last snapshot. */
-    public Store journal(String name, Predicate<Value> isSnapshot) throws StorageException {
+    public Store openJournal(String name, Predicate<Value> isSnapshot) throws StorageException {
         return closeLater(directory == null ? new MemoryStore() : directory.openJournal(name, isSnapshot));
     }
 

@@ -138,13 +138,13 @@ public final class RecordTable implements Store {
         }
         journal.append(List.copyOf(last.values()));
         rows.putAll(last);
-        estimatedBytes += JournalBatch.roundUp(JournalBatch.HEADER + estimateBytes(last.values()));
+        estimatedBytes += JournalBatch.roundUpToSector(JournalBatch.HEADER + estimateBytes(last.values()));
         if (estimatedBytes >= minGrowth) {
-            compactIfMostIsOld();
+            compactIfMostlyObsolete();
         }
     }
 
-    private void compactIfMostIsOld() throws StorageException {
+    private void compactIfMostlyObsolete() throws StorageException {
         long needed = estimateBytes(rows.values());
         if (estimatedBytes >= GROWTH_FACTOR * needed) {
             journal.append(List.of(Value.rec(ALL).with("rows", Value.seq(rows.values(), entry -> entry))));
@@ -153,8 +153,8 @@ public final class RecordTable implements Store {
     }
 
     @Override
-    public long copy() {
-        return journal.copy();
+    public long copyId() {
+        return journal.copyId();
     }
 
     @Override
@@ -191,8 +191,8 @@ public final class RecordTable implements Store {
         }
 
         @Override
-        public long copy() {
-            return journal.copy();
+        public long copyId() {
+            return journal.copyId();
         }
 
         @Override

@@ -35,7 +35,7 @@ public interface Store extends AutoCloseable {
      * Returns the random number that was assigned when the data directory was last found to be a copy; 0 if it never
      * was. See {@link dev.regente.election.kernel.Restored#copy}.
      */
-    default long copy() {
+    default long copyId() {
         return 0;
     }
 

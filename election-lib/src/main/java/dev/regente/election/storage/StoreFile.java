@@ -14,7 +14,7 @@ import java.util.List;
 abstract class StoreFile implements Store {
     final Path file;
     FileChannel channel;
-    /** The value of {@link Store#copy}, which the data directory sets. */
+    /** The value of {@link Store#copyId}, which the data directory sets. */
     long copy;
 
     /** The file that the channel writes to. */
@@ -74,7 +74,7 @@ abstract class StoreFile implements Store {
     }
 
     @Override
-    public long copy() {
+    public long copyId() {
         return copy;
     }
 

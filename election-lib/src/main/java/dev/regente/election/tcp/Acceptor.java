@@ -49,7 +49,7 @@ final class Acceptor {
 
     Acceptor(Mesh mesh) {
         this.mesh = mesh;
-        this.retry = mesh.loop.timer(this::listen);
+        this.retry = mesh.loop.createTimer(this::listen);
     }
 
     /** Opens the port. Blocks while the name of this node is resolved. */
@@ -171,7 +171,7 @@ final class Acceptor {
             closeOldestIfTooManyHalfOpen(channel.socket().getInetAddress());
             channel.configureBlocking(false);
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            mesh.add(new Link(mesh, channel, null));
+            mesh.addLink(new Link(mesh, channel, null));
         } catch (IOException e) {
             // Most likely the caller has closed the connection already.
             FileBytes.close(channel);
@@ -181,8 +181,9 @@ final class Acceptor {
     private void closeOldestIfTooManyHalfOpen(InetAddress caller) {
         // The links are listed in the order of their arrival.
         List<Link> halfOpen = mesh.links().stream().filter(Link::isHalfOpen).toList();
-        List<Link> ofCaller =
-                halfOpen.stream().filter(link -> caller.equals(link.caller())).toList();
+        List<Link> ofCaller = halfOpen.stream()
+                .filter(link -> caller.equals(link.callerAddress()))
+                .toList();
         int peers = mesh.peers().size();
         if (ofCaller.size() >= EXTRA_HALF_OPEN_PER_ADDRESS + peers) {
             closeOldest(ofCaller.get(0), "too many connections from " + caller.getHostAddress());

@@ -75,7 +75,7 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
         Peer peer = mesh.peers().iterator().next();
         mesh.dialler().dial(peer);
         LoopTimer[] check = new LoopTimer[1];
-        check[0] = mesh.loop.timer(() -> {
+        check[0] = mesh.loop.createTimer(() -> {
             if (peer.attempt == null && !peer.isResolving()) {
                 answer.completeExceptionally(new IOException(peer.problem));
             } else {

@@ -24,12 +24,13 @@ final class BackgroundThread {
     }
 
     private BackgroundThread(String name, int mostThreads, BlockingQueue<Runnable> queue) {
-        executor = new ThreadPoolExecutor(1, mostThreads, 2, TimeUnit.SECONDS, queue, work -> Waits.daemon(name, work));
+        executor = new ThreadPoolExecutor(
+                1, mostThreads, 2, TimeUnit.SECONDS, queue, work -> Waits.createDaemon(name, work));
         executor.allowCoreThreadTimeOut(true);
     }
 
     /** Creates an instance that runs each task on a separate thread. The caller must limit how many run at once. */
-    static BackgroundThread forEachTask(String name) {
+    static BackgroundThread withThreadPerTask(String name) {
         return new BackgroundThread(name, Integer.MAX_VALUE, new SynchronousQueue<>());
     }
 

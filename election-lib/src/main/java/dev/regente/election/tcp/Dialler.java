@@ -36,7 +36,7 @@ final class Dialler {
         this.mesh = mesh;
         this.random = random;
         this.resolver = resolver;
-        this.lookups = BackgroundThread.forEachTask("regente-" + mesh.config.self() + "-resolver");
+        this.lookups = BackgroundThread.withThreadPerTask("regente-" + mesh.config.self() + "-resolver");
     }
 
     /** Dials all peers that are not connected. */
@@ -151,7 +151,7 @@ final class Dialler {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             boolean connected = channel.connect(destination);
             Link link = new Link(mesh, channel, peer.id);
-            mesh.add(link);
+            mesh.addLink(link);
             peer.attempt = link;
             if (connected) {
                 link.onConnected();

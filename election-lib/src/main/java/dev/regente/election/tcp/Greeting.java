@@ -80,7 +80,7 @@ final class Greeting {
             return "it speaks protocol version " + hello.version() + ", and " + self + " speaks "
                     + Frames.PROTOCOL_VERSION;
         }
-        String otherCluster = checkCluster(hello.cluster());
+        String otherCluster = findClusterMismatch(hello.cluster());
         if (otherCluster != null) {
             return otherCluster;
         }
@@ -109,7 +109,7 @@ final class Greeting {
 
     /** Returns why a node or admin client of the given cluster is refused; null if that is this node's cluster. */
     @Nullable
-    String checkCluster(String cluster) {
+    String findClusterMismatch(String cluster) {
         return cluster.equals(config.cluster())
                 ? null
                 : "the other side belongs to the cluster '" + cluster + "', but " + config.self() + " belongs to '"
@@ -133,8 +133,8 @@ final class Greeting {
             String ours = config.facts().getOrDefault(name, "not set");
             String other = theirs.getOrDefault(name, "not set");
             if (!ours.equals(other)) {
-                found.add(shorten(name) + " is " + shorten(other) + " on " + Phrases.node(peer) + ", but " + ours
-                        + " on " + Phrases.node(config.self()));
+                found.add(shorten(name) + " is " + shorten(other) + " on " + Phrases.formatNode(peer) + ", but " + ours
+                        + " on " + Phrases.formatNode(config.self()));
             }
         }
         if (found.isEmpty()) {

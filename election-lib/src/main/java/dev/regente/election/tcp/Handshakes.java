@@ -3,7 +3,7 @@ package dev.regente.election.tcp;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.Phrases;
-import dev.regente.election.wire.Control;
+import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.Frames;
 import dev.regente.election.wire.Hello;
 import java.util.Set;
@@ -26,13 +26,13 @@ final class Handshakes {
     void handleHello(Link link, Hello hello) {
         Peer known = peers.find(hello.from());
         boolean isDuplicate = known != null && known.isDuplicate(hello);
-        if (!link.dialled() && !isDuplicate && peers.isDialledByThisNode(hello)) {
+        if (!link.isOutgoing() && !isDuplicate && peers.isDialledByThisNode(hello)) {
             // Both nodes connected to each other at the same time, and one connection is enough.
             mesh.closeLink(link, "this node is connecting to it already");
             return;
         }
-        boolean mayBeUnknown = peers.isChanging() || Greeting.hasChangedMembers(hello);
-        String refusal = mesh.greeting.findRefusalReason(hello, link.dialled() ? link.peer() : null, mayBeUnknown);
+        boolean mayBeUnknown = peers.allowsUnlistedPeers() || Greeting.hasChangedMembers(hello);
+        String refusal = mesh.greeting.findRefusalReason(hello, link.isOutgoing() ? link.peer() : null, mayBeUnknown);
         if (refusal == null
                 && link.authentication().provenNodes() != null
                 && !link.authentication().provenNodes().contains(hello.from())) {
@@ -44,15 +44,15 @@ final class Handshakes {
             return;
         }
         if (refusal == null) {
-            refusal = checkDataDirectory(hello, mayBeUnknown);
+            refusal = findDuplicateIdRefusal(hello, mayBeUnknown);
         }
         if (refusal != null) {
             refuse(link, hello.from(), refusal);
             return;
         }
         Peer peer = peers.find(hello.from());
-        if (!link.dialled()) {
-            link.send(Frames.CONTROL, Control.encodeHello(mesh.greeting.create(peer.id)));
+        if (!link.isOutgoing()) {
+            link.send(Frames.CONTROL, ControlFrames.encodeHello(mesh.greeting.create(peer.id)));
         }
         if (peer.link != null) {
             Link old = peer.link;
@@ -71,7 +71,7 @@ final class Handshakes {
         if (mesh.compareDataDirectory(hello) == Mesh.Disk.UNKNOWN) {
             mesh.warnings.warn(
                     peer.id,
-                    "the data directory of " + Phrases.node(peer.id)
+                    "the data directory of " + Phrases.formatNode(peer.id)
                             + " was wiped or replaced, so that node cannot vote."
                             + " Restore the old directory, or run 'regente node replace' there. If neither happened,"
                             + " the two nodes belong to different clusters");
@@ -108,7 +108,7 @@ final class Handshakes {
     private void closeLinkWithUnknownDirectory(Peer peer, Link unknown) {
         String reason = formatDuplicateIdRefusal(peer.id);
         warnOfRefusal(unknown, peer.id, reason);
-        unknown.send(Frames.CONTROL, Control.encodeRefusal(reason));
+        unknown.send(Frames.CONTROL, ControlFrames.encodeRefusal(reason));
         unknown.closeGracefully();
         peer.link = null;
         mesh.listener.onLinkDown(peer.id);
@@ -118,7 +118,7 @@ final class Handshakes {
      * Returns why the sender of a greeting is refused, or null if it is accepted. It is refused if another process with
      * the same id but a different data directory is connected and takes precedence.
      */
-    private String checkDataDirectory(Hello hello, boolean mayBeUnknown) {
+    private String findDuplicateIdRefusal(Hello hello, boolean mayBeUnknown) {
         Peer peer = peers.findOrAdd(hello.from(), mayBeUnknown);
         if (peer == null) {
             return "there are too many nodes: the limit of peers is reached";
@@ -149,8 +149,8 @@ final class Handshakes {
         if (peer != null && peer.link == null) {
             peer.problem = "refused: " + reason;
         }
-        link.send(Frames.CONTROL, Control.encodeRefusal(reason));
-        if (link.dialled()) {
+        link.send(Frames.CONTROL, ControlFrames.encodeRefusal(reason));
+        if (link.isOutgoing()) {
             mesh.endAttempt(link, "refused: " + reason);
         }
         link.closeGracefully();
@@ -158,8 +158,9 @@ final class Handshakes {
 
     private void warnOfRefusal(Link link, NodeId peer, String reason) {
         // Count these warnings separately from the peer's own, because the other side may only pretend to be that peer.
-        String source =
-                peer == null ? Warnings.UNKNOWN_CALLERS : link.dialled() ? peer.toString() : "who calls itself " + peer;
+        String source = peer == null
+                ? Warnings.UNKNOWN_CALLERS
+                : link.isOutgoing() ? peer.toString() : "who calls itself " + peer;
         mesh.warnings.warn(
                 source,
                 "refused a connection from " + (peer == null ? link.describeRemoteAddress() : peer) + ": " + reason);
@@ -181,7 +182,7 @@ final class Handshakes {
 
     /** Answers an admin request, and closes the connection. */
     void answerAdminRequest(Link link, String cluster, String question) {
-        String refusal = mesh.greeting.checkCluster(cluster);
+        String refusal = mesh.greeting.findClusterMismatch(cluster);
         if (refusal != null) {
             refuse(link, AdminRequest.ASKER, refusal);
             return;
@@ -192,7 +193,7 @@ final class Handshakes {
         String host = link.describeRemoteAddress().replaceAll("^/|:[0-9]+$", "");
         link.send(
                 Frames.CONTROL,
-                Control.encodeAdminAnswer(
+                ControlFrames.encodeAdminAnswer(
                         mesh.listener.answerAdminRequest(question, new AdminRequest.Asker(certified, host))));
         link.closeGracefully();
     }

@@ -7,11 +7,11 @@ import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.security.TlsFailure;
 import dev.regente.election.wire.ByteReader;
-import dev.regente.election.wire.Control;
+import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.FrameAuthenticator;
 import dev.regente.election.wire.Frames;
 import dev.regente.election.wire.Hello;
-import dev.regente.election.wire.Parts;
+import dev.regente.election.wire.MessageParts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -52,7 +52,7 @@ final class Link implements EventLoop.Selected {
     private final Frames.Reader in = new Frames.Reader(Frames.MAX_HELLO_FRAME);
     private final Frames.Queue out;
     private final PacedQueue paced;
-    private final Parts parts = new Parts();
+    private final MessageParts parts = new MessageParts();
     private final LoopTimer deadline;
     private final InetAddress caller;
     private final PeerAuthentication authentication;
@@ -70,7 +70,7 @@ final class Link implements EventLoop.Selected {
     private List<Mesh.Receiver> receivers = List.of();
 
     /**
-     * The number of the channel on which the peer sends large messages in {@link Parts}; 0 if it has no such channel.
+     * The number of the channel on which the peer sends large messages in {@link MessageParts}; 0 if it has no such channel.
      */
     private int peerPartsChannel;
 
@@ -98,7 +98,7 @@ final class Link implements EventLoop.Selected {
         this.state = dialled ? State.CONNECTING : chooseInitialState();
         this.key =
                 channel.register(mesh.loop.selector(), dialled ? SelectionKey.OP_CONNECT : SelectionKey.OP_READ, this);
-        this.deadline = mesh.loop.timer(this::onTimeout);
+        this.deadline = mesh.loop.createTimer(this::onTimeout);
         deadline.start(mesh.config.times().greetingNanos());
     }
 
@@ -110,7 +110,7 @@ final class Link implements EventLoop.Selected {
         return peer;
     }
 
-    boolean dialled() {
+    boolean isOutgoing() {
         return dialled;
     }
 
@@ -123,7 +123,7 @@ final class Link implements EventLoop.Selected {
     }
 
     /** Returns the address of the caller; null if this node dialled. */
-    InetAddress caller() {
+    InetAddress callerAddress() {
         return caller;
     }
 
@@ -228,8 +228,8 @@ final class Link implements EventLoop.Selected {
         send(
                 Frames.CONTROL,
                 question == null
-                        ? Control.encodeHello(mesh.greeting.create(peer))
-                        : Control.encodeAdminRequest(mesh.config.cluster(), question));
+                        ? ControlFrames.encodeHello(mesh.greeting.create(peer))
+                        : ControlFrames.encodeAdminRequest(mesh.config.cluster(), question));
     }
 
     /** Sets the operations that the selector reports during the authentication. */
@@ -241,7 +241,7 @@ final class Link implements EventLoop.Selected {
         int count;
         int reads = 0;
         do {
-            count = in.readFrom(stream());
+            count = in.readFrom(dataChannel());
             if (count < 0) {
                 mesh.closeLink(this, "closed by the peer");
                 return;
@@ -286,7 +286,7 @@ final class Link implements EventLoop.Selected {
         return state != State.CLOSED && state != State.LEAVING;
     }
 
-    private ByteChannel stream() {
+    private ByteChannel dataChannel() {
         return authentication.tls() == null ? channel : authentication.tls();
     }
 
@@ -299,7 +299,7 @@ final class Link implements EventLoop.Selected {
         }
         try {
             while (isOpen()) {
-                byte[] payload = in.next();
+                byte[] payload = in.nextPayload();
                 if (payload == null) {
                     return;
                 }
@@ -336,8 +336,9 @@ final class Link implements EventLoop.Selected {
     private void handleControl(byte[] payload) throws MalformedMessage {
         ByteReader reader = new ByteReader(payload);
         switch (reader.readByte()) {
-            case Control.KEY_OPEN, Control.KEY_ACCEPT, Control.KEY_PROOF -> authentication.handleHandshake(payload);
-            case Control.HELLO -> {
+            case ControlFrames.KEY_OPEN, ControlFrames.KEY_ACCEPT, ControlFrames.KEY_PROOF ->
+                authentication.handleHandshake(payload);
+            case ControlFrames.HELLO -> {
                 if (refuseIfUnauthenticated()) {
                     return;
                 }
@@ -347,7 +348,7 @@ final class Link implements EventLoop.Selected {
                 hello = Hello.decode(reader);
                 mesh.handshakes.handleHello(this, hello);
             }
-            case Control.QUESTION -> {
+            case ControlFrames.QUESTION -> {
                 if (refuseIfUnauthenticated()) {
                     return;
                 }
@@ -355,22 +356,23 @@ final class Link implements EventLoop.Selected {
                     throw new MalformedMessage("an unexpected admin request");
                 }
                 mesh.handshakes.answerAdminRequest(
-                        this, reader.readText(Control.MAX_REASON), reader.readText(Control.MAX_ANSWER));
+                        this, reader.readText(ControlFrames.MAX_REASON), reader.readText(ControlFrames.MAX_ANSWER));
             }
-            case Control.ANSWER -> {
+            case ControlFrames.ANSWER -> {
                 if (mesh.listener.adminRequest() == null) {
                     throw new MalformedMessage("an admin response although no request was sent");
                 }
-                mesh.listener.onAdminAnswer(reader.readText(Control.MAX_ANSWER));
+                mesh.listener.onAdminAnswer(reader.readText(ControlFrames.MAX_ANSWER));
             }
-            case Control.REFUSED -> mesh.handshakes.handleRefusal(this, reader.readText(Control.MAX_REASON));
-            case Control.PROBE -> {
+            case ControlFrames.REFUSED ->
+                mesh.handshakes.handleRefusal(this, reader.readText(ControlFrames.MAX_REASON));
+            case ControlFrames.PROBE -> {
                 if (state != State.UP) {
                     throw new MalformedMessage("a probe before its greeting");
                 }
-                send(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE_ANSWER));
+                send(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER));
             }
-            case Control.PROBE_ANSWER -> {
+            case ControlFrames.PROBE_ANSWER -> {
                 reader.expectEnd();
                 paced.onProbeAnswered();
                 flushAfterEvent();
@@ -401,10 +403,10 @@ final class Link implements EventLoop.Selected {
         peer = hello.from();
         deadline.stop();
         in.setMaxFrame(Frames.MAX_FRAME + 1 + FrameAuthenticator.TAG_BYTES);
-        receivers = hello.channels().stream().map(mesh::receiver).toList();
-        peerPartsChannel = hello.channels().indexOf(Parts.CHANNEL) + 1;
+        receivers = hello.channels().stream().map(mesh::findReceiver).toList();
+        peerPartsChannel = hello.channels().indexOf(MessageParts.CHANNEL) + 1;
         if (peerPartsChannel > 0) {
-            paced.enableSplitting(mesh.config.channels().indexOf(Parts.CHANNEL) + 1);
+            paced.enableSplitting(mesh.config.channels().indexOf(MessageParts.CHANNEL) + 1);
         }
     }
 
@@ -419,7 +421,7 @@ final class Link implements EventLoop.Selected {
             paced.tick();
             flushAfterEvent();
         }
-        boolean waiting = unanswered || out.pending() > 0 || !paced.isEmpty();
+        boolean waiting = unanswered || out.pendingBytes() > 0 || !paced.isEmpty();
         if (quietTicks >= maxSilentTicks || (quietTicks > 0 && waiting)) {
             probe(answerWithinNanos);
         }
@@ -484,7 +486,7 @@ final class Link implements EventLoop.Selected {
 
     private void flush() throws IOException {
         TlsChannel tls = authentication.tls();
-        boolean empty = out.drainTo(stream()) && (tls == null || tls.flush());
+        boolean empty = out.drainTo(dataChannel()) && (tls == null || tls.flush());
         int interest = empty ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE;
         if (key.interestOps() != interest) {
             key.interestOps(interest);

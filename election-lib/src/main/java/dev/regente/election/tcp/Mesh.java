@@ -129,7 +129,7 @@ public final class Mesh {
         this.keyring = new Keyring(this);
         this.dialler = new Dialler(this, random, resolver);
         this.acceptor = new Acceptor(this);
-        this.ticker = loop.timer(this::tick);
+        this.ticker = loop.createTimer(this::tick);
         this.peers = new PeerList(this);
         this.handshakes = new Handshakes(this, peers);
     }
@@ -176,7 +176,7 @@ public final class Mesh {
         receivers.put(channel, receiver);
     }
 
-    Receiver receiver(String channel) {
+    Receiver findReceiver(String channel) {
         return receivers.get(channel);
     }
 
@@ -240,7 +240,7 @@ public final class Mesh {
      * this node, because it has an old data directory or has removed this node.
      */
     public void dialAllPeers() {
-        peers.dialAll();
+        peers.enableDiallingAllPeers();
     }
 
     /** Returns whether this peer is connected and has this channel. */
@@ -250,13 +250,13 @@ public final class Mesh {
     }
 
     /** Returns the identity of the data directory that this peer uses, or 0 if the peer is not connected. */
-    public long connectedDisk(NodeId id) {
+    public long getPeerDirectoryId(NodeId id) {
         Peer peer = peers.find(id);
         return peer == null || peer.link == null ? 0 : peer.link.hello().identity();
     }
 
     /** Returns the random number that identifies the peer's current process, or 0 if the peer is not connected. */
-    public long connectedSession(NodeId id) {
+    public long getPeerSessionId(NodeId id) {
         Peer peer = peers.find(id);
         return peer == null || peer.link == null ? 0 : peer.link.hello().session();
     }
@@ -308,7 +308,7 @@ public final class Mesh {
     }
 
     /** Returns whether this peer is connected. */
-    public boolean isUp(NodeId id) {
+    public boolean isConnected(NodeId id) {
         Peer peer = peers.find(id);
         return peer != null && peer.link != null;
     }
@@ -316,11 +316,11 @@ public final class Mesh {
     /** Returns the link state of each peer: {@code connected}, or in a few words why not. */
     public Map<NodeId, String> describeLinks() {
         Map<NodeId, String> states = new TreeMap<>();
-        peers.all().forEach(peer -> states.put(peer.id, describe(peer)));
+        peers.all().forEach(peer -> states.put(peer.id, describeLink(peer)));
         return states;
     }
 
-    private String describe(Peer peer) {
+    private String describeLink(Peer peer) {
         if (peer.link == null) {
             return peer.problem;
         }
@@ -415,7 +415,7 @@ public final class Mesh {
         return Collections.unmodifiableSet(links);
     }
 
-    void add(Link link) {
+    void addLink(Link link) {
         links.add(link);
     }
 

@@ -1,14 +1,14 @@
 package dev.regente.election.tcp;
 
-import dev.regente.election.wire.Control;
+import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.Frames;
-import dev.regente.election.wire.Parts;
+import dev.regente.election.wire.MessageParts;
 import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 
 /**
  * Delays the messages of protocols that share a connection with the election, so that election messages can overtake
- * them. Messages are released in order as the {@link SendWindow} permits. Large ones are split into {@link Parts} if
+ * them. Messages are released in order as the {@link SendWindow} permits. Large ones are split into {@link MessageParts} if
  * the peer supports that. Used on the event loop only.
  */
 final class PacedQueue {
@@ -71,7 +71,7 @@ final class PacedQueue {
      * sent here, because their answers are told apart only by their order.
      */
     void sendProbe() {
-        if (out.add(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE))) {
+        if (out.add(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE))) {
             window.onProbeSent(clock.getAsLong());
         }
     }
@@ -106,13 +106,13 @@ final class PacedQueue {
     /** Passes on the first message or its next part. Returns false if that does not fit. */
     private boolean releaseFrame() {
         Message first = waiting.element();
-        boolean isWhole = partsChannel == 0 || first.payload.length <= Parts.BYTES;
-        byte[] payload = isWhole ? first.payload : Parts.createPart(first.channel, first.payload, offset);
+        boolean isWhole = partsChannel == 0 || first.payload.length <= MessageParts.BYTES;
+        byte[] payload = isWhole ? first.payload : MessageParts.createPart(first.channel, first.payload, offset);
         if (!out.add(isWhole ? first.channel : partsChannel, payload)) {
             return false;
         }
         window.onBytesSent(frameBytes(payload));
-        offset += Parts.BYTES;
+        offset += MessageParts.BYTES;
         if (isWhole || offset >= first.payload.length) {
             waiting.remove();
             waitingBytes -= frameBytes(first.payload);

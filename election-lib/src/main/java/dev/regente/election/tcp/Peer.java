@@ -75,7 +75,7 @@ final class Peer {
     }
 
     /** Returns whether the peer's first address is the given one, which may be null. */
-    boolean isAt(@Nullable Address listed) {
+    boolean hasPrimaryAddress(@Nullable Address listed) {
         return !addresses.isEmpty() && addresses.get(0).address.equals(listed);
     }
 

@@ -3,7 +3,7 @@ package dev.regente.election.tcp;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.security.Credentials;
-import dev.regente.election.security.HandshakeRefused;
+import dev.regente.election.security.HandshakeRefusedException;
 import dev.regente.election.security.KeyHandshake;
 import dev.regente.election.security.SharedKeys;
 import dev.regente.election.security.TlsFailure;
@@ -53,7 +53,7 @@ final class PeerAuthentication {
             return new PeerAuthentication(mesh, link, createKeyHandshake(mesh, link, keys), null);
         } else if (current instanceof TlsIdentity identity) {
             return new PeerAuthentication(
-                    mesh, link, null, new TlsChannel(channel, identity.createEngine(link.dialled())));
+                    mesh, link, null, new TlsChannel(channel, identity.createEngine(link.isOutgoing())));
         } else {
             return new PeerAuthentication(mesh, link, null, null);
         }
@@ -64,7 +64,7 @@ final class PeerAuthentication {
         RANDOM.nextBytes(nonce);
         String cluster = mesh.config.cluster();
         NodeId self = mesh.config.self();
-        return link.dialled()
+        return link.isOutgoing()
                 ? KeyHandshake.forDialler(cluster, self, link.peer(), keys, nonce)
                 : KeyHandshake.forAcceptor(cluster, self, keys, nonce);
     }
@@ -82,11 +82,11 @@ final class PeerAuthentication {
     /** Returns whether the other side's proof would also be valid with these credentials. */
     boolean isValidWith(Credentials credentials) {
         if (handshake != null) {
-            return credentials instanceof SharedKeys keys && keys.containKeyOf(handshake);
+            return credentials instanceof SharedKeys keys && keys.containsKeyOf(handshake);
         }
         return tls == null
                 || provenNodes == null
-                || (credentials instanceof TlsIdentity identity && identity.stillAccepts(tls.engine()));
+                || (credentials instanceof TlsIdentity identity && identity.stillTrustsPeer(tls.engine()));
     }
 
     /**
@@ -174,14 +174,14 @@ final class PeerAuthentication {
                 throw new IllegalStateException("expected a TLS certificate, but none is loaded");
             }
             provenNodes = identity.extractPeerNodes(tls.engine());
-            if (link.dialled() && !provenNodes.contains(link.peer())) {
+            if (link.isOutgoing() && !provenNodes.contains(link.peer())) {
                 mesh.handshakes.refuse(
                         link,
                         link.peer(),
                         "expected " + link.peer() + " at this address, but found the certificate of " + provenNodes);
                 return;
             }
-        } catch (HandshakeRefused e) {
+        } catch (HandshakeRefusedException e) {
             mesh.handshakes.refuse(link, link.peer(), e.getMessage());
             return;
         }
@@ -194,7 +194,7 @@ final class PeerAuthentication {
         if (link.state() != Link.State.PROVING) {
             return;
         }
-        if (link.dialled() || !(e instanceof SSLException broken)) {
+        if (link.isOutgoing() || !(e instanceof SSLException broken)) {
             link.handleIoFailure(e);
             return;
         }
@@ -233,7 +233,7 @@ final class PeerAuthentication {
             if (answer != null) {
                 link.send(Frames.CONTROL, answer);
             }
-        } catch (HandshakeRefused e) {
+        } catch (HandshakeRefusedException e) {
             mesh.handshakes.refuse(link, handshake.peer(), e.getMessage());
             return;
         }

@@ -42,7 +42,7 @@ final class PeerList {
                         .toList();
         Peer peer = new Peer(id, addresses);
         if (mesh.config.self().compareTo(id) > 0) {
-            peer.redial = mesh.loop.timer(() -> mesh.dialler().dial(peer));
+            peer.redial = mesh.loop.createTimer(() -> mesh.dialler().dial(peer));
         } else {
             peer.problem = "it has not connected yet";
         }
@@ -61,7 +61,7 @@ final class PeerList {
     }
 
     /** Returns whether unlisted peers may connect, because they may have joined after this list was read. */
-    boolean isChanging() {
+    boolean allowsUnlistedPeers() {
         return isChanging;
     }
 
@@ -74,7 +74,7 @@ final class PeerList {
         isChanging = true;
         list = Map.copyOf(listed);
         for (Peer peer : List.copyOf(byId.values())) {
-            if (peer.link == null && !peer.isAt(listed.get(peer.id))) {
+            if (peer.link == null && !peer.hasPrimaryAddress(listed.get(peer.id))) {
                 byId.remove(peer.id);
                 forget(peer);
             }
@@ -91,12 +91,14 @@ final class PeerList {
 
     /** Forgets the peers that have left the list and are no longer connected. */
     void removeUnlisted() {
-        if (isChanging && byId.values().stream().anyMatch(peer -> peer.link == null && !peer.isAt(list.get(peer.id)))) {
+        if (isChanging
+                && byId.values().stream()
+                        .anyMatch(peer -> peer.link == null && !peer.hasPrimaryAddress(list.get(peer.id)))) {
             replace(list);
         }
     }
 
-    void dialAll() {
+    void enableDiallingAllPeers() {
         dialsAll = true;
     }
 

@@ -61,16 +61,16 @@ public final class BundleWriter {
     private final BitSet electionsAfterRound = new BitSet();
 
     /** Reports that this node has opened an election, in which it has the given profile (its role and priority). */
-    public void open(int number, String name, String profile) {
+    public void writeElectionOpened(int number, String name, String profile) {
         endRound();
-        out.u8(OPEN).unsigned(number).text(name).text(profile);
+        out.writeByte(OPEN).writeUnsigned(number).writeText(name).writeText(profile);
         endItem();
     }
 
     /** Reports that this node has closed an election. */
-    public void close(int number) {
+    public void writeElectionClosed(int number) {
         endRound();
-        out.u8(CLOSE).unsigned(number);
+        out.writeByte(CLOSE).writeUnsigned(number);
         endItem();
     }
 
@@ -115,25 +115,25 @@ public final class BundleWriter {
         Round before = lastRounds.get(kind);
         boolean repeats = before != null && before.messages().equals(round);
         long version = before == null ? 1 : repeats ? before.version() : before.version() + 1;
-        out.u8(repeats ? ROUND_AGAIN : ROUND).flag(kind == RoundKind.ACKNOWLEDGEMENTS);
-        out.unsigned(version).signed(stamp);
+        out.writeByte(repeats ? ROUND_AGAIN : ROUND).writeFlag(kind == RoundKind.ACKNOWLEDGEMENTS);
+        out.writeUnsigned(version).writeSigned(stamp);
         if (!repeats) {
             lastRounds.put(kind, new Round(version, List.copyOf(round)));
-            out.unsigned(round.size());
+            out.writeUnsigned(round.size());
             round.forEach(this::writeMessage);
         }
         endItem();
     }
 
     private void write(NumberedMessage numbered) {
-        out.u8(MESSAGE);
+        out.writeByte(MESSAGE);
         writeMessage(numbered);
         endItem();
     }
 
     private void writeMessage(NumberedMessage numbered) {
         byte[] message = CODEC.encode(numbered.message());
-        out.unsigned(numbered.number()).unsigned(message.length).bytes(message);
+        out.writeUnsigned(numbered.number()).writeUnsigned(message.length).writeBytes(message);
     }
 
     private void endItem() {

@@ -25,7 +25,7 @@ public final class ByteReader {
         return bytes[position++] & 0xFF;
     }
 
-    /** Reads an integer that {@link ByteWriter#unsigned} has written. */
+    /** Reads an integer that {@link ByteWriter#writeUnsigned} has written. */
     public long readUnsigned() throws MalformedMessage {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
@@ -44,7 +44,7 @@ public final class ByteReader {
         throw new MalformedMessage("a number of more than ten bytes");
     }
 
-    /** Reads an integer that {@link ByteWriter#signed} has written. */
+    /** Reads an integer that {@link ByteWriter#writeSigned} has written. */
     public long readSigned() throws MalformedMessage {
         long zigzag = readUnsigned();
         return (zigzag >>> 1) ^ -(zigzag & 1);
@@ -60,7 +60,7 @@ public final class ByteReader {
         return (int) value;
     }
 
-    /** Reads eight bytes that {@link ByteWriter#fixed64} has written. */
+    /** Reads eight bytes that {@link ByteWriter#writeFixed64} has written. */
     public long readFixed64() throws MalformedMessage {
         long value = 0;
         for (int i = 0; i < 8; i++) {

@@ -92,112 +92,142 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     @Override
     public byte[] encode(ElectionMessage message) {
         ByteWriter out = new ByteWriter();
-        out.fixed64(message.identity()).unsigned(message.boot());
+        out.writeFixed64(message.identity()).writeUnsigned(message.boot());
         write(message.content(), out);
         return out.toByteArray();
     }
 
     private static void write(Body body, ByteWriter out) {
         if (body instanceof Heartbeat it) {
-            out.u8(HEARTBEAT).unsigned(it.term()).signed(it.stampNanos()).flag(it.active());
+            out.writeByte(HEARTBEAT)
+                    .writeUnsigned(it.term())
+                    .writeSigned(it.stampNanos())
+                    .writeFlag(it.active());
             writeRelease(it.release(), out);
         } else if (body instanceof HeartbeatAck it) {
-            out.u8(HEARTBEAT_ACK).unsigned(it.toBoot()).unsigned(it.term()).signed(it.stampNanos());
-            out.flag(it.mayLead());
+            out.writeByte(HEARTBEAT_ACK)
+                    .writeUnsigned(it.toBoot())
+                    .writeUnsigned(it.term())
+                    .writeSigned(it.stampNanos());
+            out.writeFlag(it.mayLead());
         } else if (body instanceof HeartbeatNack it) {
-            out.u8(HEARTBEAT_NACK).unsigned(it.toBoot()).unsigned(it.term());
-            out.unsigned(it.promisedTerm()).signed(it.barredNanos());
+            out.writeByte(HEARTBEAT_NACK).writeUnsigned(it.toBoot()).writeUnsigned(it.term());
+            out.writeUnsigned(it.promisedTerm()).writeSigned(it.barredNanos());
         } else if (body instanceof Greeting it) {
-            out.u8(GREETING).node(it.leader()).unsigned(it.term()).unsigned(it.promisedTerm());
-            out.fixed64(it.knownIdentity()).flag(it.isNew()).flag(it.asks());
+            out.writeByte(GREETING)
+                    .writeNode(it.leader())
+                    .writeUnsigned(it.term())
+                    .writeUnsigned(it.promisedTerm());
+            out.writeFixed64(it.knownIdentity()).writeFlag(it.isNew()).writeFlag(it.asks());
         } else if (body instanceof PreCheck it) {
-            out.u8(PRE_CHECK).signed(it.round());
+            out.writeByte(PRE_CHECK).writeSigned(it.round());
             writeRelease(it.release(), out);
         } else if (body instanceof PreCheckAnswer it) {
-            out.u8(PRE_CHECK_ANSWER).unsigned(it.toBoot()).signed(it.round()).flag(it.yes());
-            out.node(it.leader()).unsigned(it.term()).signed(it.barredNanos()).unsigned(it.promisedTerm());
+            out.writeByte(PRE_CHECK_ANSWER)
+                    .writeUnsigned(it.toBoot())
+                    .writeSigned(it.round())
+                    .writeFlag(it.yes());
+            out.writeNode(it.leader())
+                    .writeUnsigned(it.term())
+                    .writeSigned(it.barredNanos())
+                    .writeUnsigned(it.promisedTerm());
         } else if (body instanceof Vote it) {
-            out.u8(VOTE).unsigned(it.term());
+            out.writeByte(VOTE).writeUnsigned(it.term());
             writeRelease(it.release(), out);
         } else if (body instanceof VoteGranted it) {
-            out.u8(VOTE_GRANTED).unsigned(it.toBoot()).unsigned(it.term());
+            out.writeByte(VOTE_GRANTED).writeUnsigned(it.toBoot()).writeUnsigned(it.term());
         } else if (body instanceof VoteRefused it) {
-            out.u8(VOTE_REFUSED).unsigned(it.toBoot()).unsigned(it.term()).unsigned(it.promisedTerm());
-            out.node(it.leader()).signed(it.barredNanos());
+            out.writeByte(VOTE_REFUSED)
+                    .writeUnsigned(it.toBoot())
+                    .writeUnsigned(it.term())
+                    .writeUnsigned(it.promisedTerm());
+            out.writeNode(it.leader()).writeSigned(it.barredNanos());
         } else if (body instanceof Election it) {
-            out.u8(ELECTION).signed(it.round());
+            out.writeByte(ELECTION).writeSigned(it.round());
         } else if (body instanceof Alive it) {
-            out.u8(ALIVE).unsigned(it.toBoot()).signed(it.round()).signed(it.withinNanos());
+            out.writeByte(ALIVE)
+                    .writeUnsigned(it.toBoot())
+                    .writeSigned(it.round())
+                    .writeSigned(it.withinNanos());
         } else if (body instanceof Cannot it) {
-            out.u8(CANNOT).unsigned(it.toBoot()).signed(it.round()).text(truncate(it.reason()));
+            out.writeByte(CANNOT)
+                    .writeUnsigned(it.toBoot())
+                    .writeSigned(it.round())
+                    .writeText(truncate(it.reason()));
         } else if (body instanceof HandOffRequest it) {
-            out.u8(HAND_OFF_REQUEST).unsigned(it.term());
+            out.writeByte(HAND_OFF_REQUEST).writeUnsigned(it.term());
         } else if (body instanceof HandOffDeclined it) {
-            out.u8(HAND_OFF_DECLINED).unsigned(it.toBoot()).unsigned(it.term()).text(truncate(it.reason()));
+            out.writeByte(HAND_OFF_DECLINED)
+                    .writeUnsigned(it.toBoot())
+                    .writeUnsigned(it.term())
+                    .writeText(truncate(it.reason()));
         } else if (body instanceof HandOff it) {
-            out.u8(HAND_OFF).unsigned(it.term()).unsigned(it.nextTerm());
+            out.writeByte(HAND_OFF).writeUnsigned(it.term()).writeUnsigned(it.nextTerm());
         } else if (body instanceof Resigned it) {
-            out.u8(RESIGNED).unsigned(it.term());
+            out.writeByte(RESIGNED).writeUnsigned(it.term());
             writeHeir(it.heir(), out);
         } else if (body instanceof ReplaceRequest) {
-            out.u8(REPLACE);
+            out.writeByte(REPLACE);
         } else if (body instanceof ReplaceAccepted it) {
-            out.u8(REPLACE_ACCEPTED)
-                    .fixed64(it.toIdentity())
-                    .unsigned(it.toBoot())
-                    .unsigned(it.promisedTerm())
-                    .signed(it.leaseNanos());
+            out.writeByte(REPLACE_ACCEPTED)
+                    .writeFixed64(it.toIdentity())
+                    .writeUnsigned(it.toBoot())
+                    .writeUnsigned(it.promisedTerm())
+                    .writeSigned(it.leaseNanos());
         } else if (body instanceof ReplaceRefused it) {
-            out.u8(REPLACE_REFUSED).unsigned(it.toBoot()).text(truncate(it.reason()));
+            out.writeByte(REPLACE_REFUSED).writeUnsigned(it.toBoot()).writeText(truncate(it.reason()));
         } else if (body instanceof RingMessage it) {
-            out.u8(RING_MESSAGE)
-                    .unsigned(KINDS.indexOf(it.kind()))
-                    .signed(it.hop())
-                    .unsigned(it.hopsLeft());
-            out.node(it.node());
+            out.writeByte(RING_MESSAGE)
+                    .writeUnsigned(KINDS.indexOf(it.kind()))
+                    .writeSigned(it.hop())
+                    .writeUnsigned(it.hopsLeft());
+            out.writeNode(it.node());
             writeNodes(it.ids(), out);
         } else if (body instanceof HopAck it) {
-            out.u8(HOP_ACK).unsigned(it.toBoot()).signed(it.hop());
+            out.writeByte(HOP_ACK).writeUnsigned(it.toBoot()).writeSigned(it.hop());
         } else if (body instanceof Nominate it) {
-            out.u8(NOMINATE);
+            out.writeByte(NOMINATE);
             writeLapId(it.id(), out);
-            out.signed(it.hop()).unsigned(it.hopsLeft()).signed(it.leftNanos());
-            out.unsigned(it.entries().size());
+            out.writeSigned(it.hop()).writeUnsigned(it.hopsLeft()).writeSigned(it.leftNanos());
+            out.writeUnsigned(it.entries().size());
             it.entries().forEach(entry -> writeEntry(entry, out));
         } else if (body instanceof Nominated it) {
-            out.u8(NOMINATED);
+            out.writeByte(NOMINATED);
             writeLapId(it.id(), out);
-            out.signed(it.hop()).unsigned(it.hopsLeft()).signed(it.leftNanos());
-            out.node(it.nominee()).unsigned(it.aboveTerm()).signed(it.withinNanos());
+            out.writeSigned(it.hop()).writeUnsigned(it.hopsLeft()).writeSigned(it.leftNanos());
+            out.writeNode(it.nominee()).writeUnsigned(it.aboveTerm()).writeSigned(it.withinNanos());
         } else if (body instanceof ChangeRow it) {
-            out.u8(CHANGE_ROW).signed(it.request());
+            out.writeByte(CHANGE_ROW).writeSigned(it.request());
             writeRow(it.expected(), out);
             writeOptionalRow(it.next(), out);
         } else if (body instanceof RowAnswer it) {
-            out.u8(ROW_ANSWER).signed(it.request());
+            out.writeByte(ROW_ANSWER).writeSigned(it.request());
             writeOptionalRow(it.row(), out);
         } else if (body instanceof HoldsRow it) {
-            out.u8(HOLDS_ROW);
+            out.writeByte(HOLDS_ROW);
             writeRow(it.row(), out);
-            out.signed(it.stampNanos());
+            out.writeSigned(it.stampNanos());
         } else if (body instanceof ReleasesRow it) {
-            out.u8(RELEASES_ROW);
+            out.writeByte(RELEASES_ROW);
             writeRow(it.row(), out);
-            out.node(it.target());
+            out.writeNode(it.target());
         } else if (body instanceof Introduction it) {
-            out.u8(INTRODUCTION).signed(it.priority()).flag(it.mayLead()).unsigned(it.term());
+            out.writeByte(INTRODUCTION)
+                    .writeSigned(it.priority())
+                    .writeFlag(it.mayLead())
+                    .writeUnsigned(it.term());
         } else if (body instanceof Marked it) {
-            out.u8(MARKED)
-                    .unsigned(it.configuration().term())
-                    .unsigned(it.configuration().version());
+            out.writeByte(MARKED)
+                    .writeUnsigned(it.configuration().term())
+                    .writeUnsigned(it.configuration().version());
             write(it.body(), out);
         } else if (body instanceof NewMembers it) {
             boolean isPlain = it.equals(it.withoutHistory());
-            out.u8(isPlain ? NEW_MEMBERS : MEMBERS_WITH_HISTORY);
+            out.writeByte(isPlain ? NEW_MEMBERS : MEMBERS_WITH_HISTORY);
             writeConfiguration(it.members(), out);
             if (!isPlain) {
                 writeHistory(it.members().history(), out);
-                out.fixed64(it.knownDisk());
+                out.writeFixed64(it.knownDisk());
             }
         } else {
             throw new IllegalStateException("cannot encode a message of the type " + body.type());
@@ -287,11 +317,11 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     }
 
     private static void writeConfiguration(Configuration configuration, ByteWriter out) {
-        out.unsigned(configuration.term()).unsigned(configuration.version());
-        out.unsigned(configuration.members().size());
+        out.writeUnsigned(configuration.term()).writeUnsigned(configuration.version());
+        out.writeUnsigned(configuration.members().size());
         for (Configuration.Member each : configuration.members()) {
-            out.node(each.id()).unsigned(ROLES.indexOf(each.role())).signed(each.priority());
-            out.text(each.address()).fixed64(each.identity());
+            out.writeNode(each.id()).writeUnsigned(ROLES.indexOf(each.role())).writeSigned(each.priority());
+            out.writeText(each.address()).writeFixed64(each.identity());
         }
     }
 
@@ -315,8 +345,8 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     }
 
     private static void writeHistory(History history, ByteWriter out) {
-        out.unsigned(history.steps().size());
-        history.steps().forEach(step -> out.signed(step.digest()).node(step.soleVoter()));
+        out.writeUnsigned(history.steps().size());
+        history.steps().forEach(step -> out.writeSigned(step.digest()).writeNode(step.soleVoter()));
         writeNodes(history.removed(), out);
     }
 
@@ -329,9 +359,9 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     }
 
     private static void writeRelease(Release release, ByteWriter out) {
-        out.flag(release != null);
+        out.writeFlag(release != null);
         if (release != null) {
-            out.node(release.leader()).unsigned(release.term());
+            out.writeNode(release.leader()).writeUnsigned(release.term());
         }
     }
 
@@ -347,9 +377,9 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     }
 
     private static void writeHeir(Heir heir, ByteWriter out) {
-        out.node(heir == null ? null : heir.node());
+        out.writeNode(heir == null ? null : heir.node());
         if (heir != null) {
-            out.unsigned(heir.boot()).unsigned(heir.term());
+            out.writeUnsigned(heir.boot()).writeUnsigned(heir.term());
         }
     }
 
@@ -359,7 +389,10 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     }
 
     private static void writeRow(RegisterRow row, ByteWriter out) {
-        out.unsigned(row.term()).node(row.holder()).fixed64(row.identity()).unsigned(row.version());
+        out.writeUnsigned(row.term())
+                .writeNode(row.holder())
+                .writeFixed64(row.identity())
+                .writeUnsigned(row.version());
     }
 
     private static RegisterRow readRow(ByteReader in) throws MalformedMessage {
@@ -375,7 +408,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     }
 
     private static void writeOptionalRow(RegisterRow row, ByteWriter out) {
-        out.flag(row != null);
+        out.writeFlag(row != null);
         if (row != null) {
             writeRow(row, out);
         }
@@ -386,7 +419,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     }
 
     private static void writeLapId(LapId lap, ByteWriter out) {
-        out.node(lap.initiator()).unsigned(lap.boot()).signed(lap.seq());
+        out.writeNode(lap.initiator()).writeUnsigned(lap.boot()).writeSigned(lap.seq());
     }
 
     private static LapId readLapId(ByteReader in) throws MalformedMessage {
@@ -394,9 +427,12 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     }
 
     private static void writeEntry(LapEntry entry, ByteWriter out) {
-        out.node(entry.node()).signed(entry.priority()).flag(entry.eligible()).flag(entry.yes());
-        out.node(entry.leader()).unsigned(entry.term()).signed(entry.barredNanos());
-        out.unsigned(entry.promisedTerm());
+        out.writeNode(entry.node())
+                .writeSigned(entry.priority())
+                .writeFlag(entry.eligible())
+                .writeFlag(entry.yes());
+        out.writeNode(entry.leader()).writeUnsigned(entry.term()).writeSigned(entry.barredNanos());
+        out.writeUnsigned(entry.promisedTerm());
         writeNodes(entry.proven(), out);
     }
 
@@ -426,8 +462,8 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     }
 
     private static void writeNodes(List<NodeId> nodes, ByteWriter out) {
-        out.unsigned(nodes.size());
-        nodes.forEach(out::node);
+        out.writeUnsigned(nodes.size());
+        nodes.forEach(out::writeNode);
     }
 
     private static List<NodeId> readNodes(ByteReader in) throws MalformedMessage {

@@ -76,7 +76,7 @@ public final class Frames {
         }
 
         /** Returns the number of queued bytes. */
-        public int pending() {
+        public int pendingBytes() {
             return pending;
         }
 
@@ -169,7 +169,7 @@ public final class Frames {
          *
          * @throws MalformedMessage if the next bytes are not a frame, or the frame is too large or has a wrong tag
          */
-        public byte[] next() throws MalformedMessage {
+        public byte[] nextPayload() throws MalformedMessage {
             int available = buffer.position();
             if (available < PREFIX) {
                 return null;
@@ -204,7 +204,7 @@ public final class Frames {
             return authenticator == null ? payload : authenticator.verify(channel, payload);
         }
 
-        /** Returns the channel of the frame that {@link #next} returned last. */
+        /** Returns the channel of the frame that {@link #nextPayload} returned last. */
         public int channel() {
             return channel;
         }

@@ -47,13 +47,17 @@ public record Hello(
     /** Encodes the greeting. */
     public byte[] encode() {
         ByteWriter out = new ByteWriter();
-        out.fixed64(MAGIC).unsigned(version).text(cluster).node(from).node(to);
-        out.fixed64(identity).fixed64(session);
-        out.unsigned(facts.size());
-        facts.forEach((name, value) -> out.text(name).text(value));
-        out.text(profile);
-        out.unsigned(channels.size());
-        channels.forEach(out::text);
+        out.writeFixed64(MAGIC)
+                .writeUnsigned(version)
+                .writeText(cluster)
+                .writeNode(from)
+                .writeNode(to);
+        out.writeFixed64(identity).writeFixed64(session);
+        out.writeUnsigned(facts.size());
+        facts.forEach((name, value) -> out.writeText(name).writeText(value));
+        out.writeText(profile);
+        out.writeUnsigned(channels.size());
+        channels.forEach(out::writeText);
         return out.toByteArray();
     }
 

@@ -75,7 +75,7 @@ class ClonesTest {
     private static void assertHeals(ClonedCluster cluster, Instance survivor, String run) {
         cluster.connectAll();
         cluster.run(SETTLE_MILLIS);
-        assertThat(cluster.running).as(run).allSatisfy(each -> assertThat(each.kernel.whyMute())
+        assertThat(cluster.running).as(run).allSatisfy(each -> assertThat(each.kernel.findNonVotingReason())
                 .isNull());
         int spare = cluster.running.size() / 2;
         cluster.running.stream()
@@ -117,15 +117,15 @@ class ClonesTest {
         cluster.connect(clone, first);
         cluster.connect(clone, cluster.running.get(1));
         cluster.run(SETTLE_MILLIS);
-        assertThat(clone.kernel.whyMute()).isNull();
+        assertThat(clone.kernel.findNonVotingReason()).isNull();
         cluster.kill(clone);
 
         cluster.connect(original, first);
         cluster.run(SETTLE_MILLIS);
         assertThat(cluster.returns).isOne();
-        assertThat(original.kernel.whyMute()).contains("waits for the records of [n2]");
-        assertThat(original.kernel.record().boot())
-                .isGreaterThan(clone.kernel.record().boot());
+        assertThat(original.kernel.findNonVotingReason()).contains("waits for the records of [n2]");
+        assertThat(original.kernel.termRecord().boot())
+                .isGreaterThan(clone.kernel.termRecord().boot());
         assertHeals(cluster, original, "after the clone");
     }
 
@@ -140,11 +140,11 @@ class ClonesTest {
         cluster.kill(clone);
 
         Instance restarted = cluster.restart(original);
-        assertThat(restarted.kernel.record().boot())
-                .isEqualTo(clone.kernel.record().boot());
+        assertThat(restarted.kernel.termRecord().boot())
+                .isEqualTo(clone.kernel.termRecord().boot());
         cluster.connect(restarted, cluster.running.get(0));
         cluster.run(SETTLE_MILLIS);
-        assertThat(restarted.kernel.whyMute()).contains("waits for the records of [n2]");
+        assertThat(restarted.kernel.findNonVotingReason()).contains("waits for the records of [n2]");
         assertHeals(cluster, restarted, "after the clone");
     }
 

@@ -84,7 +84,7 @@ class RestoredNodeTest {
                     receive(messages.get(i));
                 }
             }
-            assertThat(kernel.whyMute()).as("arrived: %d", arrived).isNull();
+            assertThat(kernel.findNonVotingReason()).as("arrived: %d", arrived).isNull();
             assertThat(effects.published()).as("arrived: %d", arrived).noneMatch(MembersChanged.class::isInstance);
         }
     }
@@ -93,7 +93,7 @@ class RestoredNodeTest {
     void voterThatKnowsThisDiskProvesItStale() {
         start(1);
         greetings(laterMembers(Role.VOTER), DISK).forEach(this::receive);
-        assertThat(kernel.whyMute()).contains("stale");
+        assertThat(kernel.findNonVotingReason()).contains("stale");
     }
 
     @Test

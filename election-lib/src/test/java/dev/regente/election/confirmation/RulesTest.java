@@ -206,7 +206,7 @@ class RulesTest {
         effects.pass(100);
         clear();
         receive(1, new HeartbeatAck(1, 1, sent, true));
-        long lease = SETTINGS.leadNanos();
+        long lease = SETTINGS.leadershipValidityNanos();
         assertThat(lease).isLessThan(500_000_000L * 99 / 101);
         assertThat(effects.published()).contains(new LeadUntil(1, sent + lease));
     }
@@ -251,7 +251,7 @@ class RulesTest {
     @Test
     void r6LeadEndsWithoutAnEvent() {
         lead();
-        long end = effects.now() + SETTINGS.leadNanos();
+        long end = effects.now() + SETTINGS.leadershipValidityNanos();
         assertThat(kernel.isLeader(end - 1)).isTrue();
         assertThat(kernel.isLeader(end)).isFalse();
     }
@@ -259,7 +259,7 @@ class RulesTest {
     @Test
     void r7LeaderWithoutMajorityWarnsThenStopsItsHeartbeats() {
         lead();
-        long end = effects.now() + SETTINGS.leadNanos();
+        long end = effects.now() + SETTINGS.leadershipValidityNanos();
         fire(Leader.AT_RISK);
         assertThat(effects.published()).containsExactly(new AtRisk(1, end));
         effects.pass(500);

@@ -46,7 +46,7 @@ final class Database implements AutoCloseable {
     static DataSource sharing(Connection connection) {
         return JdbcCall.intercept(
                 mock(DataSource.class, any -> connection),
-                call -> call.isOfConnection() && call.is("close") ? null : call.proceed());
+                call -> call.isConnectionCall() && call.hasName("close") ? null : call.proceed());
     }
 
     Database(String url) throws SQLException {

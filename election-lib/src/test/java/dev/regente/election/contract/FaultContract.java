@@ -67,16 +67,17 @@ abstract class FaultContract {
             }
             Set<Integer> calls = random.nextBoolean() ? Set.of(call) : Set.of(call, call + 1 + random.nextInt(12));
             FaultyDataSource faulty = new FaultyDataSource(database.pool);
-            faulty.fail(fault, calls);
+            faulty.injectFault(fault, calls);
             try {
                 scenario.run(faulty, random);
-                assertThat(faulty.borrowed())
+                assertThat(faulty.openConnectionCount())
                         .as("connections that were not given back")
                         .isZero();
             } catch (AssertionError | Exception e) {
-                throw new AssertionError("seed " + SEED + ", " + fault + " at the calls " + calls + faulty.failed(), e);
+                throw new AssertionError(
+                        "seed " + SEED + ", " + fault + " at the calls " + calls + faulty.failedCalls(), e);
             }
-            if (faulty.failed().isEmpty()) {
+            if (faulty.failedCalls().isEmpty()) {
                 assertThat(call).isGreaterThan(FEWEST_CALLS);
                 return;
             }
@@ -102,8 +103,8 @@ abstract class FaultContract {
             long token = 5L + random.nextInt(2);
             AtomicInteger told = new AtomicInteger();
             Throwable failure = catchThrowable(() -> {
-                guard.prepare(faulty.source());
-                guard.inTransaction(faulty.source(), token, connection -> told.set(writeTwoRows(connection, 10)));
+                guard.prepare(faulty.dataSource());
+                guard.inTransaction(faulty.dataSource(), token, connection -> told.set(writeTwoRows(connection, 10)));
             });
             long rows = database.number("SELECT COUNT(*) FROM written");
             long stored = database.number("SELECT token FROM regente_fencing");
@@ -111,11 +112,11 @@ abstract class FaultContract {
                 assertThat(List.of(rows, stored)).containsExactly((long) told.get(), token);
             } else {
                 assertThat(failure).isInstanceOf(SQLException.class);
-                boolean isCommitted =
-                        fault == Fault.LOST_ANSWER && faulty.failed().get(0).equals("commit");
+                boolean isCommitted = fault == Fault.LOST_ANSWER
+                        && faulty.failedCalls().get(0).equals("commit");
                 assertThat(List.of(rows, stored)).containsExactly(isCommitted ? 2L : 0L, isCommitted ? token : 5L);
             }
-            assertThat(catchThrowable(() -> guard.inTransaction(faulty.source(), 4, it -> writeTwoRows(it, 20))))
+            assertThat(catchThrowable(() -> guard.inTransaction(faulty.dataSource(), 4, it -> writeTwoRows(it, 20))))
                     .isInstanceOfAny(StaleTokenException.class, SQLException.class);
             assertThat(database.number("SELECT COUNT(*) FROM written")).isEqualTo(rows);
         });
@@ -126,9 +127,10 @@ abstract class FaultContract {
     void sealIsRepeatedAfterConflict() throws Exception {
         failEachCall(Fault.ABORTED, (faulty, random) -> {
             database.execute("UPDATE regente_fencing SET token = 5");
-            Throwable failure = catchThrowable(() -> JdbcGuard.of("orders").seal(faulty.source(), 6));
+            Throwable failure = catchThrowable(() -> JdbcGuard.of("orders").seal(faulty.dataSource(), 6));
             // only a conflict inside the transaction is repeated
-            if (faulty.failed().equals(List.of("commit")) || faulty.failed().equals(List.of("executeUpdate"))) {
+            if (faulty.failedCalls().equals(List.of("commit"))
+                    || faulty.failedCalls().equals(List.of("executeUpdate"))) {
                 assertThat(failure).isNull();
             }
             assertThat(database.number("SELECT token FROM regente_fencing")).isEqualTo(failure == null ? 6 : 5);
@@ -142,7 +144,7 @@ abstract class FaultContract {
         failEachCall(fault, (faulty, random) -> {
             JobNode.Slots slots = new JobNode.Slots();
             AtomicInteger runs = new AtomicInteger();
-            List<JobNode> nodes = List.of(faulty.source(), database.pool).stream()
+            List<JobNode> nodes = List.of(faulty.dataSource(), database.pool).stream()
                     .map(source -> ScheduledJob.of(
                             "job", slots, SlotStore.inDatabase(source), (slot, token) -> runs.incrementAndGet()))
                     .map(job -> new JobNode(random.nextBoolean() ? job.repeatsInterrupted() : job))
@@ -159,7 +161,7 @@ abstract class FaultContract {
             JobNode.Slots slots = new JobNode.Slots();
             AtomicInteger attempts = new AtomicInteger();
             AtomicInteger told = new AtomicInteger();
-            List<JobNode> nodes = List.of(faulty.source(), database.pool).stream()
+            List<JobNode> nodes = List.of(faulty.dataSource(), database.pool).stream()
                     .map(source -> new JobNode(ScheduledJob.inTransaction(
                             "job",
                             slots,
@@ -175,7 +177,7 @@ abstract class FaultContract {
             int successes =
                     nodes.stream().mapToInt(node -> node.successes.size()).sum();
             int failures = nodes.get(0).failures.size();
-            assertThat(successes).isBetween(faulty.failed().contains("commit") ? 0 : 1, 1);
+            assertThat(successes).isBetween(faulty.failedCalls().contains("commit") ? 0 : 1, 1);
             assertThat(successes + failures)
                     .as("the listener hears of each attempt")
                     .isGreaterThanOrEqualTo(attempts.get());
@@ -207,7 +209,7 @@ abstract class FaultContract {
     @MethodSource("faults")
     void leaseTableAnswersWithWhatItHas(Fault fault) throws Exception {
         failEachCall(fault, (faulty, random) -> {
-            Candidate candidate = join(faulty.source());
+            Candidate candidate = join(faulty.dataSource());
             Candidate rival = new Candidate(database.pool);
             assertThat(rival.membership.id()).isNotEqualTo(candidate.membership.id());
             for (int term = 1; term <= 3; term++) {
@@ -222,7 +224,7 @@ abstract class FaultContract {
                     try {
                         answer = candidate.change(before, attempt == 0 ? wanted : null);
                     } catch (SQLException e) {
-                        assertThat(attempt).isLessThan(faulty.failed().size());
+                        assertThat(attempt).isLessThan(faulty.failedCalls().size());
                     }
                 }
                 assertThat(answer)

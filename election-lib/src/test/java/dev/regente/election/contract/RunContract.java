@@ -51,9 +51,9 @@ abstract class RunContract {
         ofOld = new FaultyDataSource(database.pool);
         ofNext = new FaultyDataSource(database.pool);
         old = new JobNode(
-                ScheduledJob.of("job", slots, SlotStore.inDatabase(ofOld.source()), (slot, token) -> oldWork()));
+                ScheduledJob.of("job", slots, SlotStore.inDatabase(ofOld.dataSource()), (slot, token) -> oldWork()));
         next = new JobNode(ScheduledJob.of(
-                "job", slots, SlotStore.inDatabase(ofNext.source()), (slot, token) -> begun.add("next")));
+                "job", slots, SlotStore.inDatabase(ofNext.dataSource()), (slot, token) -> begun.add("next")));
     }
 
     private void oldWork() throws InterruptedException {
@@ -98,7 +98,7 @@ abstract class RunContract {
     void nextRunWaitsForRunOfOldLeader(boolean inTransaction) throws Exception {
         if (inTransaction) {
             old = new JobNode(ScheduledJob.inTransaction(
-                    "job", slots, SlotStore.inDatabase(ofOld.source()), (slot, connection) -> {
+                    "job", slots, SlotStore.inDatabase(ofOld.dataSource()), (slot, connection) -> {
                         // a closed connection releases the row of the slot, and is no proof that the work has ended
                         connection.close();
                         oldWork();
@@ -141,11 +141,11 @@ abstract class RunContract {
 
     /** The old leader wakes, and is refused, while the next one repeats its slot. */
     private void replaceExactlyOnceRun() throws Exception {
-        old = new JobNode(ScheduledJob.exactlyOnce("job", slots, SlotStore.inDatabase(ofOld.source()), slot -> {
+        old = new JobNode(ScheduledJob.exactlyOnce("job", slots, SlotStore.inDatabase(ofOld.dataSource()), slot -> {
             oldWork();
             commit(slot);
         }));
-        next = new JobNode(ScheduledJob.exactlyOnce("job", slots, SlotStore.inDatabase(ofNext.source()), slot -> {
+        next = new JobNode(ScheduledJob.exactlyOnce("job", slots, SlotStore.inDatabase(ofNext.dataSource()), slot -> {
             ofOld.setDown(false);
             mayEnd.countDown();
             run.get();
@@ -219,8 +219,8 @@ abstract class RunContract {
     @Test
     void workWithoutSlotsWaitsForRunOfOldLeader() throws Exception {
         JobLock ofOldLeader =
-                JobLock.of("job", SlotStore.inDatabase(ofOld.source())).silenceLimit(NEVER);
-        JobLock ofNextLeader = JobLock.of("job", SlotStore.inDatabase(ofNext.source()));
+                JobLock.of("job", SlotStore.inDatabase(ofOld.dataSource())).silenceLimit(NEVER);
+        JobLock ofNextLeader = JobLock.of("job", SlotStore.inDatabase(ofNext.dataSource()));
         ofNextLeader.run(() -> true, () -> {});
         AtomicInteger looks = new AtomicInteger();
         ofOldLeader.run(() -> true, () -> assertThatCode(

@@ -51,7 +51,7 @@ abstract class SessionContract {
         AtomicBoolean isArmed = new AtomicBoolean();
         CountDownLatch end = new CountDownLatch(1);
         Candidate leader = new Candidate(JdbcCall.intercept(database.pool, call -> {
-            if (!call.is(silentCall) || !isArmed.getAndSet(false)) {
+            if (!call.hasName(silentCall) || !isArmed.getAndSet(false)) {
                 return call.proceed();
             }
             if (isCarriedOut) {
@@ -98,10 +98,10 @@ abstract class SessionContract {
     void rowThatArrivesJustAfterARefusedWriteIsReplaced() throws Exception {
         FaultyDataSource ofTarget = new FaultyDataSource(database.pool);
         Candidate leader = new Candidate(database.pool);
-        Candidate target = new Candidate(ofTarget.source());
+        Candidate target = new Candidate(ofTarget.dataSource());
         RegisterRow held = leader.change(leader.read(), leader.row(1, 1));
         RegisterRow released = new RegisterRow(1, null, 0, 2);
-        ofTarget.beforeNextQuery(() -> leader.change(held, released));
+        ofTarget.runBeforeNextQuery(() -> leader.change(held, released));
         assertThat(target.change(released, target.row(2, 3))).isEqualTo(target.row(2, 3));
     }
 

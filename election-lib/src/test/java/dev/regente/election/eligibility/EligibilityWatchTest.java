@@ -34,7 +34,7 @@ class EligibilityWatchTest {
             loop::add);
 
     private void recordAnswer() {
-        answers.add(watch.answer());
+        answers.add(watch.lastResult());
     }
 
     /** Runs the follower now, and whenever the answer changes. */
@@ -131,7 +131,7 @@ class EligibilityWatchTest {
     @Test
     void followersShareOneCheck() {
         List<Objection> second = new ArrayList<>();
-        Runnable other = () -> second.add(watch.answer());
+        Runnable other = () -> second.add(watch.lastResult());
         follow(recorder);
         answer(() -> Objection.NONE);
         follow(other);

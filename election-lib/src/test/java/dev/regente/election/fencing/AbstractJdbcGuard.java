@@ -227,7 +227,7 @@ public abstract class AbstractJdbcGuard {
         AtomicBoolean committed = new AtomicBoolean();
         return JdbcCall.intercept(database(), call -> {
             Object result = call.proceed();
-            if (call.isOfConnection() && !committed.compareAndSet(false, call.is("commit"))) {
+            if (call.isConnectionCall() && !committed.compareAndSet(false, call.hasName("commit"))) {
                 throw new SQLException("the line broke");
             }
             return result;

@@ -172,9 +172,9 @@ class FileGuardTest {
         List<String> warnings = new ArrayList<>();
         GuardWait wait = new GuardWait(file, Long.MAX_VALUE, warnings::add);
         while (warnings.isEmpty()) {
-            wait.pause("another process");
+            wait.pauseBeforeRetry("another process");
         }
-        wait.pause("another process");
+        wait.pauseBeforeRetry("another process");
         assertThat(warnings)
                 .singleElement()
                 .asString()

@@ -26,7 +26,7 @@ class JdbcGuardDialectTest {
 
         @Override
         Object send(JdbcCall call) throws Throwable {
-            if (!call.is("executeUpdate") || !call.sql().startsWith("UPDATE")) {
+            if (!call.hasName("executeUpdate") || !call.sql().startsWith("UPDATE")) {
                 return call.proceed();
             }
             long before = token(call.connection());
@@ -70,7 +70,7 @@ class JdbcGuardDialectTest {
         @Override
         protected DataSource database() {
             DatabaseMetaData metadata = mock(DatabaseMetaData.class, any -> product);
-            return JdbcCall.intercept(h2, call -> call.is("getMetaData") ? metadata : send(call));
+            return JdbcCall.intercept(h2, call -> call.hasName("getMetaData") ? metadata : send(call));
         }
 
         Object send(JdbcCall call) throws Throwable {

@@ -90,7 +90,7 @@ class EventLoopIT {
         public static void main(String[] args) throws IOException, InterruptedException {
             EventLoop loop =
                     new EventLoop("follower", failure -> Runtime.getRuntime().halt(1));
-            LoopTimer timeout = loop.timer(() -> System.out.println(dueNanos));
+            LoopTimer timeout = loop.createTimer(() -> System.out.println(dueNanos));
             SocketChannel socket = SocketChannel.open(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(args[0])));
             EventLoop.Selected onMessage = key -> {

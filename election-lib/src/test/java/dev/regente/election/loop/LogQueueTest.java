@@ -77,7 +77,7 @@ class LogQueueTest {
                 e -> {});
         loop.start();
         loop.awaitEnd(0);
-        log.queued().info("close");
+        log.alwaysQueued().info("close");
         changing.append(" and after");
         unblocked.complete(null);
         assertNext(

@@ -11,7 +11,7 @@ public final class ManualTimers implements Timers {
     }
 
     @Override
-    public LoopTimer timer(Runnable action) {
+    public LoopTimer createTimer(Runnable action) {
         return new LoopTimer(queue, this, action);
     }
 

@@ -22,7 +22,9 @@ class ForkTest {
     private static Configuration after(String versions, long term) {
         Configuration last = null;
         for (String each : versions.split(" ", -1)) {
-            last = last == null ? new Configuration(term, 0, voters(each)) : last.next(term, voters(each), List.of());
+            last = last == null
+                    ? new Configuration(term, 0, voters(each))
+                    : last.createNextVersion(term, voters(each), List.of());
         }
         return last;
     }
@@ -60,6 +62,9 @@ class ForkTest {
         assertThat(late.history().removed()).containsExactly(NodeId.of(4));
         assertThat(Configuration.fromValue(late.toValue())).isEqualTo(late);
         assertThat(Fork.detect(after("123 12 125", 1), late)).isEmpty();
-        assertThat(late.next(2, voters("1234"), List.of()).history().removed()).isEmpty();
+        assertThat(late.createNextVersion(2, voters("1234"), List.of())
+                        .history()
+                        .removed())
+                .isEmpty();
     }
 }

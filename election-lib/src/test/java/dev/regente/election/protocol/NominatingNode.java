@@ -28,7 +28,7 @@ public final class NominatingNode implements Nominator.Confirmation {
     public NominatingNode(int self, Function<Nominator.Confirmation, Nominator> algorithm) {
         node = new LocalNode(ElectionSettings.of(NodeId.of(self), Roster.of(3), SafetyLevel.TOKENS), Set.of());
         node.beginEvent(effects);
-        node.setBoot(self, 1);
+        node.setIdentityAndBootNumber(self, 1);
         node.otherVoters().forEach(node.connectedPeers()::add);
         nominator = algorithm.apply(this);
     }
@@ -38,7 +38,7 @@ public final class NominatingNode implements Nominator.Confirmation {
     }
 
     public void receive(int from, Body body) {
-        nominator.received(NodeId.of(from), 1, body);
+        nominator.onMessage(NodeId.of(from), 1, body);
     }
 
     /** A node answers the newest pre-check with yes. */
@@ -52,12 +52,12 @@ public final class NominatingNode implements Nominator.Confirmation {
     }
 
     public void fire(String timer) {
-        nominator.timerFired(timer);
+        nominator.onTimer(timer);
     }
 
     public void disconnect(int peer) {
         node.connectedPeers().remove(NodeId.of(peer));
-        nominator.linkDown(NodeId.of(peer));
+        nominator.onLinkDown(NodeId.of(peer));
     }
 
     @Override
@@ -106,7 +106,7 @@ public final class NominatingNode implements Nominator.Confirmation {
     }
 
     @Override
-    public void followByHearsay(NodeId leader, long term) {
+    public void followReportedLeader(NodeId leader, long term) {
         decisions.add("follow " + leader.number());
     }
 

@@ -25,7 +25,7 @@ class FlatStateProperties {
                         state.keySet(), FlatState.of(after).keySet()))
                 .coverage(tries -> tries.check(true).percentage(share -> share >= 20));
 
-        FlatState.change(state, FlatState.of(after)).forEach((path, text) -> {
+        FlatState.diff(state, FlatState.of(after)).forEach((path, text) -> {
             if (text == null) {
                 assertThat(state.remove(path)).as(path).isNotNull();
             } else {
@@ -40,9 +40,8 @@ class FlatStateProperties {
             @ForAll("values") Value one, @ForAll("values") Value other, @ForAll("values") Value alike) {
         Value before = Value.rec("node").with("alike", alike).with("own", one);
         Value after = Value.rec("node").with("alike", alike).with("own", other);
-        assertThat(FlatState.change(before, after))
-                .isEqualTo(FlatState.change(FlatState.of(before), FlatState.of(after)));
-        assertThat(FlatState.change(one, after)).isEqualTo(FlatState.change(FlatState.of(one), FlatState.of(after)));
+        assertThat(FlatState.diff(before, after)).isEqualTo(FlatState.diff(FlatState.of(before), FlatState.of(after)));
+        assertThat(FlatState.diff(one, after)).isEqualTo(FlatState.diff(FlatState.of(one), FlatState.of(after)));
     }
 
     @Example

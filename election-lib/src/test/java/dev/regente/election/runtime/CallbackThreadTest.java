@@ -32,7 +32,7 @@ class CallbackThreadTest {
         callbacks.add("listener", () -> {});
         callbacks.stop();
         begun.await();
-        assertThat(callbacks.describe())
+        assertThat(callbacks.describeRunningCallback())
                 .matches("onRevoked has not returned for \\d+ ms; 1 more callbacks are queued behind it");
         assertThat(callbacks.captureStuckStackTrace().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().startsWith(CallbackThreadTest.class.getName()));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.tcp.Address;
-import dev.regente.election.wire.Control;
+import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.Frames;
 import dev.regente.election.wire.Hello;
 import java.io.ByteArrayOutputStream;
@@ -44,7 +44,7 @@ class HostilePeersIT {
                 "hello",
                 List.of("toy"));
         Frames.Queue queue = new Frames.Queue(1 << 20);
-        queue.add(Frames.CONTROL, Control.encodeHello(hello));
+        queue.add(Frames.CONTROL, ControlFrames.encodeHello(hello));
         queue.add(1, "believe me".getBytes(StandardCharsets.UTF_8));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         queue.drainTo(Channels.newChannel(out));

@@ -35,7 +35,7 @@ class NodeFailureIT {
                 node.onLoop = notice -> kind.now();
                 node.ask(Toy.persist("last", Value.of(1)));
             }
-            case TASK -> node.node.run(kind::now);
+            case TASK -> node.node.runOnLoop(kind::now);
             case QUERY ->
                 assertThat(node.node.query(() -> {
                             kind.now();
@@ -43,7 +43,8 @@ class NodeFailureIT {
                         }))
                         .isEmpty();
             case TIMER ->
-                node.node.run(() -> node.node.timers().timer(kind::now).start(1));
+                node.node.runOnLoop(
+                        () -> node.node.timers().createTimer(kind::now).start(1));
             case REQUEST ->
                 node.host.request(() -> {
                     kind.now();

@@ -162,7 +162,7 @@ class NodeLoopIT {
         n1.moreKernels.add(second);
         n1.onLoop = notice -> {
             if (notice.equals(new Toy.Saw("timer go"))) {
-                n1.node.host(second).requestNow(Toy.persist("last", Value.of(1)));
+                n1.node.findHost(second).requestNow(Toy.persist("last", Value.of(1)));
             }
         };
         try (n1) {
@@ -251,7 +251,7 @@ class NodeLoopIT {
             n2.start();
             n1.awaitEvent("up n2");
             n2.awaitEvent("up n1");
-            n2.node.run(() -> {
+            n2.node.runOnLoop(() -> {
                 try {
                     n2.node.loop().selector().close();
                 } catch (IOException e) {

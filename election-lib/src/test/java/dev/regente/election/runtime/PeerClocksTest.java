@@ -174,11 +174,15 @@ class PeerClocksTest {
     @Test
     void answersThatWereNotAskedForAreIgnoredAndImpossibleOnesRefused() throws MalformedMessage {
         Node node = nodes.get(N1);
-        node.clocks.onMessage(N2, new ByteWriter().u8(2).signed(5).signed(0).toByteArray());
+        node.clocks.onMessage(
+                N2, new ByteWriter().writeByte(2).writeSigned(5).writeSigned(0).toByteArray());
         node.clocks.onMessage(N2, new byte[] {9, 1, 1});
         assertThat(node.compare().problem()).isEmpty();
-        byte[] impossible =
-                new ByteWriter().u8(2).signed(5).signed(Long.MIN_VALUE).toByteArray();
+        byte[] impossible = new ByteWriter()
+                .writeByte(2)
+                .writeSigned(5)
+                .writeSigned(Long.MIN_VALUE)
+                .toByteArray();
         assertThatThrownBy(() -> node.clocks.onMessage(N2, impossible)).isInstanceOf(MalformedMessage.class);
     }
 }

@@ -10,7 +10,7 @@ import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.security.SharedKeys;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshException;
-import dev.regente.election.wire.Control;
+import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.FrameAuthenticator;
 import dev.regente.election.wire.Frames;
 import dev.regente.election.wire.Hello;
@@ -156,7 +156,7 @@ class SharedKeyIT {
             sendFrame(channel, Frames.CONTROL, handshake.createOpenMessage());
             sendFrame(channel, Frames.CONTROL, handshake.handle(receiveFrame(channel)));
             FrameAuthenticator authenticator = handshake.outgoing();
-            sendFrame(channel, Frames.CONTROL, authenticator.sign(Frames.CONTROL, Control.encodeHello(hello(2))));
+            sendFrame(channel, Frames.CONTROL, authenticator.sign(Frames.CONTROL, ControlFrames.encodeHello(hello(2))));
             n1.awaitEvent("up n2");
             sendFrame(channel, 1, authenticator.sign(1, "true".getBytes(StandardCharsets.UTF_8)));
             n1.awaitEvent("received true from n2");
@@ -190,7 +190,7 @@ class SharedKeyIT {
                 n1.awaitEvent("down n2");
                 sendFrame(channel, Frames.CONTROL, handshake.createOpenMessage());
                 sendFrame(channel, Frames.CONTROL, handshake.handle(receiveFrame(channel)));
-                byte[] hello = handshake.outgoing().sign(Frames.CONTROL, Control.encodeHello(hello(3)));
+                byte[] hello = handshake.outgoing().sign(Frames.CONTROL, ControlFrames.encodeHello(hello(3)));
                 assertThat(isAnswered(channel, hello)).isFalse();
             }
         }
@@ -221,10 +221,10 @@ class SharedKeyIT {
 
     private static byte[] receiveFrame(SocketChannel channel) throws Exception {
         Frames.Reader in = new Frames.Reader(Frames.MAX_HELLO_FRAME);
-        byte[] answer = in.next();
+        byte[] answer = in.nextPayload();
         while (answer == null) {
             assertThat(in.readFrom(channel)).isPositive();
-            answer = in.next();
+            answer = in.nextPayload();
         }
         return answer;
     }

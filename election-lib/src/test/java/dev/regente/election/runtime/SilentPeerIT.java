@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshConfig;
-import dev.regente.election.wire.Control;
+import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.Frames;
 import dev.regente.election.wire.Hello;
 import java.io.IOException;
@@ -51,7 +51,7 @@ class SilentPeerIT {
         n1.times = new MeshConfig.Times(60 * ToyNode.SECOND, answerNanos, ToyNode.SECOND / 20);
         n1.start();
         peer = dial(2);
-        assertThat(receiveFrame()[0]).isEqualTo((byte) Control.HELLO);
+        assertThat(receiveFrame()[0]).isEqualTo((byte) ControlFrames.HELLO);
         n1.awaitEvent("up n2");
     }
 
@@ -69,7 +69,7 @@ class SilentPeerIT {
                 "hello",
                 List.of("other", "toy"));
         Frames.Queue first = new Frames.Queue(1 << 20);
-        assertThat(first.add(Frames.CONTROL, Control.encodeHello(hello))).isTrue();
+        assertThat(first.add(Frames.CONTROL, ControlFrames.encodeHello(hello))).isTrue();
         assertThat(first.drainTo(channel)).isTrue();
         return channel;
     }
@@ -87,12 +87,12 @@ class SilentPeerIT {
 
     /** Returns the next frame of the control channel or of the toy; n1 also asks for the wall clock of its peer. */
     private byte[] receiveFrame() throws Exception {
-        byte[] payload = in.next();
+        byte[] payload = in.nextPayload();
         while (payload == null || in.channel() > TOY_CHANNEL) {
             if (payload == null) {
                 assertThat(in.readFrom(peer)).as("bytes of n1").isPositive();
             }
-            payload = in.next();
+            payload = in.nextPayload();
         }
         return payload;
     }
@@ -114,21 +114,21 @@ class SilentPeerIT {
         replies = Map.of("up n2", large, "received more from n2", "behind the window");
         connectPeer(LONG_TIMEOUT);
         assertThat(new String(receiveFrame(), StandardCharsets.UTF_8)).isEqualTo(large);
-        assertThat(receiveFrame()).isEqualTo(Control.encodeKindOnly(Control.PROBE));
+        assertThat(receiveFrame()).isEqualTo(ControlFrames.encodeKindOnly(ControlFrames.PROBE));
 
         sendFrame(2, "more".getBytes(StandardCharsets.UTF_8));
         n1.awaitEvent("received more from n2");
-        sendFrame(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE));
+        sendFrame(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE));
         assertThat(receiveBesideProbes())
                 .as("overtakes the toy")
-                .isEqualTo(Control.encodeKindOnly(Control.PROBE_ANSWER));
-        sendFrame(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE_ANSWER));
+                .isEqualTo(ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER));
+        sendFrame(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER));
         assertThat(new String(receiveBesideProbes(), StandardCharsets.UTF_8)).isEqualTo("behind the window");
     }
 
     private byte[] receiveBesideProbes() throws Exception {
         byte[] payload = receiveFrame();
-        while (Arrays.equals(payload, Control.encodeKindOnly(Control.PROBE))) {
+        while (Arrays.equals(payload, ControlFrames.encodeKindOnly(ControlFrames.PROBE))) {
             payload = receiveFrame();
         }
         return payload;
@@ -139,7 +139,7 @@ class SilentPeerIT {
         replies = Map.of("up n2", "are you there");
         connectPeer(SHORT_TIMEOUT);
         assertThat(new String(receiveFrame(), StandardCharsets.UTF_8)).isEqualTo("are you there");
-        assertThat(receiveFrame()).isEqualTo(Control.encodeKindOnly(Control.PROBE));
+        assertThat(receiveFrame()).isEqualTo(ControlFrames.encodeKindOnly(ControlFrames.PROBE));
         n1.awaitEvent("down n2");
     }
 
@@ -148,12 +148,12 @@ class SilentPeerIT {
         replies = Map.of("up n2", "one", "received next from n2", "two");
         connectPeer(LONG_TIMEOUT);
         receiveFrame();
-        assertThat(receiveFrame()).isEqualTo(Control.encodeKindOnly(Control.PROBE));
-        assertThat(out.add(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE_ANSWER)))
+        assertThat(receiveFrame()).isEqualTo(ControlFrames.encodeKindOnly(ControlFrames.PROBE));
+        assertThat(out.add(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER)))
                 .isTrue();
         sendFrame(2, "next".getBytes(StandardCharsets.UTF_8));
         receiveFrame();
-        assertThat(receiveFrame()).isEqualTo(Control.encodeKindOnly(Control.PROBE));
+        assertThat(receiveFrame()).isEqualTo(ControlFrames.encodeKindOnly(ControlFrames.PROBE));
         assertThat(n1.seen).doesNotContain("down n2");
     }
 
@@ -173,7 +173,7 @@ class SilentPeerIT {
     @Test
     void unknownControlFrameEndsConnection() throws Exception {
         connectPeer(LONG_TIMEOUT);
-        sendFrame(Frames.CONTROL, Control.encodeKindOnly(99));
+        sendFrame(Frames.CONTROL, ControlFrames.encodeKindOnly(99));
         n1.awaitEvent("down n2");
         // n1 may have asked for the time, and probed, before it closed the connection
         assertThat(peer.socket().getInputStream().readNBytes(1_000)).hasSizeLessThan(1_000);
@@ -187,7 +187,7 @@ class SilentPeerIT {
         try (SocketChannel third = dial(3)) {
             n1.awaitEvent("up n3");
             // then both connections are ready in one round of the loop: one causes the write, one is reset
-            n1.node.run(() -> {
+            n1.node.runOnLoop(() -> {
                 held.countDown();
                 try {
                     release.await(5, TimeUnit.MINUTES);

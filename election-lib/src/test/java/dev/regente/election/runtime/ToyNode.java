@@ -101,7 +101,7 @@ final class ToyNode implements AutoCloseable {
         List<KernelSetup<?>> kernels = new ArrayList<>(List.of(toy));
         kernels.addAll(moreKernels);
         node = new NodeLoop(config, kernels, null, StoreLink.NONE, new Owner(), callbacks);
-        host = node.host(toy);
+        host = node.findHost(toy);
         try {
             node.listen();
         } catch (MeshException e) {
@@ -127,7 +127,7 @@ final class ToyNode implements AutoCloseable {
         }
 
         @Override
-        public void stopped(String reason, boolean hasFailed) {
+        public void onStopped(String reason, boolean hasFailed) {
             stopReason.set(reason);
             called("stopped");
         }
@@ -139,7 +139,7 @@ final class ToyNode implements AutoCloseable {
         }
 
         @Override
-        public void ended(boolean hasFailed) {
+        public void onEnded(boolean hasFailed) {
             called(hasFailed ? "failed" : "ended");
             callbacks.stop();
             ended.complete(null);
@@ -154,12 +154,12 @@ final class ToyNode implements AutoCloseable {
                 itsStores,
                 new KernelSetup.Listener() {
                     @Override
-                    public void published(Notice notice, long nanos) {
+                    public void onNotice(Notice notice, long nanos) {
                         listener.accept(notice);
                     }
 
                     @Override
-                    public void explained(Explanation explanation, long nanos) {
+                    public void onExplanation(Explanation explanation, long nanos) {
                         seen.add("explained " + explanation);
                     }
                 },

@@ -142,7 +142,7 @@ public class SlotStoreTest {
     private static DataSource countsChangedRows(DataSource database) {
         return JdbcCall.intercept(database, call -> {
             Object result = call.proceed();
-            return call.is("executeUpdate") && call.sql().contains("UPDATE") ? 0 : result;
+            return call.hasName("executeUpdate") && call.sql().contains("UPDATE") ? 0 : result;
         });
     }
 

@@ -23,7 +23,7 @@ class HandshakeFuzzTest {
         try {
             byte[] answer = handshake.handle(payload);
             return answer == null ? new byte[0] : answer;
-        } catch (MalformedMessage | HandshakeRefused e) {
+        } catch (MalformedMessage | HandshakeRefusedException e) {
             assertThat(e.getMessage()).isNotEmpty();
             assertThat(handshake.isDone()).isFalse();
             return null;

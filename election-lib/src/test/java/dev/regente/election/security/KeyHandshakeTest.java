@@ -99,7 +99,7 @@ class KeyHandshakeTest {
         SharedKeys other = new SharedKeys(List.of(new SharedKeys.Key("a", new byte[32])));
         byte[] accept = acceptor(other).handle(dialler.createOpenMessage());
         assertThatThrownBy(() -> dialler.handle(accept))
-                .isInstanceOf(HandshakeRefused.class)
+                .isInstanceOf(HandshakeRefusedException.class)
                 .hasMessageContaining("its key a differs from the key a of n2");
         assertThatThrownBy(dialler::outgoing).isInstanceOf(IllegalStateException.class);
     }
@@ -111,7 +111,7 @@ class KeyHandshakeTest {
         byte[] proof = new byte[33];
         proof[0] = 7;
         assertThat(accept).hasSizeGreaterThan(33);
-        assertThatThrownBy(() -> acceptor.handle(proof)).isInstanceOf(HandshakeRefused.class);
+        assertThatThrownBy(() -> acceptor.handle(proof)).isInstanceOf(HandshakeRefusedException.class);
         assertThat(acceptor.isDone()).isFalse();
     }
 
@@ -124,10 +124,10 @@ class KeyHandshakeTest {
         byte[] proof = dialler.handle(accept);
         KeyHandshake again = acceptor(keys("a"));
         again.handle(open);
-        assertThatThrownBy(() -> again.handle(proof)).isInstanceOf(HandshakeRefused.class);
+        assertThatThrownBy(() -> again.handle(proof)).isInstanceOf(HandshakeRefusedException.class);
         KeyHandshake next = dialler(keys("a"));
         next.createOpenMessage();
-        assertThatThrownBy(() -> next.handle(accept)).isInstanceOf(HandshakeRefused.class);
+        assertThatThrownBy(() -> next.handle(accept)).isInstanceOf(HandshakeRefusedException.class);
     }
 
     @Test
@@ -140,7 +140,7 @@ class KeyHandshakeTest {
             open[bit / 8] ^= (byte) (1 << bit % 8);
             assertThatThrownBy(() -> acceptor.handle(dialler.handle(acceptor.handle(open))))
                     .as("bit %d", bit)
-                    .isInstanceOfAny(HandshakeRefused.class, MalformedMessage.class);
+                    .isInstanceOfAny(HandshakeRefusedException.class, MalformedMessage.class);
         }
     }
 
@@ -150,14 +150,14 @@ class KeyHandshakeTest {
         KeyHandshake acceptor = acceptor(keys("old"));
         complete(dialler, acceptor);
         assertThat(dialler.key().id()).isEqualTo("old");
-        assertThat(keys("new").containKeyOf(acceptor)).isFalse();
-        assertThat(keys("x", "old").containKeyOf(acceptor)).isTrue();
+        assertThat(keys("new").containsKeyOf(acceptor)).isFalse();
+        assertThat(keys("x", "old").containsKeyOf(acceptor)).isTrue();
         KeyHandshake both = acceptor(keys("old", "new"));
         complete(dialler(keys("new", "old")), both);
         assertThat(both.key().id()).isEqualTo("new");
         assertThatThrownBy(
                         () -> acceptor(keys("old")).handle(dialler(keys("new")).createOpenMessage()))
-                .isInstanceOf(HandshakeRefused.class)
+                .isInstanceOf(HandshakeRefusedException.class)
                 .hasMessageContaining("none of its keys [new] is among the keys [old] of n1");
     }
 

@@ -41,9 +41,9 @@ class DiskCopyDetectorTest {
                 Journal log = directory.openJournal("log", value -> false);
                 RecordTable table = directory.openTable("table")) {
             store.append(List.of(Value.of(1)));
-            assertThat(List.of(log.copy(), table.copy(), table.openRow("a").copy()))
-                    .containsOnly(store.copy());
-            return store.copy();
+            assertThat(List.of(log.copyId(), table.copyId(), table.openRow("a").copyId()))
+                    .containsOnly(store.copyId());
+            return store.copyId();
         }
     }
 

@@ -96,7 +96,7 @@ class JournalProperties {
         while (used > 0 && before[used - 1] == 0) {
             used--;
         }
-        int confirmedEnd = (int) JournalBatch.roundUp(used);
+        int confirmedEnd = (int) JournalBatch.roundUpToSector(used);
         return cut ? Arrays.copyOf(torn, confirmedEnd + random.nextInt(torn.length - confirmedEnd + 1)) : torn;
     }
 }

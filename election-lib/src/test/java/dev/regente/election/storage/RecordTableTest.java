@@ -116,7 +116,7 @@ class RecordTableTest {
         while (end > 0 && bytes[end - 1] == 0) {
             end--;
         }
-        return Arrays.copyOf(bytes, (int) JournalBatch.roundUp(end));
+        return Arrays.copyOf(bytes, (int) JournalBatch.roundUpToSector(end));
     }
 
     /** Damage to confirmed records is rejected, whichever byte it hits: a table must not lose a promise silently. */

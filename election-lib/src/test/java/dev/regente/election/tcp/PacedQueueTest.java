@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.wire.Frames;
-import dev.regente.election.wire.Parts;
+import dev.regente.election.wire.MessageParts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,7 +27,7 @@ class PacedQueueTest {
 
     private final Frames.Queue out = new Frames.Queue(CAPACITY);
     private final Frames.Reader in = new Frames.Reader(Frames.MAX_FRAME);
-    private final Parts parts = new Parts();
+    private final MessageParts parts = new MessageParts();
     private final List<byte[]> received = new ArrayList<>();
     /** When the answers to the probes arrive. */
     private final ArrayDeque<Long> answers = new ArrayDeque<>();
@@ -55,7 +55,7 @@ class PacedQueueTest {
         out.drainTo(Channels.newChannel(bytes));
         ReadableByteChannel stream = Channels.newChannel(new ByteArrayInputStream(bytes.toByteArray()));
         while (in.readFrom(stream) >= 0) {
-            for (byte[] payload = in.next(); payload != null; payload = in.next()) {
+            for (byte[] payload = in.nextPayload(); payload != null; payload = in.nextPayload()) {
                 carry(in.channel(), payload);
             }
         }
@@ -133,7 +133,8 @@ class PacedQueueTest {
         queue.enableSplitting(peerJoinsParts ? PARTS : 0);
         SplittableRandom random = new SplittableRandom(1);
         List<byte[]> sent = new ArrayList<>();
-        for (int size : List.of(0, 1, Parts.BYTES, Parts.BYTES + 1, 3 * Parts.BYTES, Frames.MAX_FRAME - 1, 7)) {
+        for (int size : List.of(
+                0, 1, MessageParts.BYTES, MessageParts.BYTES + 1, 3 * MessageParts.BYTES, Frames.MAX_FRAME - 1, 7)) {
             byte[] message = new byte[size];
             random.nextBytes(message);
             sent.add(message);

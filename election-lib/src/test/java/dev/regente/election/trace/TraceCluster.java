@@ -461,7 +461,7 @@ final class TraceCluster {
     /** Checks S1 and that tokens grow: each token has one holder, in one of its boots. */
     private void recordHolder(Life life, long token) {
         String holder = "node " + life.id.number() + " in its boot "
-                + life.kernel.record().boot();
+                + life.kernel.termRecord().boot();
         String first = holders.putIfAbsent(token, holder);
         if (first != null) {
             print("!! token " + token + " of " + holder + " was already that of " + first);

@@ -88,11 +88,11 @@ class BundleProperties {
             for (int number = 0; number < ELECTIONS; number++) {
                 if (!open[number]) {
                     open[number] = true;
-                    writer.open(number, "e" + number, "VOTER " + turn);
+                    writer.writeElectionOpened(number, "e" + number, "VOTER " + turn);
                     expected.onElectionOpened(number, "e" + number, "VOTER " + turn);
                 } else if (random.nextInt(15) == 0) {
                     open[number] = false;
-                    writer.close(number);
+                    writer.writeElectionClosed(number);
                     expected.onElectionClosed(number);
                     continue;
                 }
@@ -127,7 +127,7 @@ class BundleProperties {
     void repeatedRoundIsSmallForAnyNumberOfElections(@ForAll @IntRange(min = 1, max = 3000) int elections) {
         BundleWriter writer = new BundleWriter();
         for (int i = 0; i < elections; i++) {
-            writer.open(i, "e" + i, "");
+            writer.writeElectionOpened(i, "e" + i, "");
         }
         writer.takeBundles();
         for (int round = 1; round <= 3; round++) {
@@ -154,13 +154,13 @@ class BundleProperties {
     void damagedBundlesAreDecodedOrRejected(@ForAll long seed, @ForAll boolean cut) {
         Random random = new Random(seed);
         BundleWriter writer = new BundleWriter();
-        writer.open(1, "duty-1", "VOTER 3");
+        writer.writeElectionOpened(1, "duty-1", "VOTER 3");
         writer.add(1, new ElectionMessage(1, 1, body(random, 5)));
         for (int stamp = 9; stamp <= 10; stamp++) {
             writer.beginRound(RoundKind.HEARTBEATS, stamp);
             writer.add(1, new ElectionMessage(1, 1, new Heartbeat(3, stamp, true, null)));
         }
-        writer.close(1);
+        writer.writeElectionClosed(1);
         byte[] bytes = writer.takeBundles().get(0);
         if (cut) {
             bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length));

@@ -77,7 +77,7 @@ class BundleTwinTest {
                 direction.reset(up);
                 for (int election = 0; election < ELECTIONS; election++) {
                     if (up) {
-                        direction.out.open(election, "e" + election, "");
+                        direction.out.writeElectionOpened(election, "e" + election, "");
                     }
                 }
             }

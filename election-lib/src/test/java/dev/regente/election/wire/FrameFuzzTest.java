@@ -46,10 +46,10 @@ class FrameFuzzTest {
                 Map.of("lease", "500ms"),
                 "VOTER 0",
                 List.of("election"));
-        all.add(real(Frames.CONTROL, Control.encodeHello(hello)));
-        all.add(real(Frames.CONTROL, Control.encodeRefusal("no")));
-        all.add(real(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE)));
-        all.add(real(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE_ANSWER)));
+        all.add(real(Frames.CONTROL, ControlFrames.encodeHello(hello)));
+        all.add(real(Frames.CONTROL, ControlFrames.encodeRefusal("no")));
+        all.add(real(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE)));
+        all.add(real(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER)));
         for (Body body : ElectionCodecTest.samples().keySet()) {
             all.add(real(1, CODEC.encode(ElectionCodecTest.message(body))));
         }
@@ -86,7 +86,7 @@ class FrameFuzzTest {
         Frames.Reader reader = new Frames.Reader(MAX_FRAME);
         try (ReadableByteChannel in = Channels.newChannel(new ByteArrayInputStream(stream))) {
             while (reader.readFrom(in) >= 0) {
-                for (byte[] payload = reader.next(); payload != null; payload = reader.next()) {
+                for (byte[] payload = reader.nextPayload(); payload != null; payload = reader.nextPayload()) {
                     frames.add(real(reader.channel(), payload));
                 }
                 if (reader.capacity() > MAX_BUFFERED) {
@@ -113,10 +113,10 @@ class FrameFuzzTest {
     static void decodeControl(byte[] payload) {
         try {
             ByteReader in = new ByteReader(payload);
-            if (in.readByte() == Control.HELLO) {
+            if (in.readByte() == ControlFrames.HELLO) {
                 Hello.decode(in);
             } else {
-                in.readText(Control.MAX_REASON);
+                in.readText(ControlFrames.MAX_REASON);
             }
         } catch (MalformedMessage e) {
             assertThat(e.getMessage()).isNotEmpty();

@@ -67,7 +67,7 @@ class FrameProperties {
         Frames.Reader reader = new Frames.Reader(20_001);
         List<String> read = new ArrayList<>();
         while (reader.readFrom(stream) >= 0) {
-            for (byte[] payload = reader.next(); payload != null; payload = reader.next()) {
+            for (byte[] payload = reader.nextPayload(); payload != null; payload = reader.nextPayload()) {
                 read.add(reader.channel() + " " + Arrays.hashCode(payload));
             }
         }
@@ -84,7 +84,7 @@ class FrameProperties {
         int frames = 0;
         try {
             while (reader.readFrom(stream) >= 0) {
-                while (reader.next() != null) {
+                while (reader.nextPayload() != null) {
                     frames++;
                 }
             }

@@ -28,7 +28,7 @@ class FrameTest {
         List<String> frames = new ArrayList<>();
         var in = Channels.newChannel(new ByteArrayInputStream(stream));
         while (reader.readFrom(in) >= 0) {
-            for (byte[] payload = reader.next(); payload != null; payload = reader.next()) {
+            for (byte[] payload = reader.nextPayload(); payload != null; payload = reader.nextPayload()) {
                 frames.add(reader.channel() + ":" + payload.length);
             }
         }
@@ -51,7 +51,7 @@ class FrameTest {
             expected.add((size % 5 + 1) + ":" + size);
         }
         assertThat(readAll(new Frames.Reader(200_000), bytesOf(queue))).isEqualTo(expected);
-        assertThat(queue.pending()).isZero();
+        assertThat(queue.pendingBytes()).isZero();
     }
 
     @Test
@@ -97,7 +97,7 @@ class FrameTest {
         assertThat(queue.add(1, new byte[40])).isTrue();
         assertThat(queue.add(1, new byte[40])).isTrue();
         assertThat(queue.add(1, new byte[40])).isFalse();
-        assertThat(queue.pending()).isEqualTo(98);
+        assertThat(queue.pendingBytes()).isEqualTo(98);
         assertThat(readAll(new Frames.Reader(1000), bytesOf(queue))).containsExactly("1:40", "1:40");
     }
 
@@ -130,7 +130,7 @@ class FrameTest {
             queue.drainTo(slow);
         }
         while (!queue.drainTo(slow)) {
-            assertThat(queue.pending()).isPositive();
+            assertThat(queue.pendingBytes()).isPositive();
         }
         assertThat(readAll(new Frames.Reader(1 << 20), out.toByteArray())).isEqualTo(expected);
     }

@@ -68,9 +68,9 @@ class HelloTest {
     void numbersOfAnySignAreReadBack() throws MalformedMessage {
         for (long number : new long[] {0, 1, -1, 63, 64, -65, Long.MAX_VALUE, Long.MIN_VALUE}) {
             byte[] bytes = new ByteWriter()
-                    .signed(number)
-                    .unsigned(number)
-                    .fixed64(number)
+                    .writeSigned(number)
+                    .writeUnsigned(number)
+                    .writeFixed64(number)
                     .toByteArray();
             ByteReader reader = new ByteReader(bytes);
             assertThat(reader.readSigned()).isEqualTo(number);

@@ -20,7 +20,7 @@ class WireFuzz {
     static Stream<byte[]> seeds() throws IOException {
         List<FrameFuzzTest.Real> frames = FrameFuzzTest.conversation();
         BundleWriter bundles = new BundleWriter();
-        bundles.open(0, "orders", "leased");
+        bundles.writeElectionOpened(0, "orders", "leased");
         for (ElectionMessage.Body body : ElectionCodecTest.samples().keySet()) {
             bundles.add(0, ElectionCodecTest.message(body));
         }

@@ -27,14 +27,14 @@ public final class AtmClientCommand extends ClientCommand {
     protected void runMenus() throws IOException {
         login();
         new Menu(dialog.format("title"))
-                .item("1", () -> handleReply(client.call("SALDO"), this::showBalance))
-                .item("2", () -> askAmountAndSend("SAQUE"))
-                .item("3", () -> askAmountAndSend("DEPOSITO"))
-                .exit("4")
-                .item("5", () -> handleReply(client.call("EXTRATO"), this::showStatement))
-                .item("6", this::transfer)
-                .item("7", this::changePassword)
-                .item("8", this::openAccount)
+                .addItem("1", () -> handleReply(client.call("SALDO"), this::showBalance))
+                .addItem("2", () -> askAmountAndSend("SAQUE"))
+                .addItem("3", () -> askAmountAndSend("DEPOSITO"))
+                .addExitItem("4")
+                .addItem("5", () -> handleReply(client.call("EXTRATO"), this::showStatement))
+                .addItem("6", this::transfer)
+                .addItem("7", this::changePassword)
+                .addItem("8", this::openAccount)
                 .run(dialog);
         dialog.showMessage("bye");
     }
@@ -79,7 +79,7 @@ public final class AtmClientCommand extends ClientCommand {
 
     private void showStatement(Line reply) {
         dialog.showMessage("statement");
-        for (Line entry : reply.lines(1)) {
+        for (Line entry : reply.nestedLinesFrom(1)) {
             dialog.showMessage("statement.entry", entry.text(0), entry.text(1), Money.formatForDisplay(entry.text(2)));
         }
     }

@@ -61,12 +61,12 @@ final class AtmDemo {
             Line balance = client.call("SALDO");
             lesson.showReply(balance, balance.isOk(), "demo.balance", balance.text(1, ""));
             lesson.showStep("lesson.checks");
-            lesson.check("demo.check.login", login.isOk());
-            lesson.check("demo.check.paused", reachedPause);
-            lesson.check("demo.check.served", elected && second.isOk());
-            lesson.check("demo.check.refused", refused && !late.isOk());
-            lesson.check("demo.check.repeated", isDeclined);
-            lesson.check("demo.check.balance", balance.equals(Line.ok("50,00")));
+            lesson.reportCheck("demo.check.login", login.isOk());
+            lesson.reportCheck("demo.check.paused", reachedPause);
+            lesson.reportCheck("demo.check.served", elected && second.isOk());
+            lesson.reportCheck("demo.check.refused", refused && !late.isOk());
+            lesson.reportCheck("demo.check.repeated", isDeclined);
+            lesson.reportCheck("demo.check.balance", balance.equals(Line.ok("50,00")));
         }
     }
 }

@@ -113,13 +113,15 @@ final class Agenda {
         // A new booking removes the patient's waiting list entries on other days, so the user must have access to those
         // entries.
         boolean isFirst = existing.stream()
-                .allMatch(each -> access.canAccess(each) ? each.isWaiting() : access.mayIgnore(each, request.day()));
+                .allMatch(
+                        each -> access.canAccess(each) ? each.isWaiting() : access.canBookDespite(each, request.day()));
         boolean reportsFullDay = place.isEmpty() && rules.vacancyFirst() && !mayWait;
         Refusal.unless(isFirst || reportsFullDay, "ERRO-111");
-        int waiting = findWaitingPosition(request.movedTo(request.day(), Integer.MAX_VALUE));
+        int waiting = findWaitingPosition(request.withDayAndPlace(request.day(), Integer.MAX_VALUE));
         Refusal.unless(place.isPresent() || (mayWait && waiting < MAX_WAITING), "ERRO-110");
         existing.stream().filter(access::canAccess).forEach(data::remove);
-        Booking made = request.movedTo(request.day(), place.orElse(Booking.WAITING + data.findNextHistoryNumber()));
+        Booking made =
+                request.withDayAndPlace(request.day(), place.orElse(Booking.WAITING + data.findNextHistoryNumber()));
         data.store(made);
         addToHistory(made, made.isWaiting() ? "pôs na lista de espera " : "marcou ");
         return made;
@@ -134,7 +136,7 @@ final class Agenda {
 
     private Booking withPosition(Booking booking) {
         return booking.isWaiting()
-                ? booking.movedTo(booking.day(), Booking.WAITING + findWaitingPosition(booking))
+                ? booking.withDayAndPlace(booking.day(), Booking.WAITING + findWaitingPosition(booking))
                 : booking;
     }
 
@@ -167,7 +169,7 @@ final class Agenda {
             boolean sooner = place.orElse(each.place()) < each.place();
             boolean shifts = rules.shiftTimes() && each.place() > cancelled.place();
             if (sooner && (each.isWaiting() || shifts)) {
-                Booking moved = each.movedTo(each.day(), place.getAsInt());
+                Booking moved = each.withDayAndPlace(each.day(), place.getAsInt());
                 data.store(moved);
                 String what = each.isWaiting()
                         ? "saiu da lista de espera: "
@@ -190,7 +192,7 @@ final class Agenda {
         }
         Booking before = cancelBooking(cpf, specialty.name());
         access.transferToPatient(before);
-        return assignPlace(before.movedTo(day, 0), false);
+        return assignPlace(before.withDayAndPlace(day, 0), false);
     }
 
     /**

@@ -35,7 +35,7 @@ record Booking(String cpf, String name, String specialty, LocalDate day, int pla
         return digits;
     }
 
-    Booking movedTo(LocalDate newDay, int newPlace) {
+    Booking withDayAndPlace(LocalDate newDay, int newPlace) {
         return new Booking(cpf, name, specialty, newDay, newPlace, id);
     }
 

@@ -36,7 +36,7 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
                 || data.findCode(cpf, id)
                         .filter(code -> hasPresentedCode(cpf, code))
                         .isPresent()
-                || (hasPassword(cpf) && (data.isVerified(cpf) || !data.isUnlinked(cpf, id)));
+                || (isLoggedInWithPassword(cpf) && (data.isIdentityVerified(cpf) || !data.isUnlinked(cpf, id)));
     }
 
     private boolean hasPresentedCode(String cpf, String code) {
@@ -44,8 +44,8 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
     }
 
     /** Returns whether the user has logged in with the password that this CPF has now. */
-    boolean hasPassword(String cpf) {
-        return data.findPasswordHash(cpf).equals(Optional.of(credentials.hashOf(cpf)));
+    boolean isLoggedInWithPassword(String cpf) {
+        return data.findPasswordHash(cpf).equals(Optional.of(credentials.findPasswordHash(cpf)));
     }
 
     /**
@@ -56,7 +56,7 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
         return data.findCode(booking.cpf(), booking.id())
                 .filter(code -> hasPresentedCode(booking.cpf(), code))
                 .orElseGet(() -> {
-                    data.transferToPatient(booking);
+                    data.linkToPasswordAndRevokeCode(booking);
                     if (credentials.staff()) {
                         // The CPF's password may have been set by a stranger, so it must not give access to this
                         // booking.
@@ -71,15 +71,15 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
      * which the patient cannot access and a stranger may have made. That booking must be on another day, because a CPF
      * can have only one booking per specialist and day.
      */
-    boolean mayIgnore(Booking other, LocalDate day) {
-        return hasPassword(other.cpf()) && !other.day().equals(day);
+    boolean canBookDespite(Booking other, LocalDate day) {
+        return isLoggedInWithPassword(other.cpf()) && !other.day().equals(day);
     }
 
     /** Throws a {@link Refusal} unless the user has presented a password or code for this CPF, or needs none. */
     void requireCredentials(String cpf) {
         boolean any = open
                 || credentials.staff()
-                || hasPassword(cpf)
+                || isLoggedInWithPassword(cpf)
                 || data.findCodes(cpf).stream().anyMatch(code -> hasPresentedCode(cpf, code));
         Refusal.unless(any, "401", "not-logged-in");
     }
@@ -94,7 +94,7 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
      * password alone gives no access to it.
      */
     void markUnlinkedIfNoPassword(Booking made) {
-        if (!hasPassword(made.cpf())) {
+        if (!isLoggedInWithPassword(made.cpf())) {
             data.markUnlinked(made);
         }
     }
@@ -104,8 +104,8 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
      * when the patient changes the booking.
      */
     void transferToPatient(Booking booking) {
-        if (hasPassword(booking.cpf()) && data.isUnlinked(booking.cpf(), booking.id())) {
-            data.transferToPatient(booking);
+        if (isLoggedInWithPassword(booking.cpf()) && data.isUnlinked(booking.cpf(), booking.id())) {
+            data.linkToPasswordAndRevokeCode(booking);
         }
     }
 
@@ -120,7 +120,7 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
         Refusal.unless(credentials.staff() || data.findPasswordHash(cpf).equals(before), "401", "password.exists");
         requireCredentials(cpf);
         if (credentials.staff()) {
-            data.markVerified(cpf);
+            data.markIdentityVerified(cpf);
         }
         for (String code : data.findCodes(cpf)) {
             if (hasPresentedCode(cpf, code)) {
@@ -134,7 +134,7 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
     String describeActor(String cpf) {
         return credentials.staff()
                 ? STAFF
-                : hasPassword(cpf)
+                : isLoggedInWithPassword(cpf)
                         ? "paciente, com senha"
                         : data.findCodes(cpf).stream().anyMatch(code -> hasPresentedCode(cpf, code))
                                 ? "paciente, com código"

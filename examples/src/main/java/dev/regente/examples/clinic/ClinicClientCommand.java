@@ -30,12 +30,12 @@ public final class ClinicClientCommand extends ClientCommand {
     @Override
     protected void runMenus() throws IOException {
         new Menu(dialog.format("title"))
-                .item("1", () -> runAndLogOut(this::book))
-                .item("2", () -> runAndLogOut(() -> showBookings(logIn())))
-                .item("3", () -> runAndLogOut(() -> cancel(logIn())))
-                .exit("4")
-                .item("5", () -> runAndLogOut(() -> move(logIn())))
-                .item("6", () -> runAndLogOut(this::runStaffMenu))
+                .addItem("1", () -> runAndLogOut(this::book))
+                .addItem("2", () -> runAndLogOut(() -> showBookings(logIn())))
+                .addItem("3", () -> runAndLogOut(() -> cancel(logIn())))
+                .addExitItem("4")
+                .addItem("5", () -> runAndLogOut(() -> move(logIn())))
+                .addItem("6", () -> runAndLogOut(this::runStaffMenu))
                 .run(dialog);
     }
 
@@ -57,10 +57,10 @@ public final class ClinicClientCommand extends ClientCommand {
             showReply(list);
             return;
         }
-        List<Line> all = list.lines(1);
+        List<Line> all = list.nestedLinesFrom(1);
         for (int i = 0; i < all.size(); i++) {
             Line each = all.get(i);
-            dialog.showMessage("specialty", i + 1, addAccent(each.text(0)), each.text(1), each.text(2));
+            dialog.showMessage("specialty", i + 1, addAccentToSpecialty(each.text(0)), each.text(1), each.text(2));
         }
         Line chosen = all.get(dialog.askNumber(all.size(), "ask.specialty") - 1);
         String cpf = dialog.ask(Booking::validateCpf, "ask.cpf");
@@ -88,7 +88,7 @@ public final class ClinicClientCommand extends ClientCommand {
             }
         }
         if (reply.isOk()) {
-            showCode(callAfterBooking(request, Line.of("CODIGO", cpf, chosen.text(0))));
+            showCode(callOnBookingConnection(request, Line.of("CODIGO", cpf, chosen.text(0))));
             offerPassword(cpf, request);
         }
     }
@@ -106,7 +106,8 @@ public final class ClinicClientCommand extends ClientCommand {
         boolean done = staff;
         while (!done) {
             String password = dialog.askSecret("ask.password.first");
-            done = dialog.showResult(callAfterBooking(booking, Line.of("SENHA", cpf, password)), "password.kept");
+            done = dialog.showResult(
+                    callOnBookingConnection(booking, Line.of("SENHA", cpf, password)), "password.kept");
         }
     }
 
@@ -114,7 +115,7 @@ public final class ClinicClientCommand extends ClientCommand {
      * Sends a request that is allowed only on the connection that made the booking. If that connection was lost,
      * repeats the booking on the new connection first.
      */
-    private Line callAfterBooking(Line booking, Line request) throws IOException {
+    private Line callOnBookingConnection(Line booking, Line request) throws IOException {
         Line reply = client.call(request);
         return reply.isError("401") && client.call(booking).isOk() ? client.call(request) : reply;
     }
@@ -137,7 +138,7 @@ public final class ClinicClientCommand extends ClientCommand {
             dialog.showRefusal(reply);
             return false;
         }
-        reply.texts(1).forEach(notice -> dialog.show("* " + addAccent(notice)));
+        reply.textsFrom(1).forEach(notice -> dialog.show("* " + addAccentToSpecialty(notice)));
         return true;
     }
 
@@ -150,7 +151,7 @@ public final class ClinicClientCommand extends ClientCommand {
         Line cancelled =
                 client.call("CANCEL", cpf, booking.text(3), UUID.randomUUID().toString());
         if (cancelled.isOk() && cancelled.text(1).equals("ESPERA")) {
-            dialog.showMessage("left", addAccent(cancelled.text(4)), cancelled.text(5));
+            dialog.showMessage("left", addAccentToSpecialty(cancelled.text(4)), cancelled.text(5));
         } else {
             showReply(cancelled);
         }
@@ -182,16 +183,16 @@ public final class ClinicClientCommand extends ClientCommand {
         staff = logIn("equipe", "ask.password.staff");
         if (staff) {
             new Menu(dialog.format("title.staff"))
-                    .item("staff.1", this::showAgenda)
-                    .item("staff.2", this::book)
-                    .item("staff.3", () -> cancel(logIn()))
-                    .item("staff.4", () -> move(logIn()))
-                    .item("staff.5", this::fetchCode)
-                    .item("staff.6", this::resetPassword)
-                    .item("staff.7", () -> setClosed("FECHAR"))
-                    .item("staff.8", () -> setClosed("REABRIR"))
-                    .item("staff.9", this::showChanges)
-                    .exit("staff.0")
+                    .addItem("staff.1", this::showAgenda)
+                    .addItem("staff.2", this::book)
+                    .addItem("staff.3", () -> cancel(logIn()))
+                    .addItem("staff.4", () -> move(logIn()))
+                    .addItem("staff.5", this::fetchCode)
+                    .addItem("staff.6", this::resetPassword)
+                    .addItem("staff.7", () -> setClosed("FECHAR"))
+                    .addItem("staff.8", () -> setClosed("REABRIR"))
+                    .addItem("staff.9", this::showChanges)
+                    .addExitItem("staff.0")
                     .run(dialog);
         }
     }
@@ -205,15 +206,15 @@ public final class ClinicClientCommand extends ClientCommand {
             return;
         }
         String heading = "";
-        for (Line each : all.lines(1)) {
-            String next = dialog.format("agenda.day", each.text(4), each.text(5), addAccent(each.text(3)));
+        for (Line each : all.nestedLinesFrom(1)) {
+            String next = dialog.format("agenda.day", each.text(4), each.text(5), addAccentToSpecialty(each.text(3)));
             if (!next.equals(heading)) {
                 dialog.show(next);
             }
             heading = next;
             dialog.showMessage("agenda." + each.verb(), each.text(6), each.text(2), each.text(1));
         }
-        dialog.showMessage("bookings", all.lines(1).size());
+        dialog.showMessage("bookings", all.nestedLinesFrom(1).size());
     }
 
     private void fetchCode() throws IOException {
@@ -234,8 +235,9 @@ public final class ClinicClientCommand extends ClientCommand {
     }
 
     private void showChanges() throws IOException {
-        for (Line each : client.call("AUDITORIA").lines(1)) {
-            dialog.showMessage("change", each.text(0), each.text(1), addAccent(each.text(2)), each.text(3, ""));
+        for (Line each : client.call("AUDITORIA").nestedLinesFrom(1)) {
+            dialog.showMessage(
+                    "change", each.text(0), each.text(1), addAccentToSpecialty(each.text(2)), each.text(3, ""));
         }
     }
 
@@ -259,7 +261,7 @@ public final class ClinicClientCommand extends ClientCommand {
                     "booking." + booking.verb(),
                     i + 1,
                     booking.text(2),
-                    addAccent(booking.text(3)),
+                    addAccentToSpecialty(booking.text(3)),
                     booking.text(4),
                     booking.text(5),
                     booking.text(6));
@@ -270,7 +272,7 @@ public final class ClinicClientCommand extends ClientCommand {
     }
 
     /** Adds the accent of CLÍNICO GERAL, which requests and stored bookings leave out. */
-    private static String addAccent(String text) {
+    private static String addAccentToSpecialty(String text) {
         return text.replace("CLINICO GERAL", "CLÍNICO GERAL");
     }
 }

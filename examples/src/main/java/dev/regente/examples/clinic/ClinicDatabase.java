@@ -119,7 +119,7 @@ record ClinicDatabase(Sql db) {
     }
 
     /** Makes a booking accessible with the patient's password, and revokes the booking's access code. */
-    void transferToPatient(Booking booking) {
+    void linkToPasswordAndRevokeCode(Booking booking) {
         db.update("DELETE FROM codes WHERE cpf = ? AND id = ?", booking.cpf(), booking.id());
         db.update("DELETE FROM apart WHERE cpf = ? AND id = ?", booking.cpf(), booking.id());
     }
@@ -139,7 +139,7 @@ record ClinicDatabase(Sql db) {
         db.update(sql, cpf, cpf, code);
     }
 
-    boolean isVerified(String cpf) {
+    boolean isIdentityVerified(String cpf) {
         return db.queryLong("SELECT COUNT(*) FROM checked WHERE cpf = ?", cpf) > 0;
     }
 
@@ -147,7 +147,7 @@ record ClinicDatabase(Sql db) {
      * Records that the staff has checked the patient's ID. Links all bookings of the CPF to the password, and
      * revokes their codes.
      */
-    void markVerified(String cpf) {
+    void markIdentityVerified(String cpf) {
         for (String table : List.of("checked", "apart", "codes")) {
             db.update("DELETE FROM " + table + " WHERE cpf = ?", cpf);
         }

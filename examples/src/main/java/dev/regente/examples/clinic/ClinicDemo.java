@@ -21,7 +21,7 @@ final class ClinicDemo {
         lesson.showStep("demo.start");
         LocalCluster cluster = lesson.cluster();
         try (ClusterClient client = lesson.createClient()) {
-            Line specialty = client.call("LISTA").lines(1).get(0);
+            Line specialty = client.call("LISTA").nestedLinesFrom(1).get(0);
             Line bookingRequest =
                     Line.of("AGEND", CPF, "Ana", specialty.text(0), specialty.text(2), specialty.text(1), "id-1");
             Line booked = client.call(bookingRequest);
@@ -57,12 +57,12 @@ final class ClinicDemo {
                 Line cancelled = client.call("CANCEL", CPF);
                 showAppointment(lesson, cancelled, "OK-301", "demo.cancelled");
                 lesson.showStep("lesson.checks");
-                lesson.check("demo.check.booked", booked.verb().equals("OK-300"));
-                lesson.check("demo.check.known", found.slice(1, 8).equals(booked.sliceFrom(1)));
-                lesson.check(
+                lesson.reportCheck("demo.check.booked", booked.verb().equals("OK-300"));
+                lesson.reportCheck("demo.check.known", found.slice(1, 8).equals(booked.sliceFrom(1)));
+                lesson.reportCheck(
                         "demo.check.read", degraded.slice(1, 8).equals(booked.sliceFrom(1)) && degraded.size() == 9);
-                lesson.check("demo.check.unchanged", cancel.isError("503"));
-                lesson.check("demo.check.cancelled", cancelled.verb().equals("OK-301"));
+                lesson.reportCheck("demo.check.unchanged", cancel.isError("503"));
+                lesson.reportCheck("demo.check.cancelled", cancelled.verb().equals("OK-301"));
             }
         }
     }

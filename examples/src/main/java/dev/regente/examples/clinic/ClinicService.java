@@ -215,7 +215,7 @@ final class ClinicService implements Service {
         private Line setPassword(String cpf, String password) {
             Optional<String> known = read(agenda -> agenda.data.findPasswordHash(cpf));
             boolean verifiesExisting =
-                    known.isPresent() && !credentials.staff() && !known.get().equals(credentials.hashOf(cpf));
+                    known.isPresent() && !credentials.staff() && !known.get().equals(credentials.findPasswordHash(cpf));
             if (verifiesExisting) {
                 Refusal.unless(passwords.verify(cpf, password, known), "401", "password.exists");
                 credentials = credentials.withPassword(cpf, known.get());

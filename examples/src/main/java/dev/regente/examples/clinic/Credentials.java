@@ -17,7 +17,7 @@ record Credentials(boolean staff, String cpf, String passwordHash, Set<String> c
     static final Credentials STAFF = new Credentials(true, "", "", Set.of());
 
     /** Returns the hash of the password that the user has presented for a CPF, or an empty string if there is none. */
-    String hashOf(String otherCpf) {
+    String findPasswordHash(String otherCpf) {
         return cpf.equals(otherCpf) ? passwordHash : "";
     }
 

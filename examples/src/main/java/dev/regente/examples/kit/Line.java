@@ -141,10 +141,10 @@ public final class Line {
      * Returns the text elements from the given index to the end. Nested arrays are flattened, so {@code ["a","b"]} and
      * {@code "a","b"} give the same result.
      */
-    public List<String> texts(int index) {
+    public List<String> textsFrom(int index) {
         List<String> texts = new ArrayList<>();
         for (int i = index; i < elements.size(); i++) {
-            texts.addAll(elements.get(i) instanceof ArrayNode inner ? new Line(inner).texts(0) : List.of(text(i)));
+            texts.addAll(elements.get(i) instanceof ArrayNode inner ? new Line(inner).textsFrom(0) : List.of(text(i)));
         }
         return texts;
     }
@@ -164,7 +164,7 @@ public final class Line {
     }
 
     /** Returns the nested arrays from the given index to the end, each as a line. */
-    public List<Line> lines(int index) {
+    public List<Line> nestedLinesFrom(int index) {
         List<Line> lines = new ArrayList<>();
         for (int i = index; i < elements.size(); i++) {
             if (elements.get(i) instanceof ArrayNode inner) {

@@ -43,10 +43,10 @@ public final class MailClientCommand extends ClientCommand {
         }
         try {
             new Menu(dialog.format("title"))
-                    .item("1", this::chooseServer)
-                    .item("2", () -> runIfServerTested(this::register))
-                    .item("3", () -> runIfServerTested(this::login))
-                    .exit("0")
+                    .addItem("1", this::chooseServer)
+                    .addItem("2", () -> runIfServerTested(this::register))
+                    .addItem("3", () -> runIfServerTested(this::login))
+                    .addExitItem("0")
                     .run(dialog);
         } finally {
             client.close();
@@ -116,10 +116,10 @@ public final class MailClientCommand extends ClientCommand {
             return;
         }
         new Menu(dialog.format("welcome", reply.text(2)))
-                .item("4", () -> composeAndSend("", ""))
-                .item("5", this::receive)
-                .item("7", this::search)
-                .exit("6")
+                .addItem("4", () -> composeAndSend("", ""))
+                .addItem("5", this::receive)
+                .addItem("7", this::search)
+                .addExitItem("6")
                 .run(dialog);
         client.logout();
     }
@@ -197,9 +197,9 @@ public final class MailClientCommand extends ClientCommand {
         dialog.showMessage("receiving");
         Set<String> newNumbers = new HashSet<>();
         Line page = client.call("RECEBER");
-        while (page.isOk() && !page.lines(2).isEmpty()) {
+        while (page.isOk() && !page.nestedLinesFrom(2).isEmpty()) {
             List<String> numbers =
-                    page.lines(2).stream().map(mail -> mail.text(0)).toList();
+                    page.nestedLinesFrom(2).stream().map(mail -> mail.text(0)).toList();
             newNumbers.addAll(numbers);
             Line kept = client.call("GUARDAR", numbers);
             page = kept.isOk() ? client.call("RECEBER") : kept;
@@ -218,7 +218,7 @@ public final class MailClientCommand extends ClientCommand {
             List<Line> mails = new ArrayList<>();
             Line page = client.call("CAIXA", "0", words);
             while (page.isOk() && page.size() > 1) {
-                mails.addAll(page.lines(1));
+                mails.addAll(page.nestedLinesFrom(1));
                 page = client.call("CAIXA", mails.get(mails.size() - 1).text(0), words);
             }
             if (reportRefusal(page).isOk() && mails.isEmpty()) {
@@ -236,7 +236,7 @@ public final class MailClientCommand extends ClientCommand {
             int chosen = dialog.askNumber(mails.size(), "ask.number");
             Line read = reportRefusal(client.call("LER", mails.get(chosen - 1).text(0)));
             if (read.isOk()) {
-                showMail(read.lines(1).get(0));
+                showMail(read.nestedLinesFrom(1).get(0));
             }
         }
     }
@@ -249,7 +249,7 @@ public final class MailClientCommand extends ClientCommand {
         dialog.show(mail.rawText(7));
         if (!mail.text(8).isEmpty()) {
             byte[] attachments = mail.text(8).getBytes(StandardCharsets.UTF_8);
-            Line.parse(attachments).lines(0).forEach(this::saveAttachment);
+            Line.parse(attachments).nestedLinesFrom(0).forEach(this::saveAttachment);
         }
         String choice = dialog.askLine("ask.reply").strip();
         if (choice.equals(dialog.format("key.delete"))) {
@@ -296,8 +296,8 @@ public final class MailClientCommand extends ClientCommand {
     private void search() throws IOException {
         String words = dialog.askLine("ask.words").strip();
         Line sent = reportRefusal(client.call("BUSCAR", words));
-        dialog.showMessage("found", sent.lines(1).size());
-        for (Line mail : sent.lines(1)) {
+        dialog.showMessage("found", sent.nestedLinesFrom(1).size());
+        for (Line mail : sent.nestedLinesFrom(1)) {
             String state = dialog.format(mail.text(4).equals("recebido") ? "state.received" : "state.waiting");
             dialog.showMessage("sent.line", formatDate(mail.text(2)), mail.text(3), mail.text(0), mail.text(1), state);
         }

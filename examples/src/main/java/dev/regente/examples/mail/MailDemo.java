@@ -35,20 +35,20 @@ final class MailDemo {
             showMails(lesson, second);
             Line confirmed = client.call(
                     "CONFIRMAR",
-                    second.lines(2).stream().map(mail -> mail.text(0)).toList());
+                    second.nestedLinesFrom(2).stream().map(mail -> mail.text(0)).toList());
             lesson.showReply(confirmed, confirmed.isOk(), "demo.confirmed", confirmed.text(1, ""));
             Line after = client.call("RECEBER");
             lesson.showReply(after, after.equals(Line.ok("0")), "demo.empty");
             lesson.showStep("demo.repeat");
             client.login("LOGIN", "ana", PASSWORD);
             send(lesson, client, 2, "demo.sent-again");
-            List<Line> sent = client.call("ENVIADOS").lines(1);
+            List<Line> sent = client.call("ENVIADOS").nestedLinesFrom(1);
             lesson.show("demo.sent-count", sent.size());
             lesson.showStep("lesson.checks");
-            lesson.check("demo.check.same", first.size() == 4 && first.equals(second));
-            lesson.check("demo.check.confirmed", confirmed.equals(Line.ok("2")) && after.equals(Line.ok("0")));
-            lesson.check("demo.check.once", sent.size() == 2);
-            lesson.check("demo.check.other", lesson.cluster().awaitCoordinator() != old);
+            lesson.reportCheck("demo.check.same", first.size() == 4 && first.equals(second));
+            lesson.reportCheck("demo.check.confirmed", confirmed.equals(Line.ok("2")) && after.equals(Line.ok("0")));
+            lesson.reportCheck("demo.check.once", sent.size() == 2);
+            lesson.reportCheck("demo.check.other", lesson.cluster().awaitCoordinator() != old);
         }
     }
 
@@ -59,7 +59,7 @@ final class MailDemo {
     }
 
     private static void showMails(Lesson lesson, Line reply) {
-        List<Line> mails = reply.isOk() ? reply.lines(2) : List.of();
+        List<Line> mails = reply.isOk() ? reply.nestedLinesFrom(2) : List.of();
         List<String> subjects =
                 mails.stream().map(mail -> '"' + mail.text(2) + '"').toList();
         lesson.showReply(reply, reply.isOk(), "demo.received", mails.size(), String.join(", ", subjects));

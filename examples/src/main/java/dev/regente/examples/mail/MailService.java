@@ -164,7 +164,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
             Refusal.unless(!body.isBlank(), "400", "mail.empty");
             boolean fits = body.getBytes(StandardCharsets.UTF_8).length <= MAX_BODY_BYTES;
             Refusal.unless(fits, "400", "mail.long");
-            List<Line> files = request.lines(5);
+            List<Line> files = request.nestedLinesFrom(5);
             boolean valid = files.size() == Math.max(0, request.size() - 5)
                     && files.stream().allMatch(UserSession::isAttachment);
             Refusal.unless(valid, "400", "mail.attachment");
@@ -188,7 +188,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
 
         private static List<String> parseRecipients(Line request) {
             List<String> all = new ArrayList<>();
-            for (String part : request.slice(2, 3).texts(0)) {
+            for (String part : request.slice(2, 3).textsFrom(0)) {
                 for (String one : part.split("[,; ]+")) {
                     String name = one.toLowerCase(Locale.ROOT);
                     if (!name.isEmpty() && !all.contains(name)) {
@@ -212,8 +212,9 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
         /** Confirms, keeps or deletes mails of the logged-in user. */
         private Line applyChange(Line request, MailChange change) {
             String owner = requireLogin().username();
-            List<Long> numbers =
-                    request.texts(1).stream().map(UserSession::parseMailNumber).toList();
+            List<Long> numbers = request.textsFrom(1).stream()
+                    .map(UserSession::parseMailNumber)
+                    .toList();
             int changed = write(boxes -> numbers.stream()
                     .mapToInt(number -> change.apply(boxes, owner, number))
                     .sum());
@@ -228,14 +229,15 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
 
         private Line listKept(long after, String words) {
             String owner = requireLogin().username();
-            return Line.ok(read(boxes ->
-                            words.isEmpty() ? boxes.listKept(owner, after) : boxes.searchKept(owner, after, words))
+            return Line.ok(read(boxes -> words.isEmpty()
+                            ? boxes.listKeptMails(owner, after)
+                            : boxes.searchKeptMails(owner, after, words))
                     .toArray());
         }
 
         private Line readMail(long number) {
             String owner = requireLogin().username();
-            return read(boxes -> boxes.findKept(owner, number))
+            return read(boxes -> boxes.findKeptMail(owner, number))
                     .map(Line::ok)
                     .orElseThrow(() -> new Refusal("404", "mail.missing"));
         }

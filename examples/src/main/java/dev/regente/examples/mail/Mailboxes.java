@@ -109,7 +109,7 @@ record Mailboxes(Sql db) {
                 stamp.time(),
                 clock.millis());
         mail.recipients().forEach(recipient -> deliver(recipient, mail, quotaBytes));
-        deleteOldSent(mail.sender());
+        deleteOldSentMails(mail.sender());
         return stamp;
     }
 
@@ -138,7 +138,7 @@ record Mailboxes(Sql db) {
     }
 
     /** Deletes a user's old sent mails, except the newest 100 and those that a recipient has not received yet. */
-    private void deleteOldSent(String sender) {
+    private void deleteOldSentMails(String sender) {
         db.update("""
                 DELETE FROM mails WHERE sender = ?
                     AND id NOT IN (SELECT id FROM mails WHERE sender = ? ORDER BY millis DESC LIMIT 100)
@@ -202,7 +202,7 @@ record Mailboxes(Sql db) {
      * Returns one page of the kept mails whose number is greater than {@code after}, the oldest first, without their
      * bodies.
      */
-    List<Line> listKept(String owner, long after) {
+    List<Line> listKeptMails(String owner, long after) {
         return db.queryAll(
                 Mailboxes::toLine,
                 "SELECT number, name, subject, day, time, sender FROM kept WHERE owner = ? AND number > ?"
@@ -211,23 +211,23 @@ record Mailboxes(Sql db) {
                 after);
     }
 
-    /** Like {@link #listKept}, but returns only mails whose sender name, subject or body contains the search text. */
-    List<Line> searchKept(String owner, long after, String words) {
+    /** Like {@link #listKeptMails}, but returns only mails whose sender name, subject or body contains the search text. */
+    List<Line> searchKeptMails(String owner, long after, String words) {
         String sql = "SELECT number FROM kept WHERE owner = ? AND number > ? ORDER BY number";
         return db.queryAll(row -> row.getLong(1), sql, owner, after).stream()
-                .flatMap(number -> findKept(owner, number).stream())
-                .filter(mail -> anyContains(words, mail.text(1), mail.text(2), mail.rawText(7)))
+                .flatMap(number -> findKeptMail(owner, number).stream())
+                .filter(mail -> anyTextContains(words, mail.text(1), mail.text(2), mail.rawText(7)))
                 .map(mail -> mail.slice(0, 6))
                 .limit(MAX_LIST)
                 .toList();
     }
 
     /** Returns whether any of {@code texts} contains the search text {@code words}; accents and case are ignored. */
-    private static boolean anyContains(String words, String... texts) {
+    private static boolean anyTextContains(String words, String... texts) {
         return Stream.of(texts).anyMatch(text -> PlainText.normalize(text).contains(PlainText.normalize(words)));
     }
 
-    Optional<Line> findKept(String owner, long number) {
+    Optional<Line> findKeptMail(String owner, long number) {
         return db.queryFirst(
                 Mailboxes::toLine,
                 "SELECT number, name, subject, day, time, sender, recipients, body, attachments"
@@ -255,7 +255,7 @@ record Mailboxes(Sql db) {
                                 THEN 'a receber' ELSE 'recebido' END, body
                         FROM mails m WHERE sender = ? AND (LOWER(subject) LIKE ? ESCAPE '!' OR LOWER(body) LIKE ? ESCAPE '!')
                         ORDER BY millis DESC""", sender, pattern, pattern).stream()
-                .filter(mail -> anyContains(words, mail.text(1), mail.rawText(5)))
+                .filter(mail -> anyTextContains(words, mail.text(1), mail.rawText(5)))
                 .map(mail -> mail.slice(0, 5))
                 .limit(MAX_LIST)
                 .toList();

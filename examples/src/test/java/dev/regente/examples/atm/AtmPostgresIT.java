@@ -56,7 +56,7 @@ class AtmPostgresIT {
             assertThat(atm.call("TRANSFERENCIA", "t1", "20230002", "10,00")).isEqualTo(first);
             assertThat(atm.call("SAQUE", "s1", "990,01")).is(refused("402"));
             assertThat(atm.call("SAQUE", "s2", "990,00")).isEqualTo(Line.ok("0,00", "Saque de R$ 990,00 realizado"));
-            assertThat(atm.call("EXTRATO").lines(1)).hasSize(2);
+            assertThat(atm.call("EXTRATO").nestedLinesFrom(1)).hasSize(2);
         }
     }
 }

@@ -121,14 +121,14 @@ class AtmServerIT {
             assertThat(atm.call("TRANSFERENCIA", "t2", "999", "1")).is(refused("404"));
             assertThat(atm.call("TRANSFERENCIA", "t2", own, "1")).is(refused("400"));
             Line statement = atm.call("EXTRATO");
-            assertThat(statement.lines(1).stream().map(entry -> entry.text(2)))
+            assertThat(statement.nestedLinesFrom(1).stream().map(entry -> entry.text(2)))
                     .containsExactly("940,50", "950,50", "950,00", "1000,00");
             assertThat(atm.call("FOO")).is(refused("400"));
             assertThat(atm.call("SAIR")).isEqualTo(Line.ok("Até logo"));
         }
         try (LineConnection atm = logIn(other)) {
             assertThat(atm.call("SALDO")).isEqualTo(Line.ok("11,00"));
-            assertThat(atm.call("EXTRATO").lines(1).get(0).text(1))
+            assertThat(atm.call("EXTRATO").nestedLinesFrom(1).get(0).text(1))
                     .isEqualTo("Transferência de R$ 10,00 de " + own + " recebida");
         }
     }
@@ -284,7 +284,7 @@ class AtmServerIT {
             assertThat(atm.login("LOGIN", number, PASSWORD)).is(refused("401"));
             assertThat(atm.login("LOGIN", number, "654321")).is(OK);
             assertThat(atm.call("SALDO").text(1)).isEqualTo("30,00");
-            assertThat(atm.call("EXTRATO").lines(1)).hasSize(1);
+            assertThat(atm.call("EXTRATO").nestedLinesFrom(1)).hasSize(1);
         } finally {
             cluster.start(active);
         }
@@ -324,7 +324,9 @@ class AtmServerIT {
             assertThat(atm.call("TROCAR", "another", "654321", "first"))
                     .as("the id of a deposit")
                     .is(refused("409"));
-            assertThat(atm.call("EXTRATO").lines(1)).as("no money moved").hasSize(1);
+            assertThat(atm.call("EXTRATO").nestedLinesFrom(1))
+                    .as("no money moved")
+                    .hasSize(1);
         }
     }
 

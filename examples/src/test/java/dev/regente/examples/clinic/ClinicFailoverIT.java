@@ -61,7 +61,7 @@ class ClinicFailoverIT {
             }
             try (ClusterClient staff = cluster.createClient()) {
                 assertThat(staff.login("LOGIN", "equipe", "equipe1")).is(OK);
-                List<Line> agenda = staff.call("AGENDA").lines(1);
+                List<Line> agenda = staff.call("AGENDA").nestedLinesFrom(1);
                 assertThat(agenda).containsExactlyInAnyOrderElementsOf(booked);
                 assertThat(agenda.stream().map(each -> each.slice(3, 7)))
                         .as("specialist, day and time")

@@ -132,7 +132,7 @@ class ClinicServerIT {
     void repliesAreAsDocumented() throws IOException {
         String cpf = cpf();
         try (LineConnection clinic = connect()) {
-            assertThat(clinic.call("LISTA").lines(1).stream().map(each -> each.slice(0, 2)))
+            assertThat(clinic.call("LISTA").nestedLinesFrom(1).stream().map(each -> each.slice(0, 2)))
                     .containsExactly(Line.of(GENERAL, MONDAY), Line.of(SKIN, WEDNESDAY), Line.of(FOOD, FRIDAY));
             LocalDate monday = week();
             String date = Specialty.formatDate(monday.plusDays(2));
@@ -286,7 +286,7 @@ class ClinicServerIT {
             assertThat(clinic.call("LOGIN", "equipe", "wrong!!")).is(refused("401"));
             assertThat(clinic.call("LOGIN", "equipe", "equipe1")).is(OK);
             assertThat(clinic.call("AGENDA", Specialty.formatDate(monday.plusDays(2)))
-                            .lines(1))
+                            .nestedLinesFrom(1))
                     .containsExactly(Line.of(
                             "AGEND",
                             cpf,
@@ -784,12 +784,12 @@ class ClinicServerIT {
         LocalDate today = LocalDate.of(2023, 12, 18);
         try (TestCluster own = start(dir.resolve("today"), 1, defaultRules(monday));
                 LineConnection clinic = own.connect()) {
-            assertThat(clinic.call("LISTA").lines(1).get(0))
+            assertThat(clinic.call("LISTA").nestedLinesFrom(1).get(0))
                     .isEqualTo(Line.of(GENERAL, MONDAY, Specialty.formatDate(today), 2));
             assertThat(verbAndTime(book(clinic, cpf(), GENERAL, today))).isEqualTo("OK-300 09:30");
             assertThat(verbAndTime(book(clinic, cpf(), GENERAL, today))).isEqualTo("OK-300 10:00");
             assertThat(book(clinic, cpf(), GENERAL, today)).isEqualTo(Line.of("ERRO-110"));
-            assertThat(clinic.call("LISTA").lines(1).get(0))
+            assertThat(clinic.call("LISTA").nestedLinesFrom(1).get(0))
                     .isEqualTo(Line.of(GENERAL, MONDAY, Specialty.formatDate(today.plusWeeks(1)), 5));
         }
     }

@@ -21,8 +21,8 @@ class LineTest {
         Line read = parse(new String(line.toBytes(), StandardCharsets.UTF_8));
         assertThat(read.rawText(1)).isEqualTo("a\nb");
         assertThat(read.text(2)).isEqualTo("5");
-        assertThat(read.slice(3, 4).texts(0)).containsExactly("x", "y");
-        assertThat(read.lines(1)).containsExactly(Line.of("x", "y"), Line.of("in", "side"));
+        assertThat(read.slice(3, 4).textsFrom(0)).containsExactly("x", "y");
+        assertThat(read.nestedLinesFrom(1)).containsExactly(Line.of("x", "y"), Line.of("in", "side"));
         assertThat(read).is(OK);
     }
 
@@ -48,9 +48,9 @@ class LineTest {
 
     @Test
     void listMayBeNestedOrAtEndOfLine() {
-        assertThat(parse("[\"C\",[\"1\",\"2\"]]").texts(1)).containsExactly("1", "2");
-        assertThat(parse("[\"C\",\"1\",\"2\"]").texts(1)).containsExactly("1", "2");
-        assertThat(parse("[\"C\"]").texts(1)).isEmpty();
+        assertThat(parse("[\"C\",[\"1\",\"2\"]]").textsFrom(1)).containsExactly("1", "2");
+        assertThat(parse("[\"C\",\"1\",\"2\"]").textsFrom(1)).containsExactly("1", "2");
+        assertThat(parse("[\"C\"]").textsFrom(1)).isEmpty();
     }
 
     @Test

@@ -95,7 +95,7 @@ class MailFailoverIT {
         try (ClusterClient client = cluster.createClient()) {
             assertThat(client.login("LOGIN", "box", PASSWORD)).is(OK);
             while (received.size() < SENDERS * EACH) {
-                List<Line> page = client.call("RECEBER").lines(2);
+                List<Line> page = client.call("RECEBER").nestedLinesFrom(2);
                 for (Line mail : page) {
                     received.put(mail.text(0), mail.text(5) + " " + mail.text(2));
                 }

@@ -127,7 +127,7 @@ class MailServerIT {
                     .isEqualTo(Line.ok("E-mail enviado com sucesso", "06-05-2030", "12:34:56"));
             assertThat(mail.call("ENVIAR", "m2", "nobody", "Oi", "?"))
                     .isEqualTo(Line.of("ERRO", "404", "Destinatário Inexistente"));
-            assertThat(mail.call("ENVIADOS").lines(1).get(0))
+            assertThat(mail.call("ENVIADOS").nestedLinesFrom(1).get(0))
                     .isEqualTo(Line.of(bia, "Oi", "06-05-2030", "12:34:56", "a receber"));
             assertThat(mail.call("LOGOUT")).isEqualTo(Line.ok("Logout"));
             assertThat(mail.call("ENVIAR", "m3", bia, "Oi", "?")).is(refused("401"));
@@ -196,7 +196,7 @@ class MailServerIT {
                     .is(OK);
         }
         try (LineConnection mail = logIn(owner)) {
-            assertThat(mail.call("RECEBER").lines(2).get(0).text(5)).isEqualTo(sender);
+            assertThat(mail.call("RECEBER").nestedLinesFrom(2).get(0).text(5)).isEqualTo(sender);
         }
     }
 
@@ -216,7 +216,7 @@ class MailServerIT {
             assertThat(mail.call("ENVIAR", "two", owner, "second", "another")).is(refused("409"));
         }
         try (LineConnection mail = logIn(owner)) {
-            assertThat(mail.call("RECEBER").lines(2).stream().map(each -> each.text(2)))
+            assertThat(mail.call("RECEBER").nestedLinesFrom(2).stream().map(each -> each.text(2)))
                     .containsExactly("first", "second");
         }
     }
@@ -239,13 +239,15 @@ class MailServerIT {
         List<String> subjects = new ArrayList<>();
         try (LineConnection mail = logIn(owner)) {
             for (Line page = mail.call("RECEBER"); page.size() > 2; page = mail.call("RECEBER")) {
-                for (Line each : page.lines(2)) {
+                for (Line each : page.nestedLinesFrom(2)) {
                     subjects.add(each.text(2));
                     assertThat(each.rawText(7)).isEqualTo(each.text(2).equals("long") ? twoMegabytes : kilobyte);
                 }
                 assertThat(mail.call(
                                 "CONFIRMAR",
-                                page.lines(2).stream().map(each -> each.text(0)).toList()))
+                                page.nestedLinesFrom(2).stream()
+                                        .map(each -> each.text(0))
+                                        .toList()))
                         .is(OK);
             }
         }
@@ -315,7 +317,7 @@ class MailServerIT {
                     .isEqualTo(again);
             assertThat(mail.call("CONFIRMAR", "1")).isEqualTo(Line.ok("1"));
             assertThat(mail.call("ENVIAR", "twice", owner, "s", "b")).is(OK);
-            assertThat(mail.call("RECEBER").lines(2).get(0).text(0))
+            assertThat(mail.call("RECEBER").nestedLinesFrom(2).get(0).text(0))
                     .as("no number comes twice")
                     .isEqualTo("2");
         } finally {
@@ -328,7 +330,7 @@ class MailServerIT {
         String owner = registerUser();
         try (LineConnection mail = logIn(owner)) {
             assertThat(mail.call("ENVIAR", "a", owner, "Assunto", "b")).is(OK);
-            Line received = mail.call("RECEBER").lines(2).get(0);
+            Line received = mail.call("RECEBER").nestedLinesFrom(2).get(0);
             assertThat(received.slice(1, 3)).isEqualTo(Line.of("Ana de Teste", "Assunto"));
             assertThat(mail.call("ENVIAR", "b", "nobody", "s", "b").text(2)).isEqualTo("Destinatário Inexistente");
         }
@@ -384,14 +386,14 @@ class MailServerIT {
                     .is(OK);
             assertThat(mail.call("ENVIAR", "none", List.of(b, "nobody"), "s", "b"))
                     .isEqualTo(Line.of("ERRO", "404", "Destinatário Inexistente: nobody"));
-            assertThat(mail.call("BUSCAR", "PLANS").lines(1)).hasSize(1);
-            assertThat(mail.call("BUSCAR", "%").lines(1)).isEmpty();
+            assertThat(mail.call("BUSCAR", "PLANS").nestedLinesFrom(1)).hasSize(1);
+            assertThat(mail.call("BUSCAR", "%").nestedLinesFrom(1)).isEmpty();
             assertThat(mail.call("ENVIAR", "accents", a, "FÉRIAS", "body")).is(OK);
-            assertThat(mail.call("BUSCAR", "FÉRIAS").lines(1)).hasSize(1);
-            assertThat(mail.call("BUSCAR", "férias").lines(1)).hasSize(1);
-            Line received = mail.call("RECEBER").lines(2).get(0);
+            assertThat(mail.call("BUSCAR", "FÉRIAS").nestedLinesFrom(1)).hasSize(1);
+            assertThat(mail.call("BUSCAR", "férias").nestedLinesFrom(1)).hasSize(1);
+            Line received = mail.call("RECEBER").nestedLinesFrom(2).get(0);
             assertThat(Line.parse(received.text(8).getBytes(StandardCharsets.UTF_8))
-                            .lines(0))
+                            .nestedLinesFrom(0))
                     .containsExactly(attachment);
         }
         for (String recipient : List.of(b, c)) {

@@ -39,7 +39,7 @@ final class Site implements AutoCloseable {
         Programs.require("openssl", "apt-get install openssl");
         Programs.require("systemd-analyze", "apt-get install systemd");
         if (new ProcessBuilder("unshare", "--mount", "--net", "true").start().waitFor() != 0) {
-            Programs.missing("this user may not create namespaces. To run this test: be root");
+            Programs.skipOrFail("this user may not create namespaces. To run this test: be root");
         }
         directory = Files.createDirectory(temporary.resolve("site"));
         String archive = "regente-" + VERSION + ".tar.gz";

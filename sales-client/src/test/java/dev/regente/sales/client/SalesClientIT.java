@@ -57,7 +57,7 @@ class SalesClientIT {
         RetryPolicy retryPolicy =
                 new RetryPolicy(deadline, Duration.ofMinutes(5), Duration.ofMillis(2), Duration.ofMillis(20));
         SalesClient client = new SalesClient(new NodeList(List.of(known)), retryPolicy, Locale.ENGLISH, false);
-        client.resume(new Session("secret", "Ana", "seller"));
+        client.resumeSession(new Session("secret", "Ana", "seller"));
         return client;
     }
 
@@ -71,7 +71,7 @@ class SalesClientIT {
     }
 
     private static SalesException failure(SalesClient client, Sale sale) {
-        return catchThrowableOfType(SalesException.class, () -> client.sell(sale));
+        return catchThrowableOfType(SalesException.class, () -> client.recordSale(sale));
     }
 
     @Test
@@ -81,8 +81,8 @@ class SalesClientIT {
         follower.redirect("POST", "/api/sales", coordinator.address() + "/api/sales");
         SalesClient client = client(follower.address(), coordinator.address());
 
-        Receipt first = client.sell(SALE);
-        client.sell(SALE);
+        Receipt first = client.recordSale(SALE);
+        client.recordSale(SALE);
 
         assertThat(first.repeated()).isFalse();
         assertThat(follower.asked("/api/sales")).hasSize(1);
@@ -101,7 +101,7 @@ class SalesClientIT {
         follower.cluster(follower.address(), coordinator.address());
 
         SalesClient client = client(follower.address());
-        client.sell(SALE);
+        client.recordSale(SALE);
 
         assertThat(coordinator.asked("/api/sales")).hasSize(1);
         assertThat(follower.asked("/api/cluster").get(0).authorization()).isNull();
@@ -116,7 +116,7 @@ class SalesClientIT {
         removed.redirect("POST", "/api/sales", coordinator.address() + "/api/sales");
         follower.cluster(follower.address(), coordinator.address());
 
-        client(removed.address(), follower.address()).sell(SALE);
+        client(removed.address(), follower.address()).recordSale(SALE);
 
         assertThat(coordinator.asked("/api/sales")).hasSize(1);
     }
@@ -142,7 +142,7 @@ class SalesClientIT {
                 .on("POST", "/api/sales", 503, UNKNOWN)
                 .on("POST", "/api/sales", 200, RECORDED);
 
-        Receipt receipt = client(dying.address(), electing.address()).sell(SALE);
+        Receipt receipt = client(dying.address(), electing.address()).recordSale(SALE);
 
         assertThat(receipt.repeated()).isTrue();
         List<FakeNode.Asked> all = new ArrayList<>(dying.asked());
@@ -158,7 +158,7 @@ class SalesClientIT {
         FakeNode other = node();
         long began = System.nanoTime();
 
-        Receipt receipt = client(busy.address(), other.address()).sell(SALE);
+        Receipt receipt = client(busy.address(), other.address()).recordSale(SALE);
 
         assertThat(receipt.repeated()).isFalse();
         assertThat(System.nanoTime() - began).isGreaterThanOrEqualTo(1_000_000_000L);
@@ -251,7 +251,7 @@ class SalesClientIT {
 
         client.login("12345678901", "a password");
         first.close();
-        String total = client.report(ReportQuery.of(ReportQuery.Kind.NETWORK))
+        String total = client.fetchReport(ReportQuery.of(ReportQuery.Kind.NETWORK))
                 .path("total")
                 .asText();
 
@@ -289,7 +289,7 @@ class SalesClientIT {
         alive.cluster(alive.address(), gone.address());
         gone.close();
 
-        List<NodeStatus> views = client(alive.address()).status();
+        List<NodeStatus> views = client(alive.address()).fetchStatus();
 
         assertThat(views).extracting(NodeStatus::hasResponded).containsExactly(true, false);
         assertThat(views.get(0).cluster().path("term").asInt()).isEqualTo(7);

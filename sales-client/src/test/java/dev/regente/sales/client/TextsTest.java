@@ -69,8 +69,8 @@ class TextsTest {
     void everyFailureIsOneLineWithOutcome(SalesException.Kind kind) {
         SalesException e = new SalesException(kind, Outcome.UNKNOWN, 0, "first", "second", "third");
 
-        assertThat(ENGLISH.failure(e)).startsWith("May have been done: ").doesNotContain("{", "\n");
-        assertThat(PORTUGUESE.failure(e))
+        assertThat(ENGLISH.formatFailure(e)).startsWith("May have been done: ").doesNotContain("{", "\n");
+        assertThat(PORTUGUESE.formatFailure(e))
                 .startsWith("Não se sabe se foi realizado: ")
                 .doesNotContain("{", "\n");
     }
@@ -116,14 +116,14 @@ class TextsTest {
         String rui = "{\"id\":2,\"name\":\"Rui\",\"total\":\"560.00\",\"count\":1}";
         String tie = "{\"winners\":[" + ana + "," + rui + "],\"ranking\":[" + ana + "," + rui + "]}";
 
-        assertThat(view.report(ReportQuery.Kind.BEST_SELLER, json.readTree(tie)))
+        assertThat(view.formatReport(ReportQuery.Kind.BEST_SELLER, json.readTree(tie)))
                 .contains("Empate", "Ana: R$ 560,00 (2 vendas)", "Rui: R$ 560,00 (1 venda)")
                 .doesNotContain("Classificação");
-        assertThat(view.report(ReportQuery.Kind.BEST_STORE, json.readTree("{\"winners\":[],\"ranking\":[]}")))
+        assertThat(view.formatReport(ReportQuery.Kind.BEST_STORE, json.readTree("{\"winners\":[],\"ranking\":[]}")))
                 .isEqualTo("Nenhuma venda encontrada.");
-        assertThat(view.report(ReportQuery.Kind.CHAIN, json.readTree("{\"count\":0,\"total\":\"0.00\"}")))
+        assertThat(view.formatReport(ReportQuery.Kind.CHAIN, json.readTree("{\"count\":0,\"total\":\"0.00\"}")))
                 .isEqualTo("Nenhuma venda encontrada.");
-        assertThat(view.report(ReportQuery.Kind.CHAIN, json.readTree("{\"count\":9,\"total\":\"1670.00\"}")))
+        assertThat(view.formatReport(ReportQuery.Kind.CHAIN, json.readTree("{\"count\":9,\"total\":\"1670.00\"}")))
                 .isEqualTo("9 vendas, total R$ 1.670,00");
     }
 }

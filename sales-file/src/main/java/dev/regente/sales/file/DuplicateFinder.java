@@ -105,14 +105,14 @@ public final class DuplicateFinder {
      *     another file
      * @throws UnusableFile if {@code idsAreGlobal} is false and the ids already belong to sales from another source
      */
-    public <E extends Exception> void compare(
+    public <E extends Exception> void compareWithRecordedSales(
             RecordedSales<E> recordedSales,
             SalesFile file,
             String name,
             Map<String, FileSummary.Sum> stores,
             boolean idsAreGlobal)
             throws E, UnusableFile {
-        wasImported = file.chooseIds(recordedSales, name);
+        wasImported = file.chooseIdSchemeAndDetectReimport(recordedSales, name);
         similar = new int[contents.size()];
         int[] sameCounts = new int[contents.size()];
         int[] voidedCounts = new int[contents.size()];
@@ -129,7 +129,7 @@ public final class DuplicateFinder {
             });
         }
         if (!wasImported && !idsAreGlobal) {
-            file.checkIds(recordedSales, conflictingId);
+            file.rejectConflictingIds(recordedSales, conflictingId);
         }
         for (int index = 0; index < similar.length; index++) {
             if (wasImported && sameCounts[index] > 1) {
@@ -175,8 +175,8 @@ public final class DuplicateFinder {
      * Returns the id under which the servers record the import of {@code file}. This is normally the file's own id. If
      * sales of the file were voided, it is a new random id, because recording those sales again is a new import.
      */
-    public UUID importId(SalesFile file) {
-        return voidedCount > 0 ? UUID.randomUUID() : file.id();
+    public UUID chooseImportId(SalesFile file) {
+        return voidedCount > 0 ? UUID.randomUUID() : file.importId();
     }
 
     /**
@@ -185,7 +185,7 @@ public final class DuplicateFinder {
      *
      * @param includeSimilar whether to record a sale even if it is similar to a recorded one
      */
-    public Optional<SaleRow> toRecord(SaleRow row, boolean includeSimilar) {
+    public Optional<SaleRow> selectSaleToRecord(SaleRow row, boolean includeSimilar) {
         if (!serverHasSales) {
             return Optional.of(row);
         }

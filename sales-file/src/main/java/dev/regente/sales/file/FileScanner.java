@@ -157,7 +157,7 @@ final class FileScanner<E extends Exception> {
         for (Map.Entry<Integer, Boolean> column : onlySerialDays.entrySet()) {
             if (column.getValue()
                     && !MEASUREMENT_HEADING
-                            .matcher(columns.name(column.getKey()))
+                            .matcher(columns.normalizedHeading(column.getKey()))
                             .find()) {
                 throw columns.unknownDateError(column.getKey());
             }
@@ -165,7 +165,7 @@ final class FileScanner<E extends Exception> {
         return detector.buildFormat(
                 options.order() != null
                         ? options.order()
-                        : options.answers().order().orElse(null),
+                        : options.answers().dateOrder().orElse(null),
                 tables.finish(),
                 orders.computeRemaining());
     }
@@ -199,7 +199,7 @@ final class FileScanner<E extends Exception> {
         } else if (!inOtherTable) {
             switch (totals.classify(line, format, visitor)) {
                 case TOTAL -> {
-                    if (columns.text(Field.AMOUNT, line.cells()).isEmpty()) {
+                    if (columns.cellText(Field.AMOUNT, line.cells()).isEmpty()) {
                         tables.endSection(line.text());
                     } else {
                         tables.endSection();
@@ -218,7 +218,7 @@ final class FileScanner<E extends Exception> {
             return;
         }
         detectFormat(line);
-        checkOtherColumns(line);
+        rejectMisreadColumns(line);
         int firstLine = tables.registerLine(line.number());
         boolean repeated = format.repeatedTables().contains(firstLine);
         if (repeated && line.number() == firstLine) {
@@ -238,7 +238,7 @@ final class FileScanner<E extends Exception> {
         } catch (InvalidLine e) {
             if (!repeated) {
                 if (ambiguityDetector != null && line.fault() == null) {
-                    ambiguityDetector.addExcluded(line, parser.buildGroupKey(format, dateAbove), item != null, e);
+                    ambiguityDetector.addExcludedLine(line, parser.buildGroupKey(format, dateAbove), item != null, e);
                 }
                 if (e.reason().equals(EntryClassifier.ZERO_AMOUNT)) {
                     reportNoteOnce("free", line);
@@ -253,7 +253,7 @@ final class FileScanner<E extends Exception> {
         totals.add(amount, line);
         if (ambiguityDetector != null) {
             ambiguityDetector.addSale(line, parser.buildGroupKey(format, dateAbove), beginsOrder, row);
-            String ownId = parser.text(Field.ID);
+            String ownId = parser.fieldText(Field.ID);
             if (ownId.isEmpty()) {
                 idGenerators.forEach(SaleIdGenerator::markLastLineWithoutId);
             } else {
@@ -290,11 +290,11 @@ final class FileScanner<E extends Exception> {
         if (ambiguityDetector != null && fault == null) {
             ambiguityDetector.addRepeatedOrder(line, parser.buildGroupKey(format, dateAbove));
         } else if (ambiguityDetector != null) {
-            ambiguityDetector.addExcluded(line, parser.buildGroupKey(format, dateAbove), false, fault);
+            ambiguityDetector.addExcludedLine(line, parser.buildGroupKey(format, dateAbove), false, fault);
         }
         String question = "{} could be the order total repeated, or another item: use --once-per or --each-line";
         visitor.onInvalidLine(
-                (fault != null ? fault : new InvalidLine("order-total", question, parser.text(Field.AMOUNT)))
+                (fault != null ? fault : new InvalidLine("order-total", question, parser.fieldText(Field.AMOUNT)))
                         .toBadLine(line));
     }
 
@@ -308,12 +308,12 @@ final class FileScanner<E extends Exception> {
      * Rejects the file if a line has both a debit and a credit, or if there is no date column but an unrecognized
      * column holds dates.
      */
-    private void checkOtherColumns(Table.Line line) throws UnusableFile {
-        if (columns.hasTwoAmounts(line.cells())) {
+    private void rejectMisreadColumns(Table.Line line) throws UnusableFile {
+        if (columns.hasBothDebitAndCredit(line.cells())) {
             throw columns.debitCreditError();
         }
         for (int index : columns.has(Field.DATE) ? List.<Integer>of() : columns.unknownColumns()) {
-            String text = Columns.cell(line.cells(), index);
+            String text = Columns.cellAt(line.cells(), index);
             if (text.length() > ParsedDate.MAX_LENGTH || !DATE.matcher(text).matches()) {
                 continue;
             }
@@ -339,14 +339,14 @@ final class FileScanner<E extends Exception> {
     }
 
     private void detectFormat(Table.Line line) {
-        String day = parser.text(Field.DATE);
+        String day = parser.fieldText(Field.DATE);
         Optional<ParsedDate> read = day.isEmpty() ? Optional.empty() : parser.parseDate(day);
         if (ids == null && line.fault() == null) {
-            String amount = parser.text(Field.AMOUNT);
+            String amount = parser.fieldText(Field.AMOUNT);
             detector.add(
                     day, read, amount, line.cells(), parser.entryClassifier().isPayment(line.cells()));
             saleLines++;
-            boolean isSplit = file.hasCommas()
+            boolean isSplit = file.isCommaSeparated()
                     && splitAmounts == saleLines - 1
                     && amount.matches("\\d+")
                     && columns.textAfter(Field.AMOUNT, line.cells()).matches("\\d{2}");

@@ -67,7 +67,7 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
         all = all.plus(amount, day);
         returns = amount.signum() < 0 ? returns.plus(amount, day) : returns;
         stores.put(row.store(), stores.getOrDefault(row.store(), Sum.NONE).plus(amount, day));
-        if (!damaged && SaleParser.isDamaged(row)) {
+        if (!damaged && SaleParser.hasSpreadsheetDamage(row)) {
             damaged = true;
             onNote("damaged", row.line());
         }
@@ -101,7 +101,7 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
     }
 
     /** Returns the totals of all stores together. */
-    public Sum all() {
+    public Sum overallTotals() {
         return all;
     }
 
@@ -109,21 +109,21 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
      * Returns the totals of the lines for returned goods. These lines are included in {@link #all}, and their total is
      * negative.
      */
-    public Sum returns() {
+    public Sum returnTotals() {
         return returns;
     }
 
     /** Returns the totals of each store, by store id. */
-    public Map<String, Sum> stores() {
+    public Map<String, Sum> totalsByStore() {
         return stores;
     }
 
     /** Returns the invalid lines, up to a limit. Their original text is omitted to save memory. */
-    public List<BadLine> bad() {
+    public List<BadLine> badLines() {
         return bad;
     }
 
-    public int badCount() {
+    public int badLineCount() {
         return badCount;
     }
 
@@ -143,9 +143,9 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
 
     /**
      * Returns the duplicate finder, which has seen all sales of the file. Its counts are valid only after {@link
-     * DuplicateFinder#compare} has been called.
+     * DuplicateFinder#compareWithRecordedSales} has been called.
      */
-    public DuplicateFinder duplicates() {
+    public DuplicateFinder duplicateFinder() {
         return duplicates;
     }
 }

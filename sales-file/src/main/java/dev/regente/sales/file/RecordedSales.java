@@ -28,7 +28,7 @@ public interface RecordedSales<E extends Exception> {
      * Looks up an import and returns the name of its file. The result is empty if there is no such import, and an empty
      * string if the import exists but the user may not see it.
      */
-    Optional<String> importedFile(UUID id) throws E;
+    Optional<String> findImportedFileName(UUID id) throws E;
 
     /** Passes the sales of a store in a period to {@code each}. */
     void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws E;

@@ -47,11 +47,11 @@ public record SaleBatch(List<SaleRow> rows) {
     }
 
     /** Converts each sale to a map with the fields that {@code POST /api/batches} accepts. */
-    public List<Map<String, Object>> fields() {
-        return rows.stream().map(SaleBatch::fields).toList();
+    public List<Map<String, Object>> toRequestFields() {
+        return rows.stream().map(SaleBatch::toRequestFields).toList();
     }
 
-    private static Map<String, Object> fields(SaleRow row) {
+    private static Map<String, Object> toRequestFields(SaleRow row) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", row.id());
         fields.put("store", row.store());

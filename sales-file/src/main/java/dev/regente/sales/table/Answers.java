@@ -85,7 +85,7 @@ public final class Answers {
      *
      * @throws IllegalArgumentException with a message for users, if a text is not a valid answer
      */
-    public Answers and(List<String> texts) {
+    public Answers withAdded(List<String> texts) {
         Map<String, Answer> all = new LinkedHashMap<>(byQuestion);
         for (String text : texts) {
             add(text, all);
@@ -207,17 +207,17 @@ public final class Answers {
         return TextNormalizer.normalize(toDisplayText(text));
     }
 
-    /** Returns the answers as texts, which {@link #and} can parse again. */
-    public List<String> texts() {
+    /** Returns the answers as texts, which {@link #withAdded} can parse again. */
+    public List<String> toTexts() {
         return byQuestion.values().stream().map(Answer::text).toList();
     }
 
-    List<Column> columns() {
+    List<Column> columnRoles() {
         return contentsOfType(Column.class);
     }
 
     /** Returns the answers about cell values. Each value is in the form of a {@link #comparisonKey}. */
-    public List<Value> values() {
+    public List<Value> valueMeanings() {
         return contentsOfType(Value.class);
     }
 
@@ -239,7 +239,7 @@ public final class Answers {
     }
 
     /** Returns the order number column given with {@code --once-per}. */
-    public Optional<String> oncePer() {
+    public Optional<String> orderNumberColumn() {
         return findArgument(ORDERS).filter(column -> !column.isEmpty());
     }
 
@@ -249,12 +249,12 @@ public final class Answers {
     }
 
     /** Returns the order of day and month. */
-    public Optional<ParsedDate.Order> order() {
+    public Optional<ParsedDate.Order> dateOrder() {
         return findArgument("days")
                 .map(text -> text.equals("day-first") ? ParsedDate.Order.DAY_FIRST : ParsedDate.Order.MONTH_FIRST);
     }
 
-    public boolean isGuessing() {
+    public boolean skipsQuestions() {
         return byQuestion.containsKey(GUESS);
     }
 }

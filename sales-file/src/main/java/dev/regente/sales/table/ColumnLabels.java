@@ -13,7 +13,7 @@ public final class ColumnLabels {
     /**
      * Returns the label of each column: its heading if that is unique and usable in an option, otherwise its number.
      */
-    public static List<String> all(List<String> header) {
+    public static List<String> createLabels(List<String> header) {
         Map<String, Integer> counts = new HashMap<>();
         header.forEach(heading -> counts.merge(Answers.comparisonKey(heading), 1, Integer::sum));
         List<String> labels = new ArrayList<>();

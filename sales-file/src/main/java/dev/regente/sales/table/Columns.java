@@ -69,7 +69,7 @@ public final class Columns {
      */
     Columns(List<String> header, List<String> newNames, List<Answers.Column> answers) {
         this.header = List.copyOf(header);
-        labels = ColumnLabels.all(header);
+        labels = ColumnLabels.createLabels(header);
         names = newNames.stream().map(Headings::normalize).toList();
         answers.forEach(answer -> answered.put(ColumnLabels.find(header, answer.label()), answer.role()));
         for (Field field : Field.values()) {
@@ -82,8 +82,8 @@ public final class Columns {
                             ? List.of()
                             : Headings.findCreditAndDebitColumns(names));
             ranks.put(Field.AMOUNT, 1);
-            if (has(Field.AMOUNT) && hasCards()) {
-                recordRefusal(debitCreditError(), false);
+            if (has(Field.AMOUNT) && hasCardColumns()) {
+                recordHeaderError(debitCreditError(), false);
             }
         }
         unknown = IntStream.range(0, names.size())
@@ -101,14 +101,14 @@ public final class Columns {
                         .matcher(Headings.normalize(heading(Field.AMOUNT)))
                         .matches();
         mayHaveOrderTotals = has(Field.AMOUNT)
-                && amountName().matches(".*\\btotal\\b.*")
+                && normalizedAmountHeading().matches(".*\\btotal\\b.*")
                 && names.stream()
                         .noneMatch(name -> Headings.QUANTITIES.contains(name)
                                 || Headings.ITEM_WORD.matcher(name).matches());
         boolean hasUnitPrices = answers.stream().anyMatch(Answers.Column::isUnitPrice);
         quantityColumn = hasUnitPrices ? Headings.findQuantityColumn(names) : -1;
         if (hasUnitPrices && quantityColumn < 0) {
-            recordRefusal(new UnusableFile("file-quantity"), false);
+            recordHeaderError(new UnusableFile("file-quantity"), false);
         }
         partsOfId = new boolean[header.size()];
         Field.ID_FIELDS.stream().filter(field -> ranks.get(field) < 2).forEach(field -> indexes.get(field)
@@ -136,7 +136,7 @@ public final class Columns {
         if (found.size() > 1 && !mayHaveSeveral(field)) {
             String both = header.get(found.get(0)) + ", " + header.get(found.get(1));
             String answer = Answers.assignColumnRole(field, label(found.get(0)));
-            recordRefusal(new UnusableFile("file-columns", both, answer), field == Field.AMOUNT);
+            recordHeaderError(new UnusableFile("file-columns", both, answer), field == Field.AMOUNT);
             found.subList(1, found.size()).clear();
         }
         indexes.put(field, found);
@@ -151,7 +151,7 @@ public final class Columns {
      * Remembers why the table cannot be read. Only the first reason is kept. However, if the first reason concerns the
      * choice of the amount column, a later reason of another kind replaces it.
      */
-    private void recordRefusal(UnusableFile reason, boolean isAboutAmount) {
+    private void recordHeaderError(UnusableFile reason, boolean isAboutAmount) {
         if (refusal == null || (amountUnclear && !isAboutAmount)) {
             refusal = reason.withHeadings(header);
             amountUnclear = isAboutAmount;
@@ -159,7 +159,7 @@ public final class Columns {
     }
 
     /** Returns the error that prevents the table from being read with these headings, or empty if there is none. */
-    public Optional<UnusableFile> refusal() {
+    public Optional<UnusableFile> headerError() {
         return Optional.ofNullable(refusal);
     }
 
@@ -172,7 +172,7 @@ public final class Columns {
     }
 
     /** Returns whether the user chose the column for {@code field}. */
-    public boolean isAnswered(Field field) {
+    public boolean isAssignedByUser(Field field) {
         return answered.containsValue(field) || (has(field) && isRenamed(firstIndex(field)));
     }
 
@@ -191,12 +191,12 @@ public final class Columns {
         return indexes.get(field).get(0);
     }
 
-    private String amountName() {
+    private String normalizedAmountHeading() {
         return names.get(firstIndex(Field.AMOUNT));
     }
 
     /** Returns the heading of a column without case, accents and punctuation. */
-    public String name(int index) {
+    public String normalizedHeading(int index) {
         return names.get(index);
     }
 
@@ -215,9 +215,9 @@ public final class Columns {
     }
 
     /** Returns whether a line has both money in and money out, which no single sale or return has. */
-    public boolean hasTwoAmounts(List<String> cells) {
+    public boolean hasBothDebitAndCredit(List<String> cells) {
         List<Integer> found = indexes.get(Field.AMOUNT);
-        return found.size() > 1 && isNonZero(cell(cells, found.get(0))) && isNonZero(cell(cells, found.get(1)));
+        return found.size() > 1 && isNonZero(cellAt(cells, found.get(0))) && isNonZero(cellAt(cells, found.get(1)));
     }
 
     private static boolean isNonZero(String text) {
@@ -232,7 +232,7 @@ public final class Columns {
         for (int i = 0; i < names.size() && !has(Field.DATE); i++) {
             if (!answered.containsKey(i)
                     && Headings.DATE_WORD.matcher(names.get(i)).find()) {
-                recordRefusal(unknownDateError(i), false);
+                recordHeaderError(unknownDateError(i), false);
                 return;
             }
         }
@@ -262,13 +262,13 @@ public final class Columns {
         int column = firstIndex(Field.AMOUNT);
         boolean total = !findIndexes(Field.AMOUNT, 1).isEmpty();
         if (Headings.PRICES.contains(names.get(column)) || (total && ranks.get(Field.AMOUNT) == 0)) {
-            recordRefusal(new UnusableFile("file-price", header.get(column)), true);
+            recordHeaderError(new UnusableFile("file-price", header.get(column)), true);
         }
     }
 
     /** Returns whether each line has the total of its whole order. */
     public boolean hasOrderTotals() {
-        return Headings.ORDER_TOTALS.contains(amountName());
+        return Headings.ORDER_TOTALS.contains(normalizedAmountHeading());
     }
 
     /**
@@ -286,7 +286,7 @@ public final class Columns {
 
     /** Returns whether the amounts are totals, of an item or of an order. */
     public boolean hasTotals() {
-        return hasOrderTotals() || amountName().matches(".*\\b(total|order|pedido)\\b.*");
+        return hasOrderTotals() || normalizedAmountHeading().matches(".*\\b(total|order|pedido)\\b.*");
     }
 
     /** Returns whether a line repeats the headings of this table, as in joined files and on printed pages. */
@@ -307,7 +307,7 @@ public final class Columns {
     }
 
     private boolean mayBeHeader(List<String> cells) {
-        return !cells.isEmpty() && !TextNormalizer.hasDigit(text(Field.AMOUNT, cells), '0');
+        return !cells.isEmpty() && !TextNormalizer.hasDigit(cellText(Field.AMOUNT, cells), '0');
     }
 
     private List<Integer> findIndexes(Field field, int rank) {
@@ -324,7 +324,7 @@ public final class Columns {
     }
 
     /** Returns the role of a column, if it has one. */
-    public Optional<Field> field(int index) {
+    public Optional<Field> fieldAt(int index) {
         return indexes.entrySet().stream()
                 .filter(entry -> entry.getValue().contains(index))
                 .map(Map.Entry::getKey)
@@ -353,7 +353,7 @@ public final class Columns {
      * Returns the amount of a line; empty if it is missing or ambiguous. Converts from cents if the heading says so.
      */
     public Optional<BigDecimal> parseAmount(List<String> cells, Money.Decimals decimals) {
-        String written = text(Field.AMOUNT, cells);
+        String written = cellText(Field.AMOUNT, cells);
         boolean endsWithLetter = !written.isEmpty()
                 && written.length() <= Money.MAX_LENGTH
                 && Character.isLetter(written.charAt(written.length() - 1));
@@ -369,7 +369,7 @@ public final class Columns {
                         : amount)
                 .flatMap(amount -> quantityColumn < 0
                         ? Optional.of(amount)
-                        : Money.parseQuantity(cell(cells, quantityColumn), decimals)
+                        : Money.parseQuantity(cellAt(cells, quantityColumn), decimals)
                                 .map(quantity -> amount.multiply(amount.signum() < 0 ? quantity.abs() : quantity)
                                         .setScale(2, RoundingMode.HALF_UP)));
     }
@@ -379,14 +379,14 @@ public final class Columns {
         return quantityColumn >= 0;
     }
 
-    /** Returns the normalized headings of all columns; see {@link #name}. */
-    public List<String> names() {
+    /** Returns the normalized headings of all columns; see {@link #normalizedHeading}. */
+    public List<String> normalizedHeadings() {
         return names;
     }
 
     /** Returns whether the amounts are net of returns and fees. */
     public boolean hasNetAmounts() {
-        return amountName().matches(".*\\b(net|liquido)\\b.*");
+        return normalizedAmountHeading().matches(".*\\b(net|liquido)\\b.*");
     }
 
     /** Returns whether the heading of the column at {@code index} says that its amounts are prices of single items. */
@@ -400,7 +400,7 @@ public final class Columns {
     }
 
     /** Returns whether "debit" and "credit" mean card types in this file. */
-    public boolean hasCards() {
+    public boolean hasCardColumns() {
         return names.stream().anyMatch(name -> Headings.CARD.matcher(name).matches());
     }
 
@@ -444,19 +444,19 @@ public final class Columns {
      * Returns the text of a field in a line, or an empty string if there is none. If the field has several columns,
      * their texts are joined.
      */
-    public String text(Field field, List<String> cells) {
+    public String cellText(Field field, List<String> cells) {
         List<Integer> found = indexes.get(field);
         if (found.size() <= 1) {
-            return found.isEmpty() ? "" : cell(cells, found.get(0));
+            return found.isEmpty() ? "" : cellAt(cells, found.get(0));
         }
         if (field == Field.AMOUNT) {
-            String out = cell(cells, found.get(1));
-            return !isNonZero(out) ? cell(cells, found.get(0)) : out.matches("[-\u2212\u2013(].*") ? out : "-" + out;
+            String out = cellAt(cells, found.get(1));
+            return !isNonZero(out) ? cellAt(cells, found.get(0)) : out.matches("[-\u2212\u2013(].*") ? out : "-" + out;
         }
         return String.join(
                 " / ",
                 found.stream()
-                        .map(column -> cell(cells, column))
+                        .map(column -> cellAt(cells, column))
                         .filter(text -> !text.isEmpty())
                         .distinct()
                         .toList());
@@ -469,26 +469,26 @@ public final class Columns {
      */
     public String textForId(Field field, List<String> cells) {
         boolean primaryHeadings = ranks.get(Field.STORE) == 0 && ranks.get(Field.AMOUNT) == 0;
-        return ranks.get(field) > (primaryHeadings ? 0 : 1) ? "" : text(field, cells);
+        return ranks.get(field) > (primaryHeadings ? 0 : 1) ? "" : cellText(field, cells);
     }
 
     /** Returns whether the ids that are generated for sales depend on the column at {@code index}. */
-    public boolean isPartOfId(int index) {
+    public boolean affectsGeneratedId(int index) {
         return index < partsOfId.length && partsOfId[index];
     }
 
     /** Returns the cell to the right of the column of {@code field}. */
     public String textAfter(Field field, List<String> cells) {
-        return has(field) ? cell(cells, firstIndex(field) + 1) : "";
+        return has(field) ? cellAt(cells, firstIndex(field) + 1) : "";
     }
 
     /** Returns the role of the column to the right of the column of {@code field}. */
     public Optional<Field> fieldAfter(Field field) {
-        return has(field) ? field(firstIndex(field) + 1) : Optional.empty();
+        return has(field) ? fieldAt(firstIndex(field) + 1) : Optional.empty();
     }
 
     /** Returns a cell of a line, or an empty string if the line is too short. */
-    public static String cell(List<String> cells, int column) {
+    public static String cellAt(List<String> cells, int column) {
         return column < cells.size() ? cells.get(column) : "";
     }
 }

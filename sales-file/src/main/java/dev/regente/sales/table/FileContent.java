@@ -26,7 +26,7 @@ public abstract class FileContent {
         if (!Files.isRegularFile(path)) {
             throw new UnusableFile("file-pipe");
         }
-        return new FileContent(Limits.ofOwnFile()) {
+        return new FileContent(Limits.forLocalFile()) {
             @Override
             InputStream open() throws IOException {
                 return Files.newInputStream(path);
@@ -69,7 +69,7 @@ public abstract class FileContent {
     abstract SeekableByteChannel openChannel() throws IOException;
 
     /**
-     * Opens the content as an Excel workbook. Call this only after {@link WorkbookCheck} has accepted the content,
+     * Opens the content as an Excel workbook. Call this only after {@link WorkbookValidator} has accepted the content,
      * because the Excel library allocates as much memory as the workbook declares.
      */
     abstract ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException;

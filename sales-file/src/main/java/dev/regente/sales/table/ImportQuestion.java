@@ -32,7 +32,7 @@ public record ImportQuestion(Kind kind, String column, boolean stops, List<Choic
         TOTAL;
 
         /** Returns the lower-case name, which is used in JSON output and in message keys. */
-        public String word() {
+        public String lowerCaseName() {
             return name().toLowerCase(Locale.ROOT);
         }
     }

@@ -15,14 +15,14 @@ public record Limits(int lines, long unpackedBytes, long keptBytes, long deadlin
     private static final int HEAP_PER_LINE = 50;
 
     /** Returns the limits for a user's own file, which may use the whole heap and has no deadline. */
-    public static Limits ofOwnFile() {
+    public static Limits forLocalFile() {
         long heap = Runtime.getRuntime().maxMemory();
         int lines = (int) Math.min(heap / HEAP_PER_LINE, 100_000_000);
         return new Limits(lines, 2L << 30, heap / 2, System.nanoTime() + Long.MAX_VALUE / 2);
     }
 
     /** Returns the limits for an upload that must be read within {@code time} from now. */
-    public static Limits ofUpload(Duration time) {
+    public static Limits forUpload(Duration time) {
         return new Limits(20_000, 32L << 20, 24L << 20, System.nanoTime() + time.toNanos());
     }
 
@@ -30,18 +30,18 @@ public record Limits(int lines, long unpackedBytes, long keptBytes, long deadlin
      * Throws if the deadline has passed. Readers call this for every line, so that no thread keeps working after a
      * timeout.
      */
-    public void checkTime() throws UnusableFile {
+    public void checkDeadline() throws UnusableFile {
         if (System.nanoTime() - deadlineNanos >= 0) {
             throw new UnusableFile("file-too-slow");
         }
     }
 
     /** Throws if the line count exceeds the limit or the deadline has passed. */
-    void checkLine(int count) throws UnusableFile {
+    void checkLineCountAndDeadline(int count) throws UnusableFile {
         if (count > lines) {
             throw new UnusableFile("file-too-long", String.valueOf(lines));
         }
-        checkTime();
+        checkDeadline();
     }
 
     /**

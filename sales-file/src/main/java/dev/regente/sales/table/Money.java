@@ -116,7 +116,7 @@ public final class Money {
      * Converts an amount that a user typed to the format that the sales servers accept: {@code R$ 1.234,50} gives
      * {@code 1234,50}. Returns empty if the text is not a positive amount, or is ambiguous like {@code 1.234}.
      */
-    public static Optional<String> parseTyped(String written) {
+    public static Optional<String> normalizeUserInput(String written) {
         return parse(written, Decimals.UNKNOWN)
                 .filter(amount -> amount.signum() > 0)
                 .map(BigDecimal::toPlainString)

@@ -221,7 +221,7 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
     }
 
     /** Returns whether a number is a spreadsheet's serial number of a date in a plausible range. */
-    static boolean isSerial(BigDecimal number) {
+    static boolean isSerialDate(BigDecimal number) {
         return number.compareTo(BigDecimal.valueOf(MIN_SERIAL)) >= 0
                 && number.compareTo(BigDecimal.valueOf(MAX_SERIAL)) <= 0;
     }
@@ -250,7 +250,7 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
         if (written.matches("\\d{5}([.,]\\d+)?")) {
             BigDecimal number = new BigDecimal(written.replace(',', '.'));
             return Optional.of(number)
-                    .filter(ParsedDate::isSerial)
+                    .filter(ParsedDate::isSerialDate)
                     .map(serial -> ofSerial(serial, since1904))
                     .map(day -> new ParsedDate(day, day));
         }

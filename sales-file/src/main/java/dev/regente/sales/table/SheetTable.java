@@ -62,16 +62,16 @@ final class SheetTable implements Table {
         rows = stream.iterator();
     }
 
-    /** A workbook that has passed {@link WorkbookCheck} and is therefore safe to open. */
+    /** A workbook that has passed {@link WorkbookValidator} and is therefore safe to open. */
     static final class CheckedWorkbook {
         private final FileContent file;
-        private final WorkbookCheck check;
+        private final WorkbookValidator check;
         private final Set<String> checkedSheets = new HashSet<>();
 
         CheckedWorkbook(FileContent file) throws IOException {
             this.file = file;
             try {
-                check = new WorkbookCheck(file);
+                check = new WorkbookValidator(file);
             } catch (IOException | RuntimeException e) {
                 throw toUnusableFile(e);
             }
@@ -140,7 +140,7 @@ final class SheetTable implements Table {
             Row row = rows.next();
             // Some programs omit the row numbers.
             number = Math.max(number + 1, Math.min(row.getRowNum(), Integer.MAX_VALUE / 2));
-            limits.checkLine(++rowCount);
+            limits.checkLineCountAndDeadline(++rowCount);
             cellCount += row.getCellCount();
             Limits.check("cells", cellCount, (long) limits.lines() * MAX_COLUMNS);
             int count = Math.min(row.getCellCount(), MAX_COLUMNS);
@@ -178,7 +178,7 @@ final class SheetTable implements Table {
             return cell.getRawValue();
         }
         String format = cell.getDataFormatString();
-        if (isDateFormat(cell.getDataFormatId(), format) && ParsedDate.isSerial(amount)) {
+        if (isDateFormat(cell.getDataFormatId(), format) && ParsedDate.isSerialDate(amount)) {
             return ParsedDate.ofSerial(amount, workbook.isDate1904()).toString();
         }
         BigDecimal exact = amount.round(PRECISION);

@@ -69,7 +69,7 @@ public final class TableFile {
         this.requiredFields = requiredFields;
         this.renamed = renamed;
         this.answers = answers;
-        byte[] start = readStart();
+        byte[] start = readFirstBytes();
         if (start.length == 0) {
             throw new UnusableFile("file-empty");
         }
@@ -83,7 +83,7 @@ public final class TableFile {
         }
     }
 
-    private byte[] readStart() throws IOException {
+    private byte[] readFirstBytes() throws IOException {
         try (InputStream in = content.open()) {
             return in.readNBytes(1024);
         }
@@ -205,19 +205,20 @@ public final class TableFile {
     }
 
     private Columns assignColumns(List<String> header) throws UnusableFile {
-        List<String> labels = new ArrayList<>(answers.oncePer().stream().toList());
-        answers.columns().forEach(column -> labels.add(column.label()));
-        answers.values().forEach(value -> labels.add(value.column()));
+        List<String> labels =
+                new ArrayList<>(answers.orderNumberColumn().stream().toList());
+        answers.columnRoles().forEach(column -> labels.add(column.label()));
+        answers.valueMeanings().forEach(value -> labels.add(value.column()));
         for (String label : new LinkedHashSet<>(labels)) {
-            content.limits().checkTime();
+            content.limits().checkDeadline();
             if (ColumnLabels.find(header, label) < 0) {
                 throw new UnusableFile("file-no-column", Answers.toDisplayText(label), joinHeadings(header))
                         .withHeadings(header);
             }
         }
-        Columns found = new Columns(header, applyRenames(header), answers.columns());
-        if (found.refusal().isPresent() && !found.isAmountUnclear()) {
-            throw found.refusal().get();
+        Columns found = new Columns(header, applyRenames(header), answers.columnRoles());
+        if (found.headerError().isPresent() && !found.isAmountUnclear()) {
+            throw found.headerError().get();
         }
         if (!requiredFields.stream().allMatch(found::has)) {
             throw missingColumnsError(header, found::has);
@@ -235,11 +236,13 @@ public final class TableFile {
         List<String> names = new ArrayList<>(applyRenames(header));
         List<Integer> suppliedIds = new Columns(header, names, List.of()).indexes(Field.ID);
         if (!suppliedIds.equals(columns.indexes(Field.ID))) {
-            rename(names, Field.ID);
+            renameToPrimaryHeading(names, Field.ID);
         }
         List<String> plain = List.copyOf(names);
-        answers.columns().forEach(answer -> names.set(ColumnLabels.find(header, answer.label()), ""));
-        Field.ID_FIELDS.stream().filter(columns::isAnswered).forEach(field -> rename(names, field));
+        answers.columnRoles().forEach(answer -> names.set(ColumnLabels.find(header, answer.label()), ""));
+        Field.ID_FIELDS.stream()
+                .filter(columns::isAssignedByUser)
+                .forEach(field -> renameToPrimaryHeading(names, field));
         return Stream.of(plain, names)
                 .distinct()
                 .map(each -> new Columns(header, each, List.of()))
@@ -250,7 +253,7 @@ public final class TableFile {
      * Renames the columns of a field to the field's primary name, and blanks any other heading that would match the
      * field.
      */
-    private void rename(List<String> names, Field field) {
+    private void renameToPrimaryHeading(List<String> names, Field field) {
         new Columns(columns.header(), names, List.of()).indexes(field).forEach(index -> names.set(index, ""));
         columns.indexes(field).forEach(index -> names.set(index, field.name()));
     }
@@ -265,11 +268,11 @@ public final class TableFile {
     }
 
     private boolean hasColumn(Field field, List<String> cells) {
-        return Headings.hasHeading(field, applyRenames(cells)) || isAnswered(field, cells);
+        return Headings.hasHeading(field, applyRenames(cells)) || hasUserAssignedColumn(field, cells);
     }
 
-    private boolean isAnswered(Field field, List<String> cells) {
-        return answers.columns().stream()
+    private boolean hasUserAssignedColumn(Field field, List<String> cells) {
+        return answers.columnRoles().stream()
                 .filter(answer -> answer.role() == field)
                 .anyMatch(answer -> {
                     int index = ColumnLabels.find(cells, answer.label());
@@ -357,12 +360,12 @@ public final class TableFile {
     }
 
     /** Returns whether semicolons separate the fields, as spreadsheets write it in countries with decimal commas. */
-    public boolean hasSemicolons() {
+    public boolean isSemicolonSeparated() {
         return sheet == null && separator == ';';
     }
 
     /** Returns whether commas separate the fields, so that a decimal comma splits an amount. */
-    public boolean hasCommas() {
+    public boolean isCommaSeparated() {
         return sheet == null && separator == ',';
     }
 

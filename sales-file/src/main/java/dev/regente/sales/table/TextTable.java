@@ -61,7 +61,7 @@ final class TextTable implements Table {
             return null;
         }
         number++;
-        limits.checkLine(++records);
+        limits.checkLineCountAndDeadline(++records);
         String plain = stripByteOrderMark(text);
         String mark = number > 1 && plain.length() < text.length() ? "\uFEFF" : "";
         text = stripTrailingHeader(plain);

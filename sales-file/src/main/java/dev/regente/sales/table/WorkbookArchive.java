@@ -132,7 +132,7 @@ final class WorkbookArchive implements Closeable {
             tokenBytes += Math.max(count, 0);
             Limits.check("unpacked", unpacked, limits.unpackedBytes());
             Limits.check("tag", tokenBytes, MAX_TOKEN_BYTES);
-            limits.checkTime();
+            limits.checkDeadline();
             return count;
         }
 

@@ -94,7 +94,7 @@ class ExportsTest {
         String text = "Data;Pago em;Tipo;Valor/2026-03-05;2026-03-05;Venda;100,00/2026-03-06;2026-03-06;Bônus;5,00";
         SalesFile sales = Upload.check(file(text), List.of(answer)).file();
 
-        assertThat(sales.findAnswersWithoutEffect(Answers.NONE.and(List.of(answer))))
+        assertThat(sales.findAnswersWithoutEffect(Answers.NONE.withAdded(List.of(answer))))
                 .hasSize(isNamed ? 1 : 0);
     }
 
@@ -111,13 +111,13 @@ class ExportsTest {
 
     @Test
     void onlyShopWithOneStoreNeedsNoColumnForIt() throws Exception {
-        FileContent content = FileContent.of(file("Produto;Valor/Pão;4,00"), Limits.ofUpload(Duration.ofMinutes(5)));
+        FileContent content = FileContent.of(file("Produto;Valor/Pão;4,00"), Limits.forUpload(Duration.ofMinutes(5)));
         Catalog one = Catalog.of(List.of(new Place("sul", "Praça Sul")), List.of());
 
         FileSummary summary = SalesFile.open(content, ImportOptions.NONE, one)
                 .check(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {}));
 
-        assertThat(summary.stores()).containsOnlyKeys("sul");
+        assertThat(summary.totalsByStore()).containsOnlyKeys("sul");
         assertThatThrownBy(() -> SalesFile.open(content, ImportOptions.NONE, Upload.STORES))
                 .hasMessageContaining("file-store");
     }
@@ -247,6 +247,6 @@ class ExportsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "skip=Tipo", "column=Valor", "column=price=Valor", "once-per", "currency=", "yes"})
     void textThatIsNoAnswerIsRefused(String text) {
-        assertThatThrownBy(() -> Answers.NONE.and(List.of(text))).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Answers.NONE.withAdded(List.of(text))).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -103,7 +103,7 @@ class LimitsTest {
     @Test
     void readingEndsAtItsDeadline() {
         for (byte[] file : List.of(text("valor\n1\n"), row("<c><v>5</v></c>"))) {
-            FileContent content = FileContent.of(file, Limits.ofUpload(Duration.ZERO));
+            FileContent content = FileContent.of(file, Limits.forUpload(Duration.ZERO));
 
             assertThatThrownBy(() -> SalesFile.open(content, Upload.HINTS, Upload.STORES))
                     .hasMessageContaining("file-too-slow");

@@ -124,7 +124,7 @@ class OrderProperties {
                         .coverage(tries -> tries.check(true).percentage(share -> share >= 45));
 
                 assertThat(recorded(before))
-                        .isEqualByComparingTo(before.summary().all().total());
+                        .isEqualByComparingTo(before.summary().overallTotals().total());
                 return;
             }
             answers = and(answers, offered.get(Math.floorMod(pick, offered.size())));
@@ -140,13 +140,15 @@ class OrderProperties {
             ImportQuestion.Choice choice,
             String answer)
             throws IOException {
-        BigDecimal after =
-                Upload.check(file, and(answers, answer)).summary().all().total();
-        BigDecimal now = before.summary().all().total();
+        BigDecimal after = Upload.check(file, and(answers, answer))
+                .summary()
+                .overallTotals()
+                .total();
+        BigDecimal now = before.summary().overallTotals().total();
         String what = answer + " after " + answers + " for\n" + new String(file, UTF_8);
         if (question.kind() != ImportQuestion.Kind.VALUES) {
             assertThat(after).as(what).isEqualByComparingTo(choice.sum());
-        } else if (before.summary().badCount() == 0 && !answer.startsWith("return=")) {
+        } else if (before.summary().badLineCount() == 0 && !answer.startsWith("return=")) {
             assertThat(after)
                     .as(what)
                     .isEqualByComparingTo(answer.startsWith("skip=") ? now.subtract(choice.sum()) : now);
@@ -162,7 +164,7 @@ class OrderProperties {
         if (upload.offeredAnswers().contains("once-per=Order ID")) {
             upload = Upload.check(file, and(answers, "once-per=Order ID"));
         }
-        assertThat(upload.summary().bad()).as(new String(file, UTF_8)).isEmpty();
+        assertThat(upload.summary().badLines()).as(new String(file, UTF_8)).isEmpty();
 
         Statistics.label("a refund is not on the first line")
                 .collect(orders.stream().anyMatch(order -> order.refund() > 0 && order.refundAt() % order.items() > 0))
@@ -195,7 +197,7 @@ class OrderProperties {
             for (String answer : offered) {
                 assertThat(Upload.check(file, and(answers, answer))
                                 .summary()
-                                .all()
+                                .overallTotals()
                                 .total())
                         .isEqualByComparingTo(paid);
             }

@@ -51,7 +51,7 @@ class ReleasedIdsTest {
 
     private static List<String> ids(Export export, List<String> answers) throws Exception {
         Upload upload = Upload.check(export.bytes(), answers);
-        List<String> ids = new ArrayList<>(List.of("import:" + upload.file().id()));
+        List<String> ids = new ArrayList<>(List.of("import:" + upload.file().importId()));
         upload.rows().forEach(row -> ids.add(row.line() + ":" + row.id()));
         return ids;
     }
@@ -64,7 +64,7 @@ class ReleasedIdsTest {
         }
 
         @Override
-        public Optional<String> importedFile(UUID asked) {
+        public Optional<String> findImportedFileName(UUID asked) {
             return asked.equals(id) ? Optional.of("a.csv") : Optional.empty();
         }
 
@@ -76,11 +76,12 @@ class ReleasedIdsTest {
     }
 
     private static List<SaleRow> toRecord(Upload earlier, boolean voided, Upload again) throws Exception {
-        DuplicateFinder duplicates = again.summary().duplicates();
-        Imported servers = new Imported(earlier.file().id(), earlier.rows(), voided);
-        duplicates.compare(servers, again.file(), "a.csv", again.summary().stores(), false);
+        DuplicateFinder duplicates = again.summary().duplicateFinder();
+        Imported servers = new Imported(earlier.file().importId(), earlier.rows(), voided);
+        duplicates.compareWithRecordedSales(
+                servers, again.file(), "a.csv", again.summary().totalsByStore(), false);
         return again.rows().stream()
-                .flatMap(row -> duplicates.toRecord(row, true).stream())
+                .flatMap(row -> duplicates.selectSaleToRecord(row, true).stream())
                 .toList();
     }
 
@@ -90,7 +91,7 @@ class ReleasedIdsTest {
 
         assertThat(toRecord(Upload.check(NET_AND_GROSS, List.of(Answers.GUESS)), false, again))
                 .isEmpty();
-        assertThat(again.summary().duplicates().changedCount()).isEqualTo(2);
+        assertThat(again.summary().duplicateFinder().changedCount()).isEqualTo(2);
     }
 
     @Test
@@ -100,7 +101,7 @@ class ReleasedIdsTest {
 
         assertThat(toRecord(Upload.check(file, List.of(Answers.GUESS)), false, again))
                 .isEmpty();
-        assertThat(again.summary().duplicates().changedCount()).isEqualTo(1);
+        assertThat(again.summary().duplicateFinder().changedCount()).isEqualTo(1);
     }
 
     @Test
@@ -111,9 +112,9 @@ class ReleasedIdsTest {
         List<SaleRow> rows = toRecord(wrong, true, again);
 
         assertThat(rows).extracting(SaleRow::amount).containsExactly("100.00", "200.00");
-        assertThat(rows).noneMatch(row -> SalesFile.isGenerated(row.id()));
-        assertThat(again.summary().duplicates().importId(again.file()))
-                .isNotEqualTo(wrong.file().id());
+        assertThat(rows).noneMatch(row -> SalesFile.isGeneratedId(row.id()));
+        assertThat(again.summary().duplicateFinder().chooseImportId(again.file()))
+                .isNotEqualTo(wrong.file().importId());
     }
 
     /** The page of release 0.3 renamed columns, and so did users in their files. That gave other ids. */

@@ -130,7 +130,7 @@ class SalesFileFuzz {
                     .reduce(BigDecimal.ZERO, BigDecimal::add);
             assertThat(sum)
                     .as("what is recorded is what was shown")
-                    .isEqualByComparingTo(upload.summary().all().total());
+                    .isEqualByComparingTo(upload.summary().overallTotals().total());
         } catch (UnusableFile e) {
             assertThat(e.reason()).isNotIn("file-too-slow", "file-no-column");
         }

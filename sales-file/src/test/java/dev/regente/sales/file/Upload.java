@@ -23,12 +23,13 @@ record Upload(SalesFile file, FileSummary summary) {
     static final ImportOptions HINTS = new ImportOptions(null, null, null, "centro", null);
 
     static Upload check(byte[] bytes, List<String> answers) throws IOException {
-        return check(bytes, HINTS.with(Answers.NONE.and(answers)));
+        return check(bytes, HINTS.withAnswers(Answers.NONE.withAdded(answers)));
     }
 
     /** The deadline only ends a test that hangs. */
     static Upload check(byte[] bytes, ImportOptions options) throws IOException {
-        SalesFile file = SalesFile.open(FileContent.of(bytes, Limits.ofUpload(Duration.ofMinutes(5))), options, STORES);
+        SalesFile file =
+                SalesFile.open(FileContent.of(bytes, Limits.forUpload(Duration.ofMinutes(5))), options, STORES);
         return new Upload(file, file.check(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {})));
     }
 
@@ -44,15 +45,17 @@ record Upload(SalesFile file, FileSummary summary) {
     }
 
     String result() {
-        if (!summary.bad().isEmpty()) {
-            return "line " + summary.bad().get(0).line() + " "
-                    + summary.bad().get(0).reason();
+        if (!summary.badLines().isEmpty()) {
+            return "line " + summary.badLines().get(0).line() + " "
+                    + summary.badLines().get(0).reason();
         }
         if (!file.questions().isEmpty()) {
             ImportQuestion first = file.questions().get(0);
-            return ((first.stops() ? "asks " : "mentions ") + first.kind().word() + " " + first.column()).strip();
+            return ((first.stops() ? "asks " : "mentions ") + first.kind().lowerCaseName() + " " + first.column())
+                    .strip();
         }
-        return summary.all().count() + " sales, " + summary.all().total();
+        return summary.overallTotals().count() + " sales, "
+                + summary.overallTotals().total();
     }
 
     List<String> offeredAnswers() {

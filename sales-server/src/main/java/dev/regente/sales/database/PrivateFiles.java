@@ -33,7 +33,7 @@ public final class PrivateFiles {
      * server could not open a file that an administrator wrote. Does not follow symbolic links, because that less
      * privileged account may have created them.
      */
-    public static void giveToOwnerOfDirectory(Path file) throws IOException {
+    public static void copyOwnerFromParent(Path file) throws IOException {
         UserPrincipal owner = Files.getOwner(file.toAbsolutePath().getParent());
         FileOwnerAttributeView view =
                 Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS);

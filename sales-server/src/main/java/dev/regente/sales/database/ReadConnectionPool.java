@@ -19,7 +19,7 @@ final class ReadConnectionPool {
     /** Opens the connections. Call it only when none is open. */
     void open(Path file) throws SQLException {
         for (int i = 0; i < COUNT; i++) {
-            idle.add(new Statements(StateFile.connect(file, true)));
+            idle.add(new Statements(DatabaseFile.connect(file, true)));
         }
     }
 

@@ -30,7 +30,7 @@ public interface SalesData extends AutoCloseable {
     /**
      * Returns the index of the last log entry whose effects are visible to {@link #read}, as far as this node knows.
      */
-    long applied();
+    long appliedIndex();
 
     /** Closes all connections. Call it when no thread reads any more. */
     @Override

@@ -33,7 +33,7 @@ import java.util.function.Function;
  * {@code OFF} would not be enough, as a power failure could then corrupt the file. Before compacting the log, call
  * {@link #makeDurable}, and compact no further than the index that it returns.
  *
- * <p>{@link #apply}, {@link #applyWithoutCommit}, {@link #commit} and {@link #install} must be called from a single
+ * <p>{@link #apply}, {@link #applyWithoutCommit}, {@link #commit} and {@link #installSnapshot} must be called from a single
  * thread. {@link #read} is thread-safe, and blocks while all read connections are in use. All throw
  * {@link DatabaseException} when the database fails, and the open transaction is then rolled back.
  */
@@ -78,14 +78,14 @@ public final class SalesDatabase implements SalesData {
     }
 
     private void open() throws SQLException {
-        writer = StateFile.connect(file, false);
+        writer = DatabaseFile.connect(file, false);
         statements = new Statements(writer);
         state = new SqlState(statements);
         machine = new SalesMachine(state);
-        StateFile.prepare(file, node, statements);
-        committed = StateFile.readPosition(statements);
+        DatabaseFile.prepare(file, node, statements);
+        committed = DatabaseFile.readPosition(statements);
         decided = committed;
-        installed = StateFile.readInstalledPosition(statements);
+        installed = DatabaseFile.readInstalledPosition(statements);
         writer.commit();
         readers.open(file);
     }
@@ -199,7 +199,7 @@ public final class SalesDatabase implements SalesData {
     }
 
     @Override
-    public long applied() {
+    public long appliedIndex() {
         return committed.index();
     }
 
@@ -244,7 +244,7 @@ public final class SalesDatabase implements SalesData {
      * @return the applied index that is durable now: the replicated log may be truncated up to it
      */
     public long makeDurable() {
-        long index = applied();
+        long index = appliedIndex();
         Path wal = file.resolveSibling(file.getFileName() + "-wal");
         try (FileChannel channel = FileChannel.open(wal, StandardOpenOption.WRITE)) {
             channel.force(false);
@@ -273,18 +273,18 @@ public final class SalesDatabase implements SalesData {
      * @return the log position of the copy
      */
     public Position copyTo(Path target) {
-        return StateCopy.create(file, target);
+        return DatabaseCopies.create(file, target);
     }
 
     /**
-     * Replaces the database with a snapshot prepared by {@link StateCopy#assignToNode}, in one atomic rename. Must be
+     * Replaces the database with a snapshot prepared by {@link DatabaseCopies#assignToNode}, in one atomic rename. Must be
      * called on the thread that calls {@link #apply}. Readers wait meanwhile.
      *
      * @return false if the snapshot is not newer than the database or a reader takes too long; nothing is changed in
      *     that case
      */
-    public boolean install(Path copy) {
-        if (StateCopy.readPosition(copy).index() <= applied()) {
+    public boolean installSnapshot(Path copy) {
+        if (DatabaseCopies.readPosition(copy).index() <= appliedIndex()) {
             return false;
         }
         try {
@@ -317,7 +317,7 @@ public final class SalesDatabase implements SalesData {
     }
 
     /** Keeps the file from growing, as on a full disk. For tests. */
-    void limitPages() {
+    void limitFileSize() {
         statements.queryFirst("PRAGMA max_page_count = 1", row -> row.getInt(1));
     }
 

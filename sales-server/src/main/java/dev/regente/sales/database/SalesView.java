@@ -194,7 +194,7 @@ public class SalesView {
      * Returns whether any sale of a voided import was imported again afterwards, with the same date, store, seller,
      * amount and product.
      */
-    public boolean isRecordedAgain(String id, Sale.Voiding voided) {
+    public boolean wasImportedAgain(String id, Sale.Voiding voided) {
         String content = "SELECT date, store, seller, sales.cents, product FROM sales"
                 + " JOIN import_parts ON seq BETWEEN first_seq AND last_seq ";
         return statements.hasRows(
@@ -251,29 +251,29 @@ public class SalesView {
     // ---- totals
 
     /** Returns the total of one seller, store or chain. */
-    public Total total(Scope scope, String id, Period period) {
-        return sum(scope.kind, period, scope == Scope.CHAIN ? IN_CHAIN : " AND t.id = ?", id);
+    public Total sumSales(Scope scope, String id, Period period) {
+        return sumRunningTotals(scope.kind, period, scope == Scope.CHAIN ? IN_CHAIN : " AND t.id = ?", id);
     }
 
     /** Returns the total of all chains. */
-    public Total networkTotal(Period period) {
-        return total(Scope.NETWORK, "", period);
+    public Total sumAllSales(Period period) {
+        return sumSales(Scope.NETWORK, "", period);
     }
 
     /** Returns all sellers with a sale in the period, the largest sum first, equal sums by name. */
-    public List<RankingRow> sellers(Period period) {
+    public List<RankingRow> rankSellers(Period period) {
         return rankByTotals(RunningTotals.SELLER, period, "JOIN users n ON n.cpf = t.id", "t.id, n.name");
     }
 
-    /** Like {@link #sellers(Period)}, but only with the sales of one store or chain. */
-    public List<RankingRow> sellers(Scope scope, String id, Period period) {
+    /** Like {@link #rankSellers(Period)}, but only with the sales of one store or chain. */
+    public List<RankingRow> rankSellers(Scope scope, String id, Period period) {
         return scope == Scope.NETWORK
-                ? sellers(period)
+                ? rankSellers(period)
                 : rankSales("seller, users.name", ", users WHERE users.cpf = seller", scope, id, period, "");
     }
 
     /** Returns all stores with a sale in the period, the largest sum first, equal sums by name. */
-    public List<RankingRow> stores(Period period) {
+    public List<RankingRow> rankStores(Period period) {
         return rankByTotals(RunningTotals.STORE, period, "JOIN stores n ON n.id = t.id", "t.id, n.name");
     }
 
@@ -287,7 +287,7 @@ public class SalesView {
     }
 
     /** Returns the totals by day or by month, in order. Days and months without a sale are left out. */
-    public List<PeriodTotal> spans(Scope scope, String id, Period period, boolean byMonth) {
+    public List<PeriodTotal> sumByDayOrMonth(Scope scope, String id, Period period, boolean byMonth) {
         String kind = byMonth ? RunningTotals.toMonthlyKind(scope.kind) : scope.kind;
         int length = byMonth ? 7 : 10;
         return statements.queryAll(
@@ -329,7 +329,7 @@ public class SalesView {
      * scan, the query finds the days and months through the totals of the whole business, which have a row for every
      * day and month with sales.
      */
-    private Total sum(String kind, Period period, String condition, String id) {
+    private Total sumRunningTotals(String kind, Period period, String condition, String id) {
         long count = 0;
         long cents = 0;
         for (RunningTotals.SpanRange spans : RunningTotals.splitIntoRanges(kind, period)) {
@@ -412,7 +412,7 @@ public class SalesView {
     // ---- lists
 
     /** Returns at most {@code limit} sales, the latest date first, and within a day the last recorded first. */
-    public List<ListedSale> list(SaleFilter filter, int limit) {
+    public List<ListedSale> listSales(SaleFilter filter, int limit) {
         StringBuilder sql = new StringBuilder(SALE + "WHERE date BETWEEN ? AND ?");
         List<Object> values = new ArrayList<>();
         values.add(filter.period().from().toString());

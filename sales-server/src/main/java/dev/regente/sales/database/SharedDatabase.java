@@ -145,7 +145,7 @@ public final class SharedDatabase implements SalesData {
         List<String> columns = statements.queryAll(
                 "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass('sales') AND NOT attisdropped",
                 row -> row.getString(1));
-        SchemaAdditions.add(statements, columns, "TEXT COLLATE \"C\"", "BIGINT");
+        SchemaAdditions.addMissing(statements, columns, "TEXT COLLATE \"C\"", "BIGINT");
     }
 
     /**
@@ -262,7 +262,7 @@ public final class SharedDatabase implements SalesData {
     }
 
     @Override
-    public long applied() {
+    public long appliedIndex() {
         return applied;
     }
 

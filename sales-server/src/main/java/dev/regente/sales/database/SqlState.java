@@ -256,7 +256,7 @@ final class SqlState extends SalesView implements SalesState {
     }
 
     @Override
-    public void clearFailures(Cpf cpf) {
+    public void clearLoginFailures(Cpf cpf) {
         statements.run("DELETE FROM login_failures WHERE cpf = ?", cpf.digits());
     }
 

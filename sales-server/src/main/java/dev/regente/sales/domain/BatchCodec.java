@@ -70,8 +70,8 @@ final class BatchCodec {
             }
             sales.add(new Sale(
                     toText(fields.get(0)),
-                    get(sellers, fields.get(1)),
-                    get(stores, fields.get(2)),
+                    getByIndex(sellers, fields.get(1)),
+                    getByIndex(stores, fields.get(2)),
                     new Cents(toNumber(fields.get(3))),
                     LocalDate.ofEpochDay(toNumber(fields.get(4))),
                     toNumber(fields.get(5)) != 0,
@@ -92,7 +92,7 @@ final class BatchCodec {
                         : Optional.empty());
     }
 
-    private static <T> T get(List<T> list, Value index) {
+    private static <T> T getByIndex(List<T> list, Value index) {
         long number = toNumber(index);
         if (number < 0 || number >= list.size()) {
             throw new IllegalArgumentException(

@@ -109,10 +109,10 @@ public sealed interface Command {
     /** Voids a sale. */
     record VoidSale(String sale, Sale.Voiding by) implements Command {}
 
-    /** Voids up to {@link SalesImports#STEP} further sales of an import. */
+    /** Voids up to {@link ImportVoidingRules#STEP} further sales of an import. */
     record VoidImport(String source, Sale.Voiding by) implements Command {}
 
-    /** Restores up to {@link SalesImports#STEP} further sales of a voided import. */
+    /** Restores up to {@link ImportVoidingRules#STEP} further sales of a voided import. */
     record RestoreImport(String source, Sale.Voiding by) implements Command {}
 
     record AddChain(Chain chain, Cpf by, long atMillis) implements Command {}

@@ -29,7 +29,8 @@ public final class DemoData {
     /** Returns whether this is the published login of a sample user. */
     public static boolean isSampleLogin(Cpf cpf, String password) {
         return password.equals(PASSWORD)
-                && seed("").users().stream().anyMatch(user -> user.cpf().equals(cpf));
+                && createFixedDateSeed("").users().stream()
+                        .anyMatch(user -> user.cpf().equals(cpf));
     }
 
     /**
@@ -39,7 +40,7 @@ public final class DemoData {
      * @param passwordHash the hash of {@link #PASSWORD}, for all users
      */
     public static Command.Seed createSeed(String passwordHash, LocalDate today) {
-        Command.Seed fixed = seed(passwordHash);
+        Command.Seed fixed = createFixedDateSeed(passwordHash);
         List<Sale> sales = new ArrayList<>();
         for (Sale sale : fixed.sales()) {
             LocalDate date = today.minusDays(DAYS_AGO.get(sales.size()));
@@ -53,7 +54,7 @@ public final class DemoData {
      *
      * @param passwordHash the hash of {@link #PASSWORD}, for all users
      */
-    public static Command.Seed seed(String passwordHash) {
+    public static Command.Seed createFixedDateSeed(String passwordHash) {
         return new Command.Seed(
                 List.of(
                         new User(JOAO, "João", 1990, Role.SELLER, passwordHash),

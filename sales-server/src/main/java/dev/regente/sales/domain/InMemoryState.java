@@ -155,7 +155,7 @@ public final class InMemoryState implements SalesState {
     }
 
     @Override
-    public void clearFailures(Cpf cpf) {
+    public void clearLoginFailures(Cpf cpf) {
         failures.remove(cpf);
     }
 

@@ -43,7 +43,7 @@ public final class InputValidation {
     }
 
     /** Checks an optional text: up to {@code max} characters after stripping, no control characters. */
-    public static String checkOptional(String field, String text, int max) {
+    public static String checkOptionalText(String field, String text, int max) {
         return text.isBlank() ? "" : checkText(field, text, max);
     }
 

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 record SaleRules(SalesState state) {
     private static final int MAX_FAULTS = 100;
 
-    Decision record(Command.RecordSale command) {
+    Decision recordSale(Command.RecordSale command) {
         Sale sale = command.sale();
         Optional<Declined> refusal = checkAccountOpen(sale.seller())
                 .or(() -> checkSale(sale, command.today()))
@@ -180,7 +180,7 @@ record SaleRules(SalesState state) {
     private Decision finishBatch(long index, Command.RecordBatch command, List<Sale> newSales) {
         int repeated = command.sales().size() - newSales.size();
         state.add(new SalesState.Batch(command.id(), command.contentHash(), newSales.size(), repeated));
-        command.source().ifPresent(source -> SalesImports.addSales(state, command, source, newSales));
+        command.source().ifPresent(source -> ImportVoidingRules.addSales(state, command, source, newSales));
         state.appendAudit(new SalesState.Audit(
                 index, "import-batch", command.id(), command.by().digits(), "", command.atMillis()));
         return new Decision.BatchRecorded(command.id(), newSales.size(), repeated, false);

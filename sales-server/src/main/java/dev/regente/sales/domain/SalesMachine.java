@@ -27,13 +27,13 @@ public final class SalesMachine {
 
     private final SalesState state;
     private final SaleRules sales;
-    private final SalesImports imports;
+    private final ImportVoidingRules imports;
 
     /** Creates a machine that reads and changes this state. */
     public SalesMachine(SalesState state) {
         this.state = state;
         this.sales = new SaleRules(state);
-        this.imports = new SalesImports(state);
+        this.imports = new ImportVoidingRules(state);
     }
 
     /**
@@ -43,7 +43,7 @@ public final class SalesMachine {
      */
     public Decision apply(long index, Command command) {
         if (command instanceof Command.RecordSale record) {
-            return sales.record(record);
+            return sales.recordSale(record);
         } else if (command instanceof Command.OpenSession open) {
             return openSession(open);
         } else if (command instanceof Command.CloseSession close) {
@@ -54,9 +54,9 @@ public final class SalesMachine {
         } else if (command instanceof Command.RecordBatch batch) {
             return sales.recordBatch(index, batch);
         } else if (command instanceof Command.VoidImport voiding) {
-            return imports.voidNext(index, voiding);
+            return imports.voidNextSales(index, voiding);
         } else if (command instanceof Command.RestoreImport restoring) {
-            return imports.restoreNext(index, restoring);
+            return imports.restoreNextSales(index, restoring);
         } else if (command instanceof Command.NoteFailedLogin failed) {
             return recordFailedLogin(index, failed);
         } else if (command instanceof Command.ChangePassword change) {
@@ -64,7 +64,7 @@ public final class SalesMachine {
         } else if (command instanceof Command.CloseAccount close) {
             return closeAccount(index, close);
         } else if (command instanceof Command.RegisterUser register) {
-            return register(index, register);
+            return registerUser(index, register);
         } else if (command instanceof Command.FirstManager first) {
             return createFirstManager(index, first);
         } else if (command instanceof Command.AddChain add) {
@@ -76,7 +76,7 @@ public final class SalesMachine {
         }
     }
 
-    private Decision register(long index, Command.RegisterUser command) {
+    private Decision registerUser(long index, Command.RegisterUser command) {
         User user = command.user();
         if (user.role() == Role.MANAGER && command.by().filter(state::isManager).isEmpty()) {
             return declineNonManager("create a manager's account");
@@ -124,7 +124,7 @@ public final class SalesMachine {
         if (lockedUntil > command.atMillis()) {
             return new Declined(Reason.LOCKED, "too many wrong passwords; the account is locked for a while");
         }
-        state.clearFailures(session.cpf());
+        state.clearLoginFailures(session.cpf());
         state.put(session);
         state.keepNewestSessions(session.cpf(), MAX_SESSIONS_PER_USER);
         return new Decision.SessionOpened(user.get());
@@ -169,7 +169,7 @@ public final class SalesMachine {
             return declineNonManager("change another user's password");
         }
         state.put(user.get().withPassword(command.passwordHash()));
-        state.clearFailures(command.cpf());
+        state.clearLoginFailures(command.cpf());
         state.closeSessions(command.cpf(), command.keep());
         state.appendAudit(new SalesState.Audit(
                 index, "change-password", command.cpf().digits(), command.by().digits(), "", command.atMillis()));
@@ -192,7 +192,7 @@ public final class SalesMachine {
         }
         User closed = user.get().withPassword(User.CLOSED);
         state.put(closed);
-        state.clearFailures(command.cpf());
+        state.clearLoginFailures(command.cpf());
         state.closeSessions(command.cpf(), Optional.empty());
         String by = command.by().map(Cpf::digits).orElse("");
         state.appendAudit(

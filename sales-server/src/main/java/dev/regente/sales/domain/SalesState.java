@@ -101,7 +101,7 @@ public interface SalesState {
     void put(LoginFailures failures);
 
     /** Resets the count of failed logins to this account, and unlocks it. */
-    void clearFailures(Cpf cpf);
+    void clearLoginFailures(Cpf cpf);
 
     void closeSession(Value.Bytes tokenHash);
 

@@ -78,7 +78,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         RouteTable.Match match = routes.find(method, request.getHttpURI().getPath());
         RouteTable.Endpoint endpoint = match.endpoint();
         Exchange exchange = new Exchange(request, response, slowClients, match);
-        exchange.whenAnswered().whenComplete((all, failure) -> {
+        exchange.whenResponseSent().whenComplete((all, failure) -> {
             metrics.recordRequest(method, match.pattern(), response.getStatus(), System.nanoTime() - startNanos);
             if (failure != null) {
                 callback.failed(failure);
@@ -102,10 +102,10 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         try {
             if (filter.test(exchange)) {
                 if (endpoint.maxBytes() > Exchange.MAX_BODY_BYTES) {
-                    exchange.requireSession();
+                    exchange.requireSessionTokenHash();
                 }
                 if (request.getLength() > endpoint.maxBytes()) {
-                    throw rejectTooLarge(exchange, endpoint);
+                    throw createTooLargeProblem(exchange, endpoint);
                 }
                 readBody(exchange, request, endpoint);
             }
@@ -150,7 +150,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     // ---- the body
 
     /** Creates the error for a body that is too large, and closes the connection after the response. */
-    private static Problem rejectTooLarge(Exchange exchange, RouteTable.Endpoint endpoint) {
+    private static Problem createTooLargeProblem(Exchange exchange, RouteTable.Endpoint endpoint) {
         exchange.setHeader("Connection", "close");
         return Problem.of(413, "too-large", "the request body may have at most " + endpoint.maxBytes() + " bytes");
     }
@@ -160,7 +160,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         long expectedBytes = request.getLength() < 0 ? endpoint.maxBytes() : request.getLength();
         new BodyReader(request, expectedBytes, endpoint.maxBytes(), bytes, whole -> {
                     if (bytes.size() > endpoint.maxBytes()) {
-                        sendProblem(exchange, rejectTooLarge(exchange, endpoint));
+                        sendProblem(exchange, createTooLargeProblem(exchange, endpoint));
                     } else if (whole) {
                         exchange.setBody(bytes.toByteArray());
                         dispatch(exchange, endpoint);
@@ -228,7 +228,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
                 }
             }
             if (transfer == null) {
-                transfer = slowClients.begin(Exchange.endPoint(request), expectedBytes);
+                transfer = slowClients.beginTransfer(Exchange.getEndPoint(request), expectedBytes);
             }
             request.demand(this);
         }
@@ -278,7 +278,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         if (problem.status() == 401) {
             exchange.setHeader("WWW-Authenticate", "Bearer");
         }
-        exchange.answer(problem.status(), Problem.TYPE, Json.toBytes(problem.toJson()));
+        exchange.sendResponse(problem.status(), Problem.TYPE, Json.toBytes(problem.toJson()));
     }
 
     private static Problem toProblem(Exchange exchange, Throwable cause) {
@@ -291,11 +291,11 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         } else if (cause instanceof RejectedExecutionException) {
             return Problem.unknownOutcome(503, "busy", "this node is overloaded or shutting down; try another node");
         } else if (cause instanceof DatabaseException) {
-            LOG.error("{} {}: {}", exchange.method(), exchange.pattern(), cause.getMessage());
+            LOG.error("{} {}: {}", exchange.method(), exchange.routePattern(), cause.getMessage());
             return Problem.unknownOutcome(
                     503, "database", "this node's database failed; try another node, and see this node's log");
         }
-        LOG.error("{} {} failed", exchange.method(), exchange.pattern(), cause);
+        LOG.error("{} {} failed", exchange.method(), exchange.routePattern(), cause);
         return Problem.unknownOutcome(500, "internal", "internal server error; see the server's log");
     }
 }

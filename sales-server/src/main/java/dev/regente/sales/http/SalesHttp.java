@@ -160,8 +160,8 @@ public final class SalesHttp implements AutoCloseable {
             if (pages.handleCors(exchange)) {
                 return false;
             }
-            origins.check(exchange);
-            limiter.count(exchange);
+            origins.rejectForeignOrigin(exchange);
+            limiter.enforceLimits(exchange);
             exchange.setHeader("Cache-Control", "no-store").setHeader("X-Content-Type-Options", "nosniff");
             return true;
         });
@@ -196,18 +196,18 @@ public final class SalesHttp implements AutoCloseable {
         // No SNI check: the certificate was validated for the advertised host, but clients may use other names.
         http.addCustomizer(new SecureRequestCustomizer(false));
         SslConnectionFactory encrypted =
-                new SslConnectionFactory(certificate.get().factory(), HttpVersion.HTTP_1_1.asString());
+                new SslConnectionFactory(certificate.get().sslContextFactory(), HttpVersion.HTTP_1_1.asString());
         return new ConnectionFactory[] {new DetectorConnectionFactory(encrypted), plain};
     }
 
     /** Adds the routes that every node answers itself. */
     private void addNodeRoutes(RouteTable routes) {
-        routes.addQuickGet("/api/openapi.json", node::serveOpenApi)
-                .addQuickGet("/api/cluster", node::serveClusterStatus)
-                .addQuickGet("/health/live", node::serveLiveness)
-                .addQuickGet("/health/ready", node::serveReadiness)
-                .addQuickGet("/metrics", node::serveMetrics)
-                .addGet("/api/events", events::listen);
+        routes.addNonBlockingGet("/api/openapi.json", node::serveOpenApi)
+                .addNonBlockingGet("/api/cluster", node::serveClusterStatus)
+                .addNonBlockingGet("/health/live", node::serveLiveness)
+                .addNonBlockingGet("/health/ready", node::serveReadiness)
+                .addNonBlockingGet("/metrics", node::serveMetrics)
+                .addGet("/api/events", events::serveEventStream);
     }
 
     private static void addAccountRoutes(
@@ -234,10 +234,10 @@ public final class SalesHttp implements AutoCloseable {
         BatchRoutes batches = new BatchRoutes(services, api);
         ListRoutes lists = new ListRoutes(api, services.database(), workers);
         ReportRoutes reports = new ReportRoutes(api);
-        routes.addQuickPost("/api/sales", routing.routeIdempotentToCoordinator(sales::record))
+        routes.addNonBlockingPost("/api/sales", routing.routeIdempotentToCoordinator(sales::recordSale))
                 .addPost("/api/sales/{id}/void", routing.routeToCoordinator(sales::voidSale))
-                .addPost("/api/batches", routing.routeIdempotentToCoordinator(batches::record))
-                .addFilePost(
+                .addPost("/api/batches", routing.routeIdempotentToCoordinator(batches::recordBatch))
+                .addUploadPost(
                         "/api/import-preview",
                         ImportRoutes.MAX_FILE_BYTES,
                         routing.routeUpload(new ImportRoutes(services, api, workers)::preview))
@@ -247,8 +247,8 @@ public final class SalesHttp implements AutoCloseable {
                 .addPost("/api/stores", routing.routeToCoordinator(catalog::addStore))
                 .addGet("/api/sales", routing.routeRead(lists::listSales))
                 .addGet("/api/sales.csv", routing.routeRead(lists::exportCsv))
-                .addGet("/api/sales/{id}", routing.routeRead(sales::find))
-                .addGet("/api/batches/{id}", routing.routeRead(batches::find))
+                .addGet("/api/sales/{id}", routing.routeRead(sales::findSale))
+                .addGet("/api/batches/{id}", routing.routeRead(batches::findBatch))
                 .addGet("/api/imports", routing.routeRead(batches::listImports))
                 .addGet("/api/imports/{id}", routing.routeRead(batches::findImport))
                 .addGet("/api/audit", routing.routeRead(lists::listAudit))

@@ -247,7 +247,7 @@ final class Applier {
                 step = steps.next();
             }
             if (step.request() != 0) {
-                report(step.request(), outcome);
+                reportOutcome(step.request(), outcome);
             }
         });
         entries.forEach(step -> pending.remove());
@@ -261,7 +261,7 @@ final class Applier {
                 .sum();
     }
 
-    private void report(long request, SalesDatabase.Outcome outcome) {
+    private void reportOutcome(long request, SalesDatabase.Outcome outcome) {
         if (canReportEarly(outcome)) {
             onApplied.accept(request, outcome);
         } else {
@@ -317,7 +317,7 @@ final class Applier {
             LOG.info(
                     "The database is no longer locked after {} s, and has applied the log up to entry {}",
                     TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - blockedSinceNanos),
-                    database.applied());
+                    database.appliedIndex());
         }
     }
 

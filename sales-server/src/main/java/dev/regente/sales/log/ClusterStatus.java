@@ -72,12 +72,12 @@ public record ClusterStatus(
     }
 
     /** Returns this node's advertised HTTP address. */
-    public Optional<URI> ownHttp() {
+    public Optional<URI> ownHttpAddress() {
         return findNode(self).flatMap(Node::http);
     }
 
     /** Returns the leader's HTTP address, if the leader is another node and its address is known. */
-    public Optional<URI> leaderHttp() {
+    public Optional<URI> leaderHttpAddress() {
         return leader.filter(id -> !id.equals(self)).flatMap(this::findNode).flatMap(Node::http);
     }
 }

@@ -7,11 +7,11 @@ import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.MemberChanges;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaKernel;
 import dev.regente.sales.replica.ReplicaLog;
 import dev.regente.sales.replica.ReplicaMessage;
 import dev.regente.sales.replica.ReplicaNotice;
+import dev.regente.sales.replica.ReplicaRequest;
 import java.time.Duration;
 import java.util.List;
 
@@ -26,16 +26,16 @@ public final class ReplicaWiring {
      * Creates the attachment that runs a replica next to an election. The election must be built with
      * {@code asksBeforeHandOff}, so that the replica can prepare each leadership transfer.
      */
-    public static Attachment<ReplicaMessage> attachment(ReplicaKernel replica) {
+    public static Attachment<ReplicaMessage> createAttachment(ReplicaKernel replica) {
         return Attachment.of("replica", replica, new ReplicaCodec())
                 .keepsAll(ReplicaLog.STORE, ReplicaKernel::replacesEarlierRecords)
                 .fromElection(ReplicaWiring::toReplicaRequests)
                 .toElection(ReplicaWiring::toElectionRequests)
-                .whenReturnedFromCopy(ReplicaAsk.RestoredFromCopy::new)
+                .whenReturnedFromCopy(ReplicaRequest.RestoredFromCopy::new)
                 .followsMembers(new MemberChanges() {
                     @Override
                     public List<Ask> changed(Roster members, boolean isFirstDisk) {
-                        return List.of(new ReplicaAsk.Members(members, isFirstDisk));
+                        return List.of(new ReplicaRequest.Members(members, isFirstDisk));
                     }
 
                     @Override
@@ -48,11 +48,12 @@ public final class ReplicaWiring {
     /** Converts an event of the election to requests for the replica. */
     public static List<Ask> toReplicaRequests(ElectionEvent event) {
         return switch (event.kind()) {
-            case ELECTED -> List.of(new ReplicaAsk.Lead(event.term()));
-            case REVOKED -> List.of(new ReplicaAsk.EndLead(event.term()));
-            case HAND_OFF_WANTED -> List.of(new ReplicaAsk.PrepareHandOff(event.node()));
+            case ELECTED -> List.of(new ReplicaRequest.Lead(event.term()));
+            case REVOKED -> List.of(new ReplicaRequest.EndLead(event.term()));
+            case HAND_OFF_WANTED -> List.of(new ReplicaRequest.PrepareHandOff(event.node()));
             // A completed transfer has already ended the leadership, so there is nothing to cancel.
-            case HAND_OFF_ENDED -> event.reason().equals("done") ? List.of() : List.of(new ReplicaAsk.CancelHandOff());
+            case HAND_OFF_ENDED ->
+                event.reason().equals("done") ? List.of() : List.of(new ReplicaRequest.CancelHandOff());
             default -> List.of();
         };
     }

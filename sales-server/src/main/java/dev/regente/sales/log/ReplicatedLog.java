@@ -14,11 +14,11 @@ import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.replica.Position;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaKernel;
 import dev.regente.sales.replica.ReplicaMessage;
 import dev.regente.sales.replica.ReplicaNotice;
+import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sales.replica.VotingStatus;
 import java.net.URI;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ import java.util.function.Consumer;
  * <p>A new coordinator starts to serve once the empty entry that opens its term is applied, because its database then
  * contains everything that was ever acknowledged. It stops when the replica reports that its leadership has ended.
  */
-public class ReplicatedLog extends NodeLog {
+public class ReplicatedLog extends AbstractSalesLog {
     private static final QueuedLog LOG = QueuedLog.of(ReplicatedLog.class).onAllThreads();
     private static final long CHECK_MILLIS = 250;
     private static final long ADMISSION_RETRY_MILLIS = 20;
@@ -74,10 +74,10 @@ public class ReplicatedLog extends NodeLog {
     private final boolean knownDisk;
     private final Consumer<String> onFailure;
     private final Attachment<ReplicaMessage> replica;
-    private final ReplicaRequests<Decision> requests;
+    private final PendingRequests<Decision> requests;
     private final Applier applier;
     private final SnapshotTransfer snapshots;
-    private final Freshness freshness = new Freshness();
+    private final FreshnessTracker freshness = new FreshnessTracker();
     private final Path directory;
     private final long indexAtStart;
     private final ScheduledExecutorService scheduler;
@@ -123,18 +123,18 @@ public class ReplicatedLog extends NodeLog {
         this.directory = directory;
         this.knownDisk = knownDisk;
         this.onFailure = onFailure;
-        this.lastIndex = database.applied();
+        this.lastIndex = database.appliedIndex();
         this.indexAtStart = lastIndex;
-        this.replica = ReplicaWiring.attachment(new ReplicaKernel(
+        this.replica = ReplicaWiring.createAttachment(new ReplicaKernel(
                         config.roster(),
                         self,
                         settings.replica(),
-                        database.applied(),
+                        database.appliedIndex(),
                         database.installedSnapshotPosition(),
                         knownDisk ? VotingStatus.LEARNS : VotingStatus.WAITS))
                 .tap(this::handleOnEventLoop)
-                .listener(this::onReplica);
-        this.requests = new ReplicaRequests<>(request -> sendToKernel(replica, request));
+                .listener(this::onReplicaNotice);
+        this.requests = new PendingRequests<>(request -> sendToKernel(replica, request));
         this.snapshots = new SnapshotTransfer(
                 database,
                 directory,
@@ -169,14 +169,17 @@ public class ReplicatedLog extends NodeLog {
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the executor
     public void onElectionStarted() {
         scheduler.scheduleWithFixedDelay(
-                Threads.withFailureReporting(this::checkRequests), CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                Threads.withFailureReporting(this::expireRequestsAndReportLogEnd),
+                CHECK_MILLIS,
+                CHECK_MILLIS,
+                TimeUnit.MILLISECONDS);
         if (!knownDisk) {
             scheduler.execute(Threads.withFailureReporting(this::pollForAdmission));
         }
     }
 
     /** Fails requests that have waited too long, and reports this node's last log index to the other nodes. */
-    private void checkRequests() {
+    private void expireRequestsAndReportLogEnd() {
         requests.failExpiredRequests();
         long last = lastIndex;
         if (last != reportedIndex && reportLogEnd(last)) {
@@ -190,7 +193,7 @@ public class ReplicatedLog extends NodeLog {
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the executor
     private void pollForAdmission() {
-        if (mayBeUnadmitted(election().explain())) {
+        if (mayStillAwaitAdmission(election().explain())) {
             try {
                 scheduler.schedule(
                         Threads.withFailureReporting(this::pollForAdmission),
@@ -200,7 +203,7 @@ public class ReplicatedLog extends NodeLog {
                 LOG.debug("The log was closed before the election admitted this node");
             }
         } else {
-            sendToKernel(replica, ReplicaAsk.Admitted::new);
+            sendToKernel(replica, ReplicaRequest.Admitted::new);
         }
     }
 
@@ -209,7 +212,7 @@ public class ReplicatedLog extends NodeLog {
      * is unknown and the result is true. That is the safe choice, because sales can be lost if a node with a new data
      * directory votes too early.
      */
-    static boolean mayBeUnadmitted(Explanation state) {
+    static boolean mayStillAwaitAdmission(Explanation state) {
         return state.key().equals(Explanation.DOES_NOT_ANSWER)
                 || state.key().equals(Explanation.HALTED)
                 || state.detail(Explanation.NON_VOTING).isPresent();
@@ -241,7 +244,9 @@ public class ReplicatedLog extends NodeLog {
 
     @Override
     OptionalLong lastIndex(NodeId node) {
-        return node.equals(self) ? OptionalLong.of(Math.max(lastIndex, database.applied())) : reportedLastIndex(node);
+        return node.equals(self)
+                ? OptionalLong.of(Math.max(lastIndex, database.appliedIndex()))
+                : reportedLastIndex(node);
     }
 
     @Override
@@ -278,7 +283,7 @@ public class ReplicatedLog extends NodeLog {
 
     /**
      * Handles frequent, non-blocking notices directly on the election's event loop, so that a sale wakes as few threads
-     * as possible. Returns false for other notices, which reach {@link #onReplica} on the listener thread.
+     * as possible. Returns false for other notices, which reach {@link #onReplicaNotice} on the listener thread.
      */
     private boolean handleOnEventLoop(Notice notice) {
         boolean passedOn = notice instanceof ReplicaNotice.Committed
@@ -286,12 +291,12 @@ public class ReplicatedLog extends NodeLog {
                 || notice instanceof ReplicaNotice.Serving
                 || notice instanceof ReplicaNotice.LeaderHeard;
         if (passedOn) {
-            onReplica(notice);
+            onReplicaNotice(notice);
         }
         return passedOn;
     }
 
-    void onReplica(Notice notice) {
+    void onReplicaNotice(Notice notice) {
         if (notice instanceof ReplicaNotice.Committed committed) {
             lastIndex = Math.max(lastIndex, committed.index());
             applier.submit(
@@ -318,8 +323,8 @@ public class ReplicatedLog extends NodeLog {
         } else if (notice instanceof ReplicaNotice.Contradicted contradicted) {
             reportConflict(contradicted);
         } else if (notice instanceof ReplicaNotice.LeaderHeard heard) {
-            lastIndex = Math.max(heard.last(), database.applied());
-            freshness.onLeaderHeard(heard, database.applied());
+            lastIndex = Math.max(heard.last(), database.appliedIndex());
+            freshness.onLeaderHeard(heard, database.appliedIndex());
         }
     }
 
@@ -341,13 +346,13 @@ public class ReplicatedLog extends NodeLog {
 
     /** Also logs recovery instructions when the election finds that this node's data directory is an outdated copy. */
     @Override
-    public void onElection(ElectionEvent event) {
-        super.onElection(event);
+    public void onElectionEvent(ElectionEvent event) {
+        super.onElectionEvent(event);
         if (event.kind() != ElectionEvent.Kind.EXPLAIN
                 || !event.explanation().key().equals(Explanation.STALE_DISK)) {
             return;
         }
-        long last = Math.max(lastIndex, database.applied());
+        long last = Math.max(lastIndex, database.appliedIndex());
         contradiction =
                 Optional.of("its disk is stale, and it may have acknowledged sales that the other nodes lack (up"
                         + " to entry " + last + "); back up this node before you change anything");
@@ -390,7 +395,7 @@ public class ReplicatedLog extends NodeLog {
             }
             token = newToken;
         }
-        listener.onServingStarted(newToken, database.applied());
+        listener.onServingStarted(newToken, database.appliedIndex());
     }
 
     private void stopServing(ReplicaNotice.NotServing notice) {
@@ -428,15 +433,15 @@ public class ReplicatedLog extends NodeLog {
             bytesAtCompaction = committedBytes;
             entriesSinceCompaction = 0;
             // This is queued behind the committed entries, so that the database has applied them first.
-            applier.runInOrder(
-                    () -> snapshots.makeDurable(upTo -> sendToKernel(replica, () -> new ReplicaAsk.Compact(upTo))));
+            applier.runInOrder(() -> snapshots.syncDatabaseForCompaction(
+                    upTo -> sendToKernel(replica, () -> new ReplicaRequest.Compact(upTo))));
         }
     }
 
     @Override
     void onPeerRestarted(NodeId peer) {
         reportedLastIndex(peer)
-                .ifPresent(end -> sendToKernel(replica, () -> new ReplicaAsk.RemindRestartedPeer(peer, end)));
+                .ifPresent(end -> sendToKernel(replica, () -> new ReplicaRequest.RemindRestartedPeer(peer, end)));
     }
 
     @Override
@@ -454,12 +459,12 @@ public class ReplicatedLog extends NodeLog {
      */
     private void installSnapshot(Path copy) {
         applier.runInOrder(() -> {
-            if (database.install(copy)) {
-                LOG.info("{} installed a snapshot up to log entry {}", self, database.applied());
+            if (database.installSnapshot(copy)) {
+                LOG.info("{} installed a snapshot up to log entry {}", self, database.appliedIndex());
             }
             Position end = database.installedSnapshotPosition();
             if (end.index() > 0) {
-                sendToKernel(replica, () -> new ReplicaAsk.Installed(end));
+                sendToKernel(replica, () -> new ReplicaRequest.Installed(end));
             }
             snapshots.finishDownload();
         });

@@ -39,7 +39,7 @@ public interface SalesLog {
     long secret();
 
     /** Returns whether the given number is the {@link #secret} of another node. */
-    boolean isSecretOfNode(long secret);
+    boolean isPeerSecret(long secret);
 
     /**
      * Returns a message that says how many voters this node can reach, if they are too few to elect a coordinator.

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  * the commands. All commands that are waiting go into one transaction, which commits only if this node's fencing token
  * is still the highest. A command is acknowledged when its transaction has committed.
  */
-public final class SharedLog extends NodeLog {
+public final class SharedLog extends AbstractSalesLog {
     private static final QueuedLog LOG = QueuedLog.of(SharedLog.class).onAllThreads();
     private static final int MAX_WAITING = 10_000;
     private static final int MAX_PER_TRANSACTION = 256;
@@ -74,8 +74,8 @@ public final class SharedLog extends NodeLog {
     }
 
     @Override
-    public void onElection(ElectionEvent event) {
-        super.onElection(event);
+    public void onElectionEvent(ElectionEvent event) {
+        super.onElectionEvent(event);
         if (event.kind() == ElectionEvent.Kind.ELECTED) {
             electedToken = event.term();
         } else if (event.kind() == ElectionEvent.Kind.REVOKED && electedToken == event.term()) {
@@ -121,7 +121,7 @@ public final class SharedLog extends NodeLog {
     /** Returns the database's last index, which is the same for all nodes. */
     @Override
     OptionalLong lastIndex(NodeId node) {
-        return OptionalLong.of(database.applied());
+        return OptionalLong.of(database.appliedIndex());
     }
 
     // ---- the writer
@@ -156,7 +156,7 @@ public final class SharedLog extends NodeLog {
             registeredToken = token;
             refusals = 0;
             lastRefusal = "";
-            listener.onServingStarted(token, database.applied());
+            listener.onServingStarted(token, database.appliedIndex());
         } catch (SharedDatabase.WriteFailed e) {
             String refusal = token + ": " + e.getMessage();
             if (!refusal.equals(lastRefusal)) {

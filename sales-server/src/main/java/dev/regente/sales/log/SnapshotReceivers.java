@@ -73,7 +73,7 @@ final class SnapshotReceivers {
         receivers.remove(node);
     }
 
-    void recordGrowth(long applied) {
+    void recordLogSize(long applied) {
         growthByIndex.putIfAbsent(applied, appendedBytes.getAsLong());
     }
 
@@ -87,7 +87,7 @@ final class SnapshotReceivers {
      */
     long updateCompactionLimit(long applied, long nowNanos) {
         long before = growthByIndex.lastKey();
-        recordGrowth(applied);
+        recordLogSize(applied);
         long upTo = applied;
         Iterator<Map.Entry<NodeId, Receiver>> all = receivers.entrySet().iterator();
         while (all.hasNext()) {

@@ -3,9 +3,9 @@ package dev.regente.sales.log;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.observe.QueuedLog;
+import dev.regente.sales.database.DatabaseCopies;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.SalesDatabase;
-import dev.regente.sales.database.StateCopy;
 import dev.regente.sales.replica.Position;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -104,7 +104,7 @@ final class SnapshotTransfer implements AutoCloseable {
      * Syncs the database to disk in the background, then calls {@code onTruncatable} with the index up to which the log
      * may be compacted. The call is skipped while a node that downloads a snapshot still needs much of the log.
      */
-    void makeDurable(LongConsumer onTruncatable) {
+    void syncDatabaseForCompaction(LongConsumer onTruncatable) {
         executeOrDrop(() -> {
             try {
                 long upTo = receivers.updateCompactionLimit(database.makeDurable(), System.nanoTime());
@@ -192,7 +192,7 @@ final class SnapshotTransfer implements AutoCloseable {
             return;
         }
         try {
-            Position end = StateCopy.assignToNode(incomingFile, self);
+            Position end = DatabaseCopies.assignToNode(incomingFile, self);
             LOG.info(
                     "{} downloaded a snapshot from {} up to log entry {} ({} bytes)",
                     self,
@@ -239,15 +239,15 @@ final class SnapshotTransfer implements AutoCloseable {
                 outgoing.filter(mark -> mark.index() == wanted.index()).isPresent();
         boolean usable = outgoing.filter(mark -> mark.index() >= wanted.base()).isPresent();
         if (!continues && !usable) {
-            if (database.applied() < wanted.base()) {
+            if (database.appliedIndex() < wanted.base()) {
                 return;
             }
             delete(outgoingFile);
             // Register the receiver first, so that the log is not compacted while the snapshot is being written.
-            receivers.add(to, database.applied(), System.nanoTime());
+            receivers.add(to, database.appliedIndex(), System.nanoTime());
             long startNanos = System.nanoTime();
             outgoing = Optional.of(database.copyTo(outgoingFile));
-            receivers.recordGrowth(database.applied());
+            receivers.recordLogSize(database.appliedIndex());
             LOG.info(
                     "Created a snapshot up to log entry {} in {} ms",
                     outgoing.get().index(),

@@ -17,7 +17,7 @@ final class Coordinator {
     enum Phase {
         /** This node is not the coordinator. */
         IDLE,
-        /** This node collects promises and copies missing entries; see {@link Adoption}. */
+        /** This node collects promises and copies missing entries; see {@link LogAdoption}. */
         ADOPTING,
         /** This node replicates the opening entry of its term. */
         OPENING,
@@ -43,7 +43,7 @@ final class Coordinator {
 
     private final ReplicaState state;
     private final ReplicaLog log;
-    private final Adoption adoption;
+    private final LogAdoption adoption;
     private final Replication replication;
     private final HandOff handOff;
 
@@ -57,7 +57,7 @@ final class Coordinator {
     Coordinator(ReplicaState state) {
         this.state = state;
         this.log = state.log;
-        this.adoption = new Adoption(state);
+        this.adoption = new LogAdoption(state);
         this.replication = new Replication(state);
         this.handOff = new HandOff(state, replication);
     }
@@ -109,7 +109,7 @@ final class Coordinator {
         state.explain("lead-begins", "term", token, "own", log.lastPosition());
         state.startTimer(OPEN, state.config.timing().open());
         adoption.begin(term);
-        openIfAdopted();
+        appendOpeningEntryIfCaughtUp();
     }
 
     void end(String reason) {
@@ -128,10 +128,10 @@ final class Coordinator {
         state.host.publish(new ReplicaNotice.NotServing(ended, reason));
         state.explain("lead-ended", "term", ended, "reason", reason);
         while (!state.proposals.isEmpty()) {
-            state.refuse(state.proposals.poll().request(), false, "lead-ended");
+            state.refuseRequest(state.proposals.poll().request(), false, "lead-ended");
         }
         while (!reads.isEmpty()) {
-            state.refuse(reads.poll().request(), true, "lead-ended");
+            state.refuseRequest(reads.poll().request(), true, "lead-ended");
         }
     }
 
@@ -140,7 +140,7 @@ final class Coordinator {
     void onDurable() {
         if (phase == Phase.ADOPTING) {
             adoption.startFetchIfBehind();
-            openIfAdopted();
+            appendOpeningEntryIfCaughtUp();
         } else if (isReplicating()) {
             commitAndAdvance();
         }
@@ -149,19 +149,19 @@ final class Coordinator {
     void onAnswer(NodeId from, ReplicaMessage message) {
         if (phase == Phase.ADOPTING) {
             adoption.onAnswer(from, message);
-            openIfAdopted();
+            appendOpeningEntryIfCaughtUp();
         } else if (isReplicating() && replication.onAnswer(from, message)) {
             commitAndAdvance();
         }
     }
 
-    private void openIfAdopted() {
+    private void appendOpeningEntryIfCaughtUp() {
         if (!adoption.isDone()) {
             return;
         }
         adoption.end();
         phase = Phase.OPENING;
-        log.append(Entry.opening(term), state.host);
+        log.append(Entry.createOpeningEntry(term), state.host);
         openingIndex = log.lastIndex();
         state.explain("opening", "term", term, "index", openingIndex);
         replication.begin(term);
@@ -189,18 +189,18 @@ final class Coordinator {
 
     /**
      * Prepares for a snapshot that replaces this node's log up to the given position. The leadership ends, unless the
-     * coordinator is still copying missing entries (see {@link Adoption}) and the snapshot is not from a higher term.
+     * coordinator is still copying missing entries (see {@link LogAdoption}) and the snapshot is not from a higher term.
      */
-    void beforeInstall(Position position) {
+    void beforeSnapshotInstall(Position position) {
         if (phase != Phase.ADOPTING || position.term() > term) {
             end("state-taken-over");
         }
     }
 
-    void afterInstall() {
+    void afterSnapshotInstall() {
         if (phase == Phase.ADOPTING) {
             adoption.resume();
-            openIfAdopted();
+            appendOpeningEntryIfCaughtUp();
         }
     }
 
@@ -228,11 +228,11 @@ final class Coordinator {
 
     // ---- peers whose disk was replaced or restored
 
-    void onNewDisk(NodeId id) {
+    void onPeerDiskReplaced(NodeId id) {
         if (phase == Phase.ADOPTING) {
-            adoption.onNewDisk(id);
+            adoption.onPeerDiskReplaced(id);
         } else if (isReplicating()) {
-            replication.onNewDisk(id);
+            replication.resetFollowerProgress(id);
         }
     }
 
@@ -240,9 +240,9 @@ final class Coordinator {
      * Appends an empty entry to help a non-voting node (see {@link Learner}). That node may vote again once it has
      * stored an entry that is newer than the ends of all other logs.
      */
-    void appendForLearner() {
+    void appendEmptyEntryForLearner() {
         if (phase == Phase.SERVING && !handOff.isInProgress() && state.commitIndex() == log.lastIndex()) {
-            log.append(Entry.opening(term), state.host);
+            log.append(Entry.createOpeningEntry(term), state.host);
             replication.sendMissingEntriesToAll();
             commitAndAdvance();
         }
@@ -251,16 +251,16 @@ final class Coordinator {
     // ---- proposals
 
     /** Appends the proposals to the log, and sends them to the followers in one batch. */
-    void propose(List<ReplicaAsk.Propose> proposals) {
+    void propose(List<ReplicaRequest.Propose> proposals) {
         boolean appended = false;
-        for (ReplicaAsk.Propose propose : proposals) {
+        for (ReplicaRequest.Propose propose : proposals) {
             String refusal = findRefusalReason(propose.payload());
             if (refusal == null) {
                 log.append(new Entry(term, propose.payload()), state.host);
                 state.proposals.add(new ReplicaState.Proposal(log.lastIndex(), propose.request()));
                 appended = true;
             } else {
-                state.refuse(propose.request(), true, refusal);
+                state.refuseRequest(propose.request(), true, refusal);
             }
         }
         if (appended) {
@@ -291,16 +291,16 @@ final class Coordinator {
      */
     void confirmRead(long request) {
         if (phase != Phase.SERVING) {
-            state.refuse(request, true, "not-serving");
+            state.refuseRequest(request, true, "not-serving");
             return;
         }
         if (reads.size() >= state.config.limits().pending()) {
-            state.refuse(request, true, "too-many-pending");
+            state.refuseRequest(request, true, "too-many-pending");
             return;
         }
         reads.add(new Read(request, state.commitIndex(), replication.round() + 1));
         if (replication.confirmedRound() >= readRound) {
-            readRound = replication.startRound();
+            readRound = replication.startHeartbeatRound();
         }
         confirmReads();
     }
@@ -315,7 +315,7 @@ final class Coordinator {
         }
         boolean roundMissing = !reads.isEmpty() && reads.peekLast().round() > replication.round();
         if (roundMissing && confirmed >= readRound) {
-            readRound = replication.startRound();
+            readRound = replication.startHeartbeatRound();
         }
     }
 
@@ -344,7 +344,7 @@ final class Coordinator {
         }
         boolean known = adoption.onTimer(timer) || replication.onTimer(timer) || handOff.onTimer(timer);
         if (phase == Phase.ADOPTING) {
-            openIfAdopted();
+            appendOpeningEntryIfCaughtUp();
         }
         return known;
     }

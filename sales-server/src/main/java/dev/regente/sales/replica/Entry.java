@@ -16,7 +16,7 @@ public record Entry(long term, Value.Bytes payload) {
     private static final int OVERHEAD_BYTES = 24;
 
     /** Returns the empty entry that a new coordinator commits before it accepts proposals. */
-    public static Entry opening(long term) {
+    public static Entry createOpeningEntry(long term) {
         return new Entry(term, EMPTY);
     }
 

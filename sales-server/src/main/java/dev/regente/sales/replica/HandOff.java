@@ -69,7 +69,7 @@ final class HandOff {
             // Send the commit index now instead of waiting for the next heartbeat, which repeats it if this message is
             // lost.
             commitSent = true;
-            replication.startRound();
+            replication.startHeartbeatRound();
         }
     }
 

@@ -58,12 +58,12 @@ final class Learner {
         log.setRestoredCopyId(copy);
         if (hasReturned) {
             status = VotingStatus.LEARNS;
-        } else if (log.status() == VotingStatus.WAITS && !isObserver()) {
+        } else if (log.votingStatus() == VotingStatus.WAITS && !isObserver()) {
             // The node started as an observer and is now configured as a voter. Another disk may have voted under its
             // id.
             status = VotingStatus.LEARNS;
-        } else if (log.status() != null) {
-            status = log.status();
+        } else if (log.votingStatus() != null) {
+            status = log.votingStatus();
         } else if (!isNew) {
             status = VotingStatus.VOTES;
         }
@@ -74,7 +74,7 @@ final class Learner {
         if (status == VotingStatus.LEARNS) {
             startCatchingUp(identity ^ copy);
         } else {
-            markObserver();
+            persistObserverStatus();
         }
     }
 
@@ -82,8 +82,8 @@ final class Learner {
      * If this node is an observer with a new disk, stores the non-voting status on that disk. The node then stays
      * non-voting after a restart, even if it was a voter with an earlier disk.
      */
-    private void markObserver() {
-        if (status == VotingStatus.WAITS && isObserver() && log.status() == null) {
+    private void persistObserverStatus() {
+        if (status == VotingStatus.WAITS && isObserver() && log.votingStatus() == null) {
             log.writeStatus(VotingStatus.WAITS, state.host);
         }
     }
@@ -98,16 +98,16 @@ final class Learner {
      * @param isFirstDisk whether this node became a voter with its current disk, and never voted with another
      */
     void onMembersChanged(boolean isFirstDisk) {
-        markObserver();
+        persistObserverStatus();
         if (status == VotingStatus.WAITS && !isObserver() && isFirstDisk) {
             startVoting("new-member");
-        } else if (status == VotingStatus.WAITS && !isObserver() && log.status() != null) {
+        } else if (status == VotingStatus.WAITS && !isObserver() && log.votingStatus() != null) {
             // Another disk voted under this node's id, and may have stored entries and promises that this disk lacks.
             status = VotingStatus.LEARNS;
             state.setVoting(false, status.reasonCode());
             startCatchingUp(nonce);
         } else if (status == VotingStatus.LEARNS) {
-            evaluateAnswers();
+            evaluateLogEndReplies();
             startVotingIfCaughtUp();
         }
     }
@@ -133,7 +133,7 @@ final class Learner {
      *
      * @return whether this node stopped voting
      */
-    boolean onReminder(long lastIndex) {
+    boolean onLogLengthReminder(long lastIndex) {
         if (status != VotingStatus.VOTES || lastIndex <= log.lastIndex()) {
             return false;
         }
@@ -190,7 +190,7 @@ final class Learner {
      * admission.
      */
     boolean admit() {
-        if (status != VotingStatus.WAITS || log.status() != null) {
+        if (status != VotingStatus.WAITS || log.votingStatus() != null) {
             return false;
         }
         startVoting("admitted");
@@ -234,10 +234,10 @@ final class Learner {
             return;
         }
         answers.put(from, m);
-        evaluateAnswers();
+        evaluateLogEndReplies();
     }
 
-    private void evaluateAnswers() {
+    private void evaluateLogEndReplies() {
         if (highestPeerIndex != UNKNOWN || !answers.keySet().containsAll(state.others)) {
             return;
         }

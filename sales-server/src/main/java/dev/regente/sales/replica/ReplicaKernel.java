@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * {@link ReplicaNotice.Committed}, that entry stays at its index on every node, despite crashes, delays and network
  * partitions.
  *
- * <p>The node leads when an election grants it a token, which is a term number ({@link ReplicaAsk.Lead}). The kernel
+ * <p>The node leads when an election grants it a token, which is a term number ({@link ReplicaRequest.Lead}). The kernel
  * assumes only that no token is granted to two nodes. Several nodes may believe that they lead, but a majority follows
  * at most one of them. A node follows a leader after it has promised, durably, to accept no older term. No method
  * blocks. The kernel writes to one append-only store on disk, {@code journal}. The {@link Host} that runs the kernel
@@ -147,9 +147,9 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
                 coordinator.end("disk-slow");
                 state.stepDown("disk-slow");
             }
-        } else if (voter.findDelayedTerm(timer) > 0) {
+        } else if (voter.findDelayedPromiseTerm(timer) > 0) {
             // This happens only in tests and labs that switch off the rule POSITION_AFTER_PROMISE.
-            makeDelayedPromise(voter.findDelayedTerm(timer));
+            makeDelayedPromise(voter.findDelayedPromiseTerm(timer));
         } else if (!state.onCoordinatorTimeout(timer) && !learner.onTimer(timer) && !coordinator.onTimer(timer)) {
             state.explain("ignored-timer", "timer", timer);
         }
@@ -167,31 +167,31 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
 
     @Override
     public void asked(Ask ask, Host<ReplicaMessage> host) {
-        if (ask instanceof ReplicaAsk.Propose propose) {
+        if (ask instanceof ReplicaRequest.Propose propose) {
             coordinator.propose(List.of(propose));
-        } else if (ask instanceof ReplicaAsk.ProposeAll all) {
+        } else if (ask instanceof ReplicaRequest.ProposeAll all) {
             coordinator.propose(all.proposals());
-        } else if (ask instanceof ReplicaAsk.ConfirmRead read) {
+        } else if (ask instanceof ReplicaRequest.ConfirmRead read) {
             coordinator.confirmRead(read.request());
-        } else if (ask instanceof ReplicaAsk.Lead lead) {
+        } else if (ask instanceof ReplicaRequest.Lead lead) {
             onLeadRequest(lead.token());
-        } else if (ask instanceof ReplicaAsk.EndLead end) {
+        } else if (ask instanceof ReplicaRequest.EndLead end) {
             onEndLeadRequest(end.token());
-        } else if (ask instanceof ReplicaAsk.PrepareHandOff prepare) {
+        } else if (ask instanceof ReplicaRequest.PrepareHandOff prepare) {
             coordinator.prepareHandOff(prepare.target());
-        } else if (ask instanceof ReplicaAsk.Compact compact) {
+        } else if (ask instanceof ReplicaRequest.Compact compact) {
             state.compact(compact.index());
-        } else if (ask instanceof ReplicaAsk.Installed installed) {
+        } else if (ask instanceof ReplicaRequest.Installed installed) {
             onSnapshotInstalled(installed.position());
-        } else if (ask instanceof ReplicaAsk.Admitted) {
+        } else if (ask instanceof ReplicaRequest.Admitted) {
             onAdmitted();
-        } else if (ask instanceof ReplicaAsk.RemindRestartedPeer remind) {
-            sendReminder(remind.peer(), Math.min(remind.lastIndex(), state.commitIndex()));
-        } else if (ask instanceof ReplicaAsk.RestoredFromCopy returned) {
+        } else if (ask instanceof ReplicaRequest.RemindRestartedPeer remind) {
+            sendLogLengthReminder(remind.peer(), Math.min(remind.lastIndex(), state.commitIndex()));
+        } else if (ask instanceof ReplicaRequest.RestoredFromCopy returned) {
             onDiskRestored(returned.number());
-        } else if (ask instanceof ReplicaAsk.Members change) {
+        } else if (ask instanceof ReplicaRequest.Members change) {
             onMembersChanged(change);
-        } else if (ask instanceof ReplicaAsk.CancelHandOff) {
+        } else if (ask instanceof ReplicaRequest.CancelHandOff) {
             coordinator.cancelHandOff();
         } else {
             state.explain("ignored-ask", "ask", ask);
@@ -207,13 +207,13 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         }
     }
 
-    private void sendReminder(NodeId peer, long index) {
+    private void sendLogLengthReminder(NodeId peer, long index) {
         if (state.roster.contains(peer) && index > 0) {
             state.host.send(peer, ReplicaMessage.LogEndReply.createReminder(index));
         }
     }
 
-    private void onMembersChanged(ReplicaAsk.Members change) {
+    private void onMembersChanged(ReplicaRequest.Members change) {
         state.setMembers(change.members());
         state.explain("members", "voters", change.members().voters());
         coordinator.onMembersChanged();
@@ -222,12 +222,12 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
 
     private void onSnapshotInstalled(Position position) {
         if (position.index() > state.publishedIndex() && !log.contains(position)) {
-            coordinator.beforeInstall(position);
+            coordinator.beforeSnapshotInstall(position);
         }
-        if (state.install(position)) {
+        if (state.continueAfterSnapshot(position)) {
             voter.onSnapshotInstalled(position);
             learner.startVotingIfCaughtUp();
-            coordinator.afterInstall();
+            coordinator.afterSnapshotInstall();
         }
     }
 
@@ -264,7 +264,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             return;
         }
         coordinator.end("newer-token");
-        raisePromise(token);
+        raisePromisedTerm(token);
         coordinator.begin(token);
     }
 
@@ -293,7 +293,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             answerLearner(from, request);
         } else if (message instanceof ReplicaMessage.LogEndReply reply) {
             if (reply.nonce() == 0) {
-                onReminder(reply.last());
+                onLogLengthReminder(reply.last());
             } else {
                 learner.onLogEndReply(from, reply);
             }
@@ -334,10 +334,10 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     private void answerLearner(NodeId from, ReplicaMessage.LogEndRequest request) {
         if (!Long.valueOf(request.nonce()).equals(learners.put(from, request.nonce()))) {
             state.explain("new-disk", "of", from);
-            coordinator.onNewDisk(from);
+            coordinator.onPeerDiskReplaced(from);
         }
         if (request.waits()) {
-            coordinator.appendForLearner();
+            coordinator.appendEmptyEntryForLearner();
         }
         state.host.send(
                 from,
@@ -348,8 +348,8 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         }
     }
 
-    private void onReminder(long lastIndex) {
-        if (learner.onReminder(lastIndex)) {
+    private void onLogLengthReminder(long lastIndex) {
+        if (learner.onLogLengthReminder(lastIndex)) {
             coordinator.end("returned-from-copy");
         }
     }
@@ -371,7 +371,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
      */
     private boolean acceptTerm(NodeId from, ReplicaMessage message) {
         if (message.term() > log.promisedTerm()) {
-            raisePromise(message.term());
+            raisePromisedTerm(message.term());
             return true;
         }
         if (message.term() == log.promisedTerm()) {
@@ -403,18 +403,18 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
      */
     private void makeDelayedPromise(long newTerm) {
         if (newTerm > log.promisedTerm()) {
-            raisePromise(newTerm);
+            raisePromisedTerm(newTerm);
             voter.answerDelayedPromise();
         }
     }
 
     /** Promises a higher term, and ends this node's own leadership of an older term. */
-    private void raisePromise(long newTerm) {
+    private void raisePromisedTerm(long newTerm) {
         if (coordinator.term() > 0 && state.enforces(ReplicaRule.OWN_PROMISE_BINDS)) {
             coordinator.end("promised-higher");
             state.reportTermFloor(newTerm);
         }
-        voter.raisePromise(newTerm);
+        voter.raisePromisedTerm(newTerm);
     }
 
     // ---- saving and restoring the state
@@ -455,12 +455,12 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     }
 
     /** Returns the last index that this node published as committed. */
-    public long published() {
+    public long publishedIndex() {
         return state.publishedIndex();
     }
 
     /** Returns the commit index that this node knows. */
-    public long commit() {
+    public long commitIndex() {
         return state.commitIndex();
     }
 
@@ -468,12 +468,12 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
      * Returns whether this node may promise terms and lead. It may not do so while it catches up after its data
      * directory was replaced or restored.
      */
-    public boolean votes() {
+    public boolean canVote() {
         return learner.canVote();
     }
 
     /** Returns true if this node is the coordinator and accepts proposals. */
-    public boolean serves() {
+    public boolean isServing() {
         return coordinator.isServing();
     }
 

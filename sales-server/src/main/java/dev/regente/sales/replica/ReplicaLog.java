@@ -142,7 +142,7 @@ public final class ReplicaLog {
      * Returns the last position whose index and term do not exceed the given ones, or the base if there is none. A
      * binary search works because terms never decrease along a log.
      */
-    Position findLastAtMost(long index, long term) {
+    Position findLastPositionAtMost(long index, long term) {
         long low = base.index();
         long high = Math.min(Math.max(index, 0), lastIndex());
         while (low < high) {
@@ -194,7 +194,7 @@ public final class ReplicaLog {
     /**
      * Returns the stored voting status; null for a new journal, or for a journal from a release that did not store it.
      */
-    VotingStatus status() {
+    VotingStatus votingStatus() {
         return status;
     }
 
@@ -259,7 +259,8 @@ public final class ReplicaLog {
      * @param keepEqual whether entries that are already present are kept. It is false only if a test switches off
      *     {@link ReplicaRule#CUT_AT_FIRST_DIFFERENCE}
      */
-    void store(long previousIndex, List<Entry> batch, long commit, boolean keepEqual, Host<ReplicaMessage> host) {
+    void storeEntries(
+            long previousIndex, List<Entry> batch, long commit, boolean keepEqual, Host<ReplicaMessage> host) {
         long index = previousIndex;
         boolean equal = keepEqual;
         for (Entry entry : batch) {
@@ -350,23 +351,23 @@ public final class ReplicaLog {
         int size = Math.max(16, 2 * entries.size());
         tickets = Arrays.copyOf(Arrays.copyOfRange(tickets, cut, cut + entries.size()), size);
         hashes = Arrays.copyOf(Arrays.copyOfRange(hashes, cut, cut + entries.size()), size);
-        persistBase(host);
+        writeCompactedRecord(host);
     }
 
     /**
      * Discards all entries and continues after a snapshot that the application has durably installed. The discarded
      * entries are either covered by the snapshot or conflict with it.
      */
-    void install(Position position, Host<ReplicaMessage> host) {
+    void resetToSnapshot(Position position, Host<ReplicaMessage> host) {
         entries.clear();
         bytes = 0;
         base = position;
         baseHash = mixIntoHash(position.term(), position.index());
         durableIndex = position.index();
-        persistBase(host);
+        writeCompactedRecord(host);
     }
 
-    private void persistBase(Host<ReplicaMessage> host) {
+    private void writeCompactedRecord(Host<ReplicaMessage> host) {
         lastTicket = host.persist(
                 STORE,
                 withRestoredCopyId(Value.rec(COMPACTED)
@@ -376,7 +377,7 @@ public final class ReplicaLog {
                         .with("entries", Value.seq(entries, Entry::toValue))));
     }
 
-    long bytes() {
+    long sizeBytes() {
         return bytes;
     }
 

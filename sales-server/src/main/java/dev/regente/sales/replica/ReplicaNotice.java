@@ -23,7 +23,7 @@ public sealed interface ReplicaNotice extends Notice {
      *
      * @param payload the proposed bytes; empty for the entry that opens a term, which only advances the application's
      *     index
-     * @param ownRequest the request number of the {@link ReplicaAsk.Propose} if this process proposed the entry and
+     * @param ownRequest the request number of the {@link ReplicaRequest.Propose} if this process proposed the entry and
      *     still waits for it; otherwise 0
      */
     record Committed(long index, long term, Value.Bytes payload, long ownRequest) implements ReplicaNotice {}
@@ -44,7 +44,7 @@ public sealed interface ReplicaNotice extends Notice {
 
     /**
      * The application must install a snapshot from the given node that reaches {@code base} or later, and then send
-     * {@link ReplicaAsk.Installed}. The notice is repeated until the snapshot is installed.
+     * {@link ReplicaRequest.Installed}. The notice is repeated until the snapshot is installed.
      */
     record SnapshotNeeded(NodeId from, Position base) implements ReplicaNotice {}
 

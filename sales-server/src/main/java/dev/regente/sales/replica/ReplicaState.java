@@ -158,7 +158,7 @@ final class ReplicaState {
         host.startTimer(timer, nanos, nanos);
     }
 
-    void refuse(long request, boolean surelyNotDone, String reason) {
+    void refuseRequest(long request, boolean surelyNotDone, String reason) {
         host.publish(new ReplicaNotice.RequestRefused(request, surelyNotDone, reason));
         String outcome = surelyNotDone ? "not-done" : "unknown";
         explain("request-refused", "request", request, "outcome", outcome, "reason", reason);
@@ -217,7 +217,7 @@ final class ReplicaState {
         long index = log.findCompactableIndex(limit, config.limits());
         if (index > log.base().index()) {
             log.compact(index, enforces(ReplicaRule.COMPACTION_KEEPS_POSITION), host);
-            explain("compacted", "base", log.base(), "bytes", log.bytes());
+            explain("compacted", "base", log.base(), "bytes", log.sizeBytes());
             host.publish(new ReplicaNotice.Compacted(log.base()));
         }
     }
@@ -225,7 +225,7 @@ final class ReplicaState {
     /**
      * Continues after a snapshot that the application has installed. Returns false if the snapshot is too old to help.
      */
-    boolean install(Position position) {
+    boolean continueAfterSnapshot(Position position) {
         if (position.index() <= published) {
             explain("ignored-installed", "position", position, "published", published);
             return false;
@@ -236,7 +236,7 @@ final class ReplicaState {
             return false;
         }
         if (!log.contains(position)) {
-            log.install(position, host);
+            log.resetToSnapshot(position, host);
         }
         explain("installed", "position", position);
         published = position.index();
@@ -251,7 +251,7 @@ final class ReplicaState {
     void onStarted() {
         // A snapshot was installed, but the process exited before the log on disk was updated.
         if (installed.index() > log.base().index() && !log.contains(installed)) {
-            log.install(installed, host);
+            log.resetToSnapshot(installed, host);
         }
         // The highest term that this node has promised to follow must be at least the term of its last entry, but a
         // database restored from a backup comes without a promised term.

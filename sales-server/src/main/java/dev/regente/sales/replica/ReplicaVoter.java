@@ -49,7 +49,7 @@ final class ReplicaVoter {
     }
 
     /** Promises a term durably, and stops following a coordinator. */
-    void raisePromise(long term) {
+    void raisePromisedTerm(long term) {
         log.writePromise(term, state.host);
         dropPendingAnswers();
     }
@@ -73,7 +73,7 @@ final class ReplicaVoter {
     /** Handles a candidate's request for a promise. The caller must already have promised the candidate's term. */
     void onPromiseRequest(NodeId from) {
         candidate = from;
-        answerPromise();
+        sendPromiseIfDurable();
     }
 
     /**
@@ -93,16 +93,16 @@ final class ReplicaVoter {
      * If {@code timer} is the timer that {@link #readPositionAndDelayPromise} started, returns the term that was
      * requested there; otherwise returns 0.
      */
-    long findDelayedTerm(String timer) {
+    long findDelayedPromiseTerm(String timer) {
         return timer.equals(LATE) ? lateTerm : 0;
     }
 
     void answerDelayedPromise() {
         candidate = lateCandidate;
-        answerPromise();
+        sendPromiseIfDurable();
     }
 
-    private void answerPromise() {
+    private void sendPromiseIfDurable() {
         if (candidate == null || !log.isPromiseDurable()) {
             return;
         }
@@ -144,7 +144,7 @@ final class ReplicaVoter {
                             m.after(),
                             log.sliceForMessage(m.after().index() + 1, upTo, state.config.limits())));
         } else {
-            Position hint = log.findLastAtMost(
+            Position hint = log.findLastPositionAtMost(
                     Math.min(m.after().index(), upTo), m.after().term());
             state.explain("fetch-mismatch", "from", from, "after", m.after(), "hint", hint);
             state.host.send(from, new ReplicaMessage.FetchMismatch(m.term(), m.after(), hint));
@@ -168,7 +168,7 @@ final class ReplicaVoter {
         if (!log.containsOrHasCompacted(m.previous())) {
             sendMismatch(from, m);
         } else {
-            log.store(
+            log.storeEntries(
                     m.previous().index(),
                     m.entries(),
                     state.commitIndex(),
@@ -231,7 +231,7 @@ final class ReplicaVoter {
 
     private void sendMismatch(NodeId from, ReplicaMessage.Append m) {
         long at = m.previous().index();
-        Position hint = log.findLastAtMost(at, m.previous().term());
+        Position hint = log.findLastPositionAtMost(at, m.previous().term());
         state.explain("append-mismatch", "from", from, "term", m.term(), "previous", m.previous(), "hint", hint);
         answeredRound = Math.max(answeredRound, m.round());
         state.host.send(from, new ReplicaMessage.Mismatch(m.term(), m.previous(), hint, m.round()));
@@ -261,7 +261,7 @@ final class ReplicaVoter {
     // ---- completed writes
 
     void onDurable() {
-        answerPromise();
+        sendPromiseIfDurable();
         boolean due = false;
         while (!unacknowledged.isEmpty() && unacknowledged.peek() <= log.durableTicket()) {
             unacknowledged.poll();

@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * Replicates the coordinator's log to the followers, and tracks how far each has acknowledged it. It starts once
- * {@link Adoption} has brought the coordinator's own log up to date.
+ * {@link LogAdoption} has brought the coordinator's own log up to date.
  */
 final class Replication {
     private static final String BEAT = "beat";
@@ -89,7 +89,7 @@ final class Replication {
             return next - 1 > compared;
         }
 
-        void resend() {
+        void restartFromUnacknowledged() {
             probeFrom(probing ? probe + 1 : compared + 1);
         }
 
@@ -168,7 +168,7 @@ final class Replication {
 
     /** Returns why the membership cannot change to {@code next} yet, or an empty string if it can. */
     String findMembershipChangeBlocker(Roster next) {
-        if (findHighestOfMajority(log.durableIndex(), follower -> follower.durable) < state.commitIndex()) {
+        if (findHighestReachedByMajority(log.durableIndex(), follower -> follower.durable) < state.commitIndex()) {
             return "a majority of the current members must first store the whole log; try again in a moment";
         }
         for (Follower follower : followers.values()) {
@@ -200,7 +200,7 @@ final class Replication {
      * Resets the progress of a follower whose data directory was replaced, because it no longer has the entries that it
      * acknowledged.
      */
-    void onNewDisk(NodeId id) {
+    void resetFollowerProgress(NodeId id) {
         if (followers.containsKey(id)) {
             followers.put(id, new Follower(id, log.lastIndex(), state.roster.votes(id)));
         }
@@ -249,7 +249,7 @@ final class Replication {
     }
 
     /** Starts a new round of heartbeats, which every follower answers at once, and returns the number of the round. */
-    long startRound() {
+    long startHeartbeatRound() {
         round++;
         followers.values().forEach(this::sendHeartbeat);
         return round;
@@ -268,11 +268,11 @@ final class Replication {
             if (state.config.fixedResend()
                     && follower.hasUnacknowledged()
                     && follower.compared == follower.comparedAtBeat) {
-                follower.resend();
+                follower.restartFromUnacknowledged();
             }
             follower.comparedAtBeat = follower.compared;
         }
-        startRound();
+        startHeartbeatRound();
         startHeartbeatTimer();
         return true;
     }
@@ -312,7 +312,7 @@ final class Replication {
         }
         follower.onAck(m);
         if (follower.hasUnacknowledged() && follower.lossRound > 0 && follower.round >= follower.lossRound) {
-            follower.resend();
+            follower.restartFromUnacknowledged();
         }
         sendMissingEntries(follower);
     }
@@ -335,7 +335,8 @@ final class Replication {
                 at - 1,
                 m.hint().index() < log.base().index()
                         ? m.hint().index()
-                        : log.findLastAtMost(m.hint().index(), m.hint().term()).index());
+                        : log.findLastPositionAtMost(m.hint().index(), m.hint().term())
+                                .index());
         follower.compared = Math.max(follower.durable, Math.min(follower.compared, common));
         follower.probeFrom(common + 1);
         sendMissingEntries(follower);
@@ -353,7 +354,7 @@ final class Replication {
     private void sendReminderAndReset(Follower follower) {
         state.explain("returned-disk", "of", follower.id, "hadAcknowledged", follower.durable);
         state.host.send(follower.id, ReplicaMessage.LogEndReply.createReminder(follower.durable));
-        onNewDisk(follower.id);
+        resetFollowerProgress(follower.id);
     }
 
     // ---- majorities
@@ -365,7 +366,7 @@ final class Replication {
     long findCommittableIndex() {
         long own = state.enforces(ReplicaRule.COPY_DURABLE_BEFORE_COUNTED) ? log.durableIndex() : log.lastIndex();
         long index = state.enforces(ReplicaRule.ACK_AFTER_MAJORITY)
-                ? findHighestOfMajority(own, follower -> follower.durable)
+                ? findHighestReachedByMajority(own, follower -> follower.durable)
                 : own;
         if (index <= log.base().index()) {
             return 0;
@@ -375,10 +376,10 @@ final class Replication {
 
     /** Returns the newest round that a majority answered, including this node. */
     long confirmedRound() {
-        return findHighestOfMajority(round, follower -> follower.round);
+        return findHighestReachedByMajority(round, follower -> follower.round);
     }
 
-    private long findHighestOfMajority(long own, ToLongFunction<Follower> of) {
+    private long findHighestReachedByMajority(long own, ToLongFunction<Follower> of) {
         long[] values = new long[state.others.size() + 1];
         int i = 0;
         values[i++] = own;

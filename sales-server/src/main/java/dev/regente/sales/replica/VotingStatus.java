@@ -11,7 +11,7 @@ public enum VotingStatus {
      */
     VOTES("votes"),
     /**
-     * The node sends nothing until it receives {@link ReplicaAsk.Admitted}. This is the status on a first start. An
+     * The node sends nothing until it receives {@link ReplicaRequest.Admitted}. This is the status on a first start. An
      * observer with this status copies the log, and votes once it is promoted to a voter.
      */
     WAITS("not-admitted"),

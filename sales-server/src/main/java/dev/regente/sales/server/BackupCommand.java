@@ -1,7 +1,7 @@
 package dev.regente.sales.server;
 
+import dev.regente.sales.database.DatabaseCopies;
 import dev.regente.sales.database.DatabaseException;
-import dev.regente.sales.database.StateCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,9 +38,9 @@ final class BackupCommand extends DataFileCommand {
             return reportUsageError(target + " already exists; choose another file");
         }
         try {
-            RestoredCluster members = RestoredCluster.readForBackup(data);
-            long index = StateCopy.create(file, target).index();
-            StateCopy.writeMembers(target, members.format());
+            BackupMembership members = BackupMembership.readForBackup(data);
+            long index = DatabaseCopies.create(file, target).index();
+            DatabaseCopies.writeMembers(target, members.format());
             return printResult("Wrote a backup up to log entry " + index + " to " + target);
         } catch (DatabaseException | IllegalArgumentException e) {
             return reportFailure(e.getMessage());

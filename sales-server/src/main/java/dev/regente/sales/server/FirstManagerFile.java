@@ -31,7 +31,7 @@ final class FirstManagerFile {
         Path draft = Files.createTempFile(parent, "first-manager", ".tmp");
         try {
             Files.write(draft, CommandCodec.encode(command).toArray());
-            PrivateFiles.giveToOwnerOfDirectory(draft);
+            PrivateFiles.copyOwnerFromParent(draft);
             Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(draft);

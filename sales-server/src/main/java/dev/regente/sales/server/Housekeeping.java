@@ -11,8 +11,8 @@ import dev.regente.sales.domain.DemoData;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.User;
 import dev.regente.sales.http.access.PasswordHasher;
+import dev.regente.sales.log.AbstractSalesLog;
 import dev.regente.sales.log.ClusterStatus;
-import dev.regente.sales.log.NodeLog;
 import dev.regente.sales.log.Threads;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -32,7 +32,7 @@ final class Housekeeping implements AutoCloseable {
     private static final long PERIOD_SECONDS = 1;
 
     private final SalesData database;
-    private final NodeLog log;
+    private final AbstractSalesLog log;
     private final FirstManagerFile firstManager;
     private final Runnable eachSecond;
     private final Semaphore wakeUps = new Semaphore(0);
@@ -49,7 +49,7 @@ final class Housekeeping implements AutoCloseable {
      *
      * @param eachSecond an additional task to run about once a second
      */
-    Housekeeping(SalesData database, NodeLog log, NodeSettings settings, Runnable eachSecond) {
+    Housekeeping(SalesData database, AbstractSalesLog log, NodeSettings settings, Runnable eachSecond) {
         this.database = database;
         this.log = log;
         this.firstManager = new FirstManagerFile(settings.data);
@@ -103,16 +103,16 @@ final class Housekeeping implements AutoCloseable {
     /** Warns if nodes share an address: clients that are redirected to the coordinator could then reach any node. */
     private void checkAddresses() {
         ClusterStatus status = log.status();
-        boolean shared = status.ownHttp().isPresent()
+        boolean shared = status.ownHttpAddress().isPresent()
                 && status.nodes().stream()
-                                .filter(node -> node.http().equals(status.ownHttp()))
+                                .filter(node -> node.http().equals(status.ownHttpAddress()))
                                 .count()
                         > 1;
         if (shared && !sharedAddress) {
             LOG.warn(
                     "Another node also advertises {}, so forwarded requests may come back to this"
                             + " node. Give each node its own --advertise address",
-                    status.ownHttp().get());
+                    status.ownHttpAddress().get());
         }
         sharedAddress = shared;
     }

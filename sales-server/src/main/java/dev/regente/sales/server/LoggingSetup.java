@@ -44,7 +44,7 @@ final class LoggingSetup {
     }
 
     /** Returns the prefix for a line that is printed without a logger. */
-    static String formatTimePrefix() {
+    static String formatTimestampPrefix() {
         return isLoggingToJournald()
                 ? ""
                 : DateTimeFormatter.ofPattern(TIME, Locale.ROOT).format(LocalDateTime.now(ZoneId.systemDefault()))

@@ -287,7 +287,7 @@ public final class NodeSettings {
      * backup and {@code --peers} is outdated, the builder uses the members recorded in the backup.
      */
     ElectionBuilder createElectionBuilder() {
-        Optional<RestoredCluster> restored = RestoredCluster.read(data);
+        Optional<BackupMembership> restored = BackupMembership.read(data);
         if (restored.isEmpty()) {
             return createElectionBuilder(peers);
         }

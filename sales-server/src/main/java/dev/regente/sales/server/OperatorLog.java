@@ -114,14 +114,14 @@ final class OperatorLog implements NodeListener {
     }
 
     /** Translates a reason code into text. */
-    private static String describe(String reason) {
+    private static String describeReason(String reason) {
         if (reason.startsWith(BEHIND_BY)) {
             return CATCHING_UP + " on " + reason.substring(BEHIND_BY.length()) + " log entries";
         }
         return REASONS.getOrDefault(reason, reason.replace('-', ' '));
     }
 
-    private void logAbout(Level level, NodeId node, String predicate) {
+    private void logAboutNode(Level level, NodeId node, String predicate) {
         log.accept(level, "Node " + node.number() + " " + predicate + ".");
     }
 
@@ -132,10 +132,10 @@ final class OperatorLog implements NodeListener {
             case LEADER -> onLeaderChanged(Optional.ofNullable(event.node()), event);
             case AT_RISK -> warnOfSlowMajority(event);
             case REVOKED ->
-                logAbout(
+                logAboutNode(
                         PLANNED.contains(event.reason()) ? Level.INFO : Level.WARN,
                         self,
-                        "is no longer the coordinator (term " + event.term() + "): " + describe(event.reason()));
+                        "is no longer the coordinator (term " + event.term() + "): " + describeReason(event.reason()));
             default -> {
                 // Other events are of no interest to the operator.
             }
@@ -147,7 +147,7 @@ final class OperatorLog implements NodeListener {
         if (event.term() != warnedTerm || event.nanos() - warnedNanos >= WARN_AGAIN_NANOS) {
             warnedTerm = event.term();
             warnedNanos = event.nanos();
-            logAbout(
+            logAboutNode(
                     Level.WARN,
                     self,
                     "gets no timely answer from a majority of the nodes (connected to " + connected
@@ -161,7 +161,7 @@ final class OperatorLog implements NodeListener {
         Optional<NodeId> previous = leader;
         leader = current;
         if (current.isPresent()) {
-            logAbout(
+            logAboutNode(
                     Level.INFO,
                     current.get(),
                     (current.get().equals(self) ? "(this node) " : "") + "is now the coordinator (term " + event.term()
@@ -169,13 +169,13 @@ final class OperatorLog implements NodeListener {
         } else if (previous.isPresent() && !stopping && !previous.get().equals(self)) {
             // The end of this node's own leadership was already logged when it was revoked.
             boolean planned = PLANNED.contains(suspicion) || isShuttingDown(previous.get());
-            logAbout(
+            logAboutNode(
                     planned ? Level.INFO : Level.WARN,
                     previous.get(),
                     "is no longer the coordinator"
                             + (suspicion.isEmpty()
                                     ? ""
-                                    : ": " + describe(isShuttingDown(previous.get()) ? "closed" : suspicion))
+                                    : ": " + describeReason(isShuttingDown(previous.get()) ? "closed" : suspicion))
                             + ". Waiting for a new one");
         }
         suspicion = "";
@@ -187,7 +187,7 @@ final class OperatorLog implements NodeListener {
 
     @Override
     public void onServingStarted(long token, long applied) {
-        logAbout(Level.INFO, self, "now accepts sales (token " + token + ", log entry " + applied + ")");
+        logAboutNode(Level.INFO, self, "now accepts sales (token " + token + ", log entry " + applied + ")");
         onChange.run();
     }
 
@@ -195,18 +195,18 @@ final class OperatorLog implements NodeListener {
     public void onServingEnded(long token, String reason) {
         onChange.run();
         if (!reason.equals("token-taken-back")) {
-            logAbout(Level.INFO, self, "does not accept sales (token " + token + "): " + describe(reason));
+            logAboutNode(Level.INFO, self, "does not accept sales (token " + token + "): " + describeReason(reason));
         }
     }
 
     @Override
     public synchronized void onEligibilityChanged(boolean eligible, String reason) {
-        ineligibleReason = eligible ? "" : describe(reason);
-        logAbout(
+        ineligibleReason = eligible ? "" : describeReason(reason);
+        logAboutNode(
                 Level.INFO,
                 self,
                 (eligible ? "can now become the coordinator: " : "cannot become the coordinator for now: ")
-                        + describe(reason));
+                        + describeReason(reason));
     }
 
     /**
@@ -226,7 +226,7 @@ final class OperatorLog implements NodeListener {
             connected.remove(peer);
             disconnected.add(peer);
             if (isShuttingDown(peer)) {
-                logAbout(Level.INFO, peer, "has shut down");
+                logAboutNode(Level.INFO, peer, "has shut down");
             } else {
                 log.accept(
                         Level.WARN,
@@ -240,7 +240,7 @@ final class OperatorLog implements NodeListener {
     public synchronized void onPeerReported(NodeId peer, long process, String state) {
         Long before = process == 0 ? null : processes.put(peer, process);
         if (before != null && disconnected.remove(peer)) {
-            logAbout(
+            logAboutNode(
                     Level.INFO,
                     peer,
                     before == process ? "is back without a restart, so it was paused or cut off" : "has restarted");
@@ -249,11 +249,11 @@ final class OperatorLog implements NodeListener {
             return;
         }
         if (state.isEmpty()) {
-            logAbout(Level.INFO, peer, "is healthy");
+            logAboutNode(Level.INFO, peer, "is healthy");
         } else if (state.equals(SHUTTING_DOWN)) {
-            logAbout(Level.INFO, peer, "is shutting down");
+            logAboutNode(Level.INFO, peer, "is shutting down");
         } else {
-            logAbout(
+            logAboutNode(
                     ROUTINE_STATES.stream().anyMatch(state::startsWith) ? Level.INFO : Level.WARN,
                     peer,
                     "reports that it cannot become the coordinator for now: " + SafeText.of(state));

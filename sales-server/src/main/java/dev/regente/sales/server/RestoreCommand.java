@@ -1,8 +1,8 @@
 package dev.regente.sales.server;
 
+import dev.regente.sales.database.DatabaseCopies;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.PrivateFiles;
-import dev.regente.sales.database.StateCopy;
 import dev.regente.sales.replica.Position;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,14 +51,14 @@ final class RestoreCommand extends DataFileCommand {
             return reportUsageError(unreadable.get());
         }
         try {
-            if (isInUse(data)) {
+            if (existsAndIsNotEmptyDirectory(data)) {
                 return reportUsageError(data + " is not an empty directory; restore into a new or empty one");
             }
         } catch (IOException e) {
             return reportFailure("cannot list the directory " + data + ": " + DatabaseException.describeReason(e));
         }
         try {
-            List<String> faults = StateCopy.verify(from);
+            List<String> faults = DatabaseCopies.verify(from);
             if (!faults.isEmpty()) {
                 return reportFailure(from + " failed verification and was not restored: " + faults.get(0));
             }
@@ -72,7 +72,7 @@ final class RestoreCommand extends DataFileCommand {
      * Returns whether the path exists and is not an empty directory. An administrator may have created an empty one for
      * the node's user.
      */
-    private static boolean isInUse(Path data) throws IOException {
+    private static boolean existsAndIsNotEmptyDirectory(Path data) throws IOException {
         if (!Files.isDirectory(data)) {
             return Files.exists(data);
         }
@@ -87,12 +87,12 @@ final class RestoreCommand extends DataFileCommand {
         try {
             PrivateFiles.createDirectories(data);
             Files.copy(from, part);
-            StateCopy.endSessions(part);
-            RestoredCluster members = RestoredCluster.parse(StateCopy.readMembers(part));
-            StateCopy.writeMembers(part, "");
+            DatabaseCopies.endSessions(part);
+            BackupMembership members = BackupMembership.parse(DatabaseCopies.readMembers(part));
+            DatabaseCopies.writeMembers(part, "");
             members.write(data);
-            Position end = StateCopy.assignToNode(part, "n" + id);
-            PrivateFiles.giveToOwnerOfDirectory(part);
+            Position end = DatabaseCopies.assignToNode(part, "n" + id);
+            PrivateFiles.copyOwnerFromParent(part);
             Files.move(part, data.resolve("sales.db"), StandardCopyOption.ATOMIC_MOVE);
             return printResult("Restored node " + id + " up to log entry " + end.index()
                     + (members.peers().isEmpty()
@@ -114,7 +114,7 @@ final class RestoreCommand extends DataFileCommand {
     private String cleanUp(Path part, boolean existed) {
         try {
             Files.deleteIfExists(part);
-            Files.deleteIfExists(data.resolve(RestoredCluster.FILE));
+            Files.deleteIfExists(data.resolve(BackupMembership.FILE));
             if (!existed) {
                 Files.deleteIfExists(data);
             }

@@ -20,7 +20,7 @@ import dev.regente.sales.http.node.DemoControls;
 import dev.regente.sales.http.node.NodeHealth;
 import dev.regente.sales.http.node.RecentEvents;
 import dev.regente.sales.http.node.RouteContext;
-import dev.regente.sales.log.NodeLog;
+import dev.regente.sales.log.AbstractSalesLog;
 import dev.regente.sales.log.ReplicatedLog;
 import dev.regente.sales.log.SharedLog;
 import java.io.IOException;
@@ -66,7 +66,7 @@ public final class SalesNode implements AutoCloseable {
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
 
     private SalesData data;
-    private NodeLog log;
+    private AbstractSalesLog log;
     private SalesHttp http;
     private Election election;
     private volatile Election runningElection;
@@ -134,7 +134,7 @@ public final class SalesNode implements AutoCloseable {
                 "Node {} is starting with the data directory {}",
                 election.config().self().number(),
                 settings.data);
-        RestoredCluster.read(settings.data)
+        BackupMembership.read(settings.data)
                 .flatMap(restored -> restored.findPeersWarning(settings.createConfigFromOptions(), settings.data))
                 .ifPresent(advice -> LOG.warn("{}: {}", election.config().self(), advice));
         SalesNode node = start(settings, Optional.empty());
@@ -234,7 +234,7 @@ public final class SalesNode implements AutoCloseable {
         parts.push(http);
         URI url = settings.http.advertisedUrl(http.port());
 
-        ElectionBuilder builder = log.attachTo(settings.createElectionBuilder().listener(this::onElection), url);
+        ElectionBuilder builder = log.attachTo(settings.createElectionBuilder().listener(this::onElectionEvent), url);
         demo.ifPresent(controls -> builder.attach(controls.attachment()));
         if (settings.trace != null) {
             addTrace(builder);
@@ -312,7 +312,7 @@ public final class SalesNode implements AutoCloseable {
     }
 
     /** Handles an event of the election. It is called only on the election's listener thread. */
-    private void onElection(ElectionEvent event) {
+    private void onElectionEvent(ElectionEvent event) {
         recentEvents.add(event);
         operatorLog.logEvent(event);
         if (event.kind() == ElectionEvent.Kind.HALTED) {
@@ -330,7 +330,7 @@ public final class SalesNode implements AutoCloseable {
                 LOG.warn("Node {}: {}", settings.id, event.explanation().toSentence());
             }
         }
-        log.onElection(event);
+        log.onElectionEvent(event);
     }
 
     private void onServingChanged() {
@@ -353,7 +353,7 @@ public final class SalesNode implements AutoCloseable {
                 state = "it has failed and is exiting: " + failure.join();
             }
             if (!state.equals(publishedState.getAndSet(state))) {
-                log.reportState(state);
+                log.reportIneligibleReason(state);
             }
         }
     }
@@ -371,12 +371,12 @@ public final class SalesNode implements AutoCloseable {
         return data instanceof SalesDatabase own ? own : null;
     }
 
-    NodeLog log() {
+    AbstractSalesLog log() {
         return log;
     }
 
     /** Returns a future that completes with the reason when this node fails. A failed node only waits to be closed. */
-    CompletableFuture<String> failure() {
+    CompletableFuture<String> whenFailed() {
         return failure;
     }
 

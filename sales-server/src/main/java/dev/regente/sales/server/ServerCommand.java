@@ -55,7 +55,7 @@ public final class ServerCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.println("node " + settings.id + " is ready: " + settings.http.listenUrl(node.httpPort()));
         out.flush();
-        String reason = node.failure().join();
+        String reason = node.whenFailed().join();
         printError("node " + settings.id + " is exiting: " + reason);
         node.close();
         return 1;
@@ -63,7 +63,7 @@ public final class ServerCommand implements Callable<Integer> {
 
     private void printError(String what) {
         PrintWriter err = spec.commandLine().getErr();
-        err.println(LoggingSetup.formatTimePrefix() + spec.qualifiedName() + ": " + what);
+        err.println(LoggingSetup.formatTimestampPrefix() + spec.qualifiedName() + ": " + what);
         err.flush();
     }
 }

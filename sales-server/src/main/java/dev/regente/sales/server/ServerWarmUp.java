@@ -140,8 +140,8 @@ final class ServerWarmUp implements AutoCloseable {
     }
 
     private void loadSampleData() throws IOException, InterruptedException {
-        Value.Bytes seed =
-                CommandCodec.encode(DemoData.seed(PasswordHasher.hashBlocking(PASSWORD_COST, DemoData.PASSWORD)));
+        Value.Bytes seed = CommandCodec.encode(
+                DemoData.createFixedDateSeed(PasswordHasher.hashBlocking(PASSWORD_COST, DemoData.PASSWORD)));
         CompletableFuture<Decision> seeded;
         do {
             seeded = awaitCoordinator().log().submit(seed).toCompletableFuture();
@@ -237,7 +237,7 @@ final class ServerWarmUp implements AutoCloseable {
     @Override
     public void close() {
         // Mark the nodes as failed, so that they skip the leadership transfer of a graceful shutdown.
-        nodes.forEach(node -> node.failure().complete("the warm-up is over"));
+        nodes.forEach(node -> node.whenFailed().complete("the warm-up is over"));
         nodes.forEach(SalesNode::close);
     }
 

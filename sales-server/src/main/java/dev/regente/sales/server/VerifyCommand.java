@@ -1,7 +1,7 @@
 package dev.regente.sales.server;
 
+import dev.regente.sales.database.DatabaseCopies;
 import dev.regente.sales.database.DatabaseException;
-import dev.regente.sales.database.StateCopy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -30,10 +30,10 @@ final class VerifyCommand extends DataFileCommand {
             return reportUsageError(unreadable.get());
         }
         try {
-            List<String> faults = StateCopy.verify(file);
+            List<String> faults = DatabaseCopies.verify(file);
             if (faults.isEmpty()) {
                 return printResult("No problems found. The file contains the log up to entry "
-                        + StateCopy.readPosition(file).index());
+                        + DatabaseCopies.readPosition(file).index());
             }
             faults.forEach(this::reportFailure);
             return ExitCode.SOFTWARE;

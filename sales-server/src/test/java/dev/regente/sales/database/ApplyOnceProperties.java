@@ -51,7 +51,7 @@ class ApplyOnceProperties {
             throws IOException {
         List<SalesDatabase.CommittedEntry> log = new ArrayList<>();
         log.add(new SalesDatabase.CommittedEntry(1, Value.of(new byte[0])));
-        log.add(new SalesDatabase.CommittedEntry(2, CommandCodec.encode(DemoData.seed("hash"))));
+        log.add(new SalesDatabase.CommittedEntry(2, CommandCodec.encode(DemoData.createFixedDateSeed("hash"))));
         for (Command command : commands) {
             log.add(new SalesDatabase.CommittedEntry(log.size() + 1L, CommandCodec.encode(command)));
         }
@@ -89,10 +89,10 @@ class ApplyOnceProperties {
         SalesDatabase database = SalesDatabase.open(file, "n1");
         try {
             int next = 0;
-            while (database.applied() < log.size()) {
+            while (database.appliedIndex() < log.size()) {
                 Delivery delivery = plan.get(next++ % plan.size());
-                int from = (int) Math.max(0, database.applied() - delivery.back());
-                int to = (int) Math.min(log.size(), database.applied() + delivery.length());
+                int from = (int) Math.max(0, database.appliedIndex() - delivery.back());
+                int to = (int) Math.min(log.size(), database.appliedIndex() + delivery.length());
                 database.apply(log.subList(from, to));
                 if (delivery.restart()) {
                     database.close();
@@ -160,7 +160,7 @@ class ApplyOnceProperties {
         Path file = Files.createTempDirectory("sales-sessions").resolve("s.db");
         try (SalesDatabase database = SalesDatabase.open(file, "n1")) {
             List<SalesDatabase.CommittedEntry> log = new ArrayList<>();
-            log.add(new SalesDatabase.CommittedEntry(1, CommandCodec.encode(DemoData.seed("hash"))));
+            log.add(new SalesDatabase.CommittedEntry(1, CommandCodec.encode(DemoData.createFixedDateSeed("hash"))));
             for (int i = 0; i < logins; i++) {
                 Session session = new Session(Value.of(new byte[] {(byte) i}), new Cpf("12345678901"), 1000 + i);
                 log.add(new SalesDatabase.CommittedEntry(

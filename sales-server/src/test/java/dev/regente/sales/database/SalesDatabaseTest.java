@@ -75,13 +75,13 @@ class SalesDatabaseTest {
     }
 
     private void loadSamples() {
-        database.apply(List.of(openingEntry(1), entry(2, DemoData.seed("hash"))));
+        database.apply(List.of(openingEntry(1), entry(2, DemoData.createFixedDateSeed("hash"))));
     }
 
     private String totals(Period period) {
         return database.read(view -> {
             StringBuilder text = new StringBuilder();
-            view.sellers(period).forEach(r -> text.append(r.name())
+            view.rankSellers(period).forEach(r -> text.append(r.name())
                     .append(' ')
                     .append(r.total().cents() / 100)
                     .append(", "));
@@ -120,12 +120,12 @@ class SalesDatabaseTest {
         other.add(new Sale("b-7", ANA, "martins-1", new Cents(999), LocalDate.of(2024, 5, 17), true));
         assertThat(apply(6, batch("third", 3, other))).isInstanceOf(Decision.BatchDeclined.class);
         database.read(view -> {
-            assertThat(view.networkTotal(may)).isEqualTo(new SalesView.Total(130, 130_00));
+            assertThat(view.sumAllSales(may)).isEqualTo(new SalesView.Total(130, 130_00));
             assertThat(view.findSale("b-129")).isPresent();
             assertThat(view.findSale("b-130")).isEmpty();
             return null;
         });
-        assertThat(StateCopy.verify(dir.resolve("sales.db"))).isEmpty();
+        assertThat(DatabaseCopies.verify(dir.resolve("sales.db"))).isEmpty();
     }
 
     @Test
@@ -134,14 +134,14 @@ class SalesDatabaseTest {
         List<Long> reports = new ArrayList<>();
         database.applyWithoutCommit(
                 List.of(entry(3, sale("x-1", ANA, "martins-1", 1, "2024-01-01")), openingEntry(4)),
-                outcome -> reports.add(outcome.index() * 100 + database.applied()));
+                outcome -> reports.add(outcome.index() * 100 + database.appliedIndex()));
         database.applyWithoutCommit(List.of(openingEntry(4), openingEntry(5)), outcome -> reports.add(outcome.index()));
         assertThat(reports).containsExactly(302L, 402L, 5L);
         assertThat(database.hasUncommitted()).isTrue();
         assertThat(database.<Boolean>read(view -> view.findSale("x-1").isPresent()))
                 .isFalse();
         database.commit();
-        assertThat(database.applied()).isEqualTo(5);
+        assertThat(database.appliedIndex()).isEqualTo(5);
         assertThat(database.hasUncommitted()).isFalse();
         assertThat(database.<Boolean>read(view -> view.findSale("x-1").isPresent()))
                 .isTrue();
@@ -155,7 +155,7 @@ class SalesDatabaseTest {
                 .isInstanceOf(DatabaseException.class)
                 .hasMessageContaining("gap");
         assertThat(database.hasUncommitted()).isFalse();
-        assertThat(database.applied()).isEqualTo(2);
+        assertThat(database.appliedIndex()).isEqualTo(2);
         assertThat(apply(3, sale("x-1", ANA, "martins-1", 1, "2024-01-01")))
                 .isInstanceOfSatisfying(Decision.SaleRecorded.class, recorded -> assertThat(recorded.repeat())
                         .isFalse());
@@ -178,7 +178,7 @@ class SalesDatabaseTest {
     }
 
     private static long cents(SalesView view, SalesView.Scope of, String id) {
-        return view.total(of, id, Period.ALWAYS).cents();
+        return view.sumSales(of, id, Period.ALWAYS).cents();
     }
 
     @Test
@@ -186,7 +186,7 @@ class SalesDatabaseTest {
         loadSamples();
         assertThat(totals(Period.ALWAYS)).isEqualTo("Ana 560, Pedro 530, João 330, Maria 250, ");
         database.read(view -> {
-            assertThat(view.stores(Period.ALWAYS))
+            assertThat(view.rankStores(Period.ALWAYS))
                     .extracting(SalesView.RankingRow::name, r -> r.total().cents())
                     .containsExactly(
                             tuple("Atakadão Leste", 530_00L),
@@ -198,16 +198,15 @@ class SalesDatabaseTest {
             assertThat(cents(view, SalesView.Scope.CHAIN, "atakadao")).isEqualTo(680_00);
             assertThat(cents(view, SalesView.Scope.CHAIN, "lojas-martins")).isEqualTo(550_00);
             assertThat(cents(view, SalesView.Scope.CHAIN, "max-atacado")).isEqualTo(440_00);
-            assertThat(view.networkTotal(Period.ALWAYS)).isEqualTo(new SalesView.Total(9, 1670_00));
-            assertThat(view.networkTotal(period("2023-01-17", "2023-05-15")))
-                    .isEqualTo(new SalesView.Total(9, 1670_00));
-            assertThat(view.total(SalesView.Scope.SELLER, ANA.digits(), Period.ALWAYS))
+            assertThat(view.sumAllSales(Period.ALWAYS)).isEqualTo(new SalesView.Total(9, 1670_00));
+            assertThat(view.sumAllSales(period("2023-01-17", "2023-05-15"))).isEqualTo(new SalesView.Total(9, 1670_00));
+            assertThat(view.sumSales(SalesView.Scope.SELLER, ANA.digits(), Period.ALWAYS))
                     .isEqualTo(new SalesView.Total(3, 560_00));
-            assertThat(view.total(SalesView.Scope.SELLER, PEDRO.digits(), Period.ALWAYS))
+            assertThat(view.sumSales(SalesView.Scope.SELLER, PEDRO.digits(), Period.ALWAYS))
                     .isEqualTo(new SalesView.Total(2, 530_00));
-            assertThat(view.total(SalesView.Scope.SELLER, JOAO.digits(), Period.ALWAYS))
+            assertThat(view.sumSales(SalesView.Scope.SELLER, JOAO.digits(), Period.ALWAYS))
                     .isEqualTo(new SalesView.Total(2, 330_00));
-            assertThat(view.total(SalesView.Scope.SELLER, MARIA.digits(), Period.ALWAYS))
+            assertThat(view.sumSales(SalesView.Scope.SELLER, MARIA.digits(), Period.ALWAYS))
                     .isEqualTo(new SalesView.Total(2, 250_00));
             assertThat(cents(view, SalesView.Scope.STORE, "martins-2")).isEqualTo(340_00);
             assertThat(view.listChains()).hasSize(3);
@@ -220,14 +219,14 @@ class SalesDatabaseTest {
     void periodIncludesBothEnds() {
         loadSamples();
         database.read(view -> {
-            assertThat(view.networkTotal(period("2023-01-17", "2023-01-17")).count())
+            assertThat(view.sumAllSales(period("2023-01-17", "2023-01-17")).count())
                     .isEqualTo(1);
-            assertThat(view.networkTotal(period("2023-01-18", "2023-05-14")).count())
+            assertThat(view.sumAllSales(period("2023-01-18", "2023-05-14")).count())
                     .isEqualTo(7);
-            assertThat(view.networkTotal(period("2023-01-20", "2023-02-10")).count())
+            assertThat(view.sumAllSales(period("2023-01-20", "2023-02-10")).count())
                     .isEqualTo(2);
-            assertThat(view.networkTotal(period("2022-01-01", "2022-12-31"))).isEqualTo(new SalesView.Total(0, 0));
-            assertThat(view.sellers(period("2022-01-01", "2022-12-31"))).isEmpty();
+            assertThat(view.sumAllSales(period("2022-01-01", "2022-12-31"))).isEqualTo(new SalesView.Total(0, 0));
+            assertThat(view.rankSellers(period("2022-01-01", "2022-12-31"))).isEmpty();
             return null;
         });
     }
@@ -237,8 +236,8 @@ class SalesDatabaseTest {
         loadSamples();
         database.apply(List.of(entry(3, new Command.VoidSale("demo-9", new Sale.Voiding(LUCAS, "test", 9)))));
         database.read(view -> {
-            assertThat(view.networkTotal(Period.ALWAYS)).isEqualTo(new SalesView.Total(8, 1610_00));
-            assertThat(view.total(SalesView.Scope.SELLER, ANA.digits(), Period.ALWAYS))
+            assertThat(view.sumAllSales(Period.ALWAYS)).isEqualTo(new SalesView.Total(8, 1610_00));
+            assertThat(view.sumSales(SalesView.Scope.SELLER, ANA.digits(), Period.ALWAYS))
                     .isEqualTo(new SalesView.Total(2, 500_00));
             assertThat(view.findSale("demo-9").orElseThrow().voided()).contains(new Sale.Voiding(LUCAS, "test", 9));
             return null;
@@ -254,7 +253,7 @@ class SalesDatabaseTest {
         assertThat(database.apply(batch)).hasSize(2);
         assertThat(database.apply(batch)).as("a repeated batch").isEmpty();
         reopen();
-        assertThat(database.applied()).isEqualTo(4);
+        assertThat(database.appliedIndex()).isEqualTo(4);
         List<SalesDatabase.CommittedEntry> overlapping = new ArrayList<>(batch);
         overlapping.add(entry(5, sale("a", JOAO, "martins-1", 100, "2026-01-01")));
         List<SalesDatabase.Outcome> outcomes = database.apply(overlapping);
@@ -263,8 +262,8 @@ class SalesDatabaseTest {
             assertThat(((Decision.SaleRecorded) outcome.decision().orElseThrow()).repeat())
                     .isTrue();
         });
-        long sum = database.read(view ->
-                view.total(SalesView.Scope.SELLER, JOAO.digits(), Period.ALWAYS).cents());
+        long sum = database.read(view -> view.sumSales(SalesView.Scope.SELLER, JOAO.digits(), Period.ALWAYS)
+                .cents());
         assertThat(sum).isEqualTo(333_00);
     }
 
@@ -276,7 +275,7 @@ class SalesDatabaseTest {
                         entry(5, sale("b", JOAO, "martins-1", 200, "2026-01-01")))))
                 .isInstanceOf(DatabaseException.class)
                 .hasMessageContaining("entry 5 cannot follow entry 3");
-        assertThat(database.applied()).isEqualTo(2);
+        assertThat(database.appliedIndex()).isEqualTo(2);
         assertThat((boolean) database.read(view -> view.findSale("a").isPresent()))
                 .isFalse();
         assertThat(database.apply(List.of(entry(3, sale("a", JOAO, "martins-1", 100, "2026-01-01")))))
@@ -288,7 +287,7 @@ class SalesDatabaseTest {
         assertThatThrownBy(() -> database.apply(List.of(new SalesDatabase.CommittedEntry(1, Value.of(new byte[] {9})))))
                 .isInstanceOf(DatabaseException.class)
                 .hasMessageContaining("if a newer release wrote it");
-        assertThat(database.applied()).isZero();
+        assertThat(database.appliedIndex()).isZero();
     }
 
     @Test
@@ -302,7 +301,7 @@ class SalesDatabaseTest {
         database.apply(rest);
         String expected = dump(database, dir.resolve("sales.db"));
         try (SalesDatabase old = SalesDatabase.open(early, "n1")) {
-            assertThat(old.applied()).isEqualTo(2);
+            assertThat(old.appliedIndex()).isEqualTo(2);
             old.apply(rest);
             assertThat(dump(old, early)).isEqualTo(expected);
         }
@@ -313,13 +312,13 @@ class SalesDatabaseTest {
         loadSamples();
         Path copy = dir.resolve("copy.db");
         assertThat(database.copyTo(copy)).isEqualTo(new Position(0, 2));
-        assertThat(StateCopy.assignToNode(copy, "n2")).isEqualTo(new Position(0, 2));
+        assertThat(DatabaseCopies.assignToNode(copy, "n2")).isEqualTo(new Position(0, 2));
         String expected = dump(database, dir.resolve("sales.db"));
         Path file = dir.resolve("other.db");
         try (SalesDatabase other = SalesDatabase.open(file, "n2")) {
             other.apply(List.of(openingEntry(1)));
-            assertThat(other.install(copy)).isTrue();
-            assertThat(other.applied()).isEqualTo(2);
+            assertThat(other.installSnapshot(copy)).isTrue();
+            assertThat(other.appliedIndex()).isEqualTo(2);
             assertThat(other.installedSnapshotPosition()).isEqualTo(new Position(0, 2));
             assertThat(dump(other, file)
                             .replaceAll("meta\\|(node|installed)\\|.*", "")
@@ -329,7 +328,7 @@ class SalesDatabaseTest {
             other.apply(List.of(entry(3, sale("a", JOAO, "martins-1", 100, "2026-01-01"))));
             Path old = dir.resolve("old.db");
             database.copyTo(old);
-            assertThat(other.install(old)).as("no newer").isFalse();
+            assertThat(other.installSnapshot(old)).as("no newer").isFalse();
             assertThat(other.<Boolean>read(view -> view.findSale("a").isPresent()))
                     .isTrue();
         }
@@ -339,7 +338,7 @@ class SalesDatabaseTest {
     void invalidCopyIsReportedWithoutAdviceToStopNode() throws Exception {
         Path file = Files.writeString(dir.resolve("copy.db"), "no database");
 
-        assertThat(StateCopy.verify(file))
+        assertThat(DatabaseCopies.verify(file))
                 .singleElement()
                 .asString()
                 .startsWith("the file is damaged or is not a sales database")
@@ -351,12 +350,16 @@ class SalesDatabaseTest {
         loadSamples();
         Path copy = dir.resolve("copy.db");
         database.copyTo(copy);
-        assertThat(StateCopy.verify(copy)).isEmpty();
+        assertThat(DatabaseCopies.verify(copy)).isEmpty();
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
                 var statement = connection.createStatement()) {
             statement.execute("UPDATE sales SET cents = cents + 1 WHERE id = 'demo-1'");
         }
-        assertThat(StateCopy.verify(copy)).hasSize(6).first().asString().contains("but there are 9 sales and 1670.01");
+        assertThat(DatabaseCopies.verify(copy))
+                .hasSize(6)
+                .first()
+                .asString()
+                .contains("but there are 9 sales and 1670.01");
     }
 
     @Test
@@ -367,11 +370,11 @@ class SalesDatabaseTest {
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
                 var statement = connection.createStatement()) {
             statement.execute("DELETE FROM totals WHERE kind = 'V'");
-            assertThat(StateCopy.verify(copy))
+            assertThat(DatabaseCopies.verify(copy))
                     .containsExactly(
                             "the monthly totals of the sellers add up to 0 sales and 0.00, but there are 9 sales and 1670.00");
             statement.execute("DELETE FROM totals");
-            assertThat(StateCopy.verify(copy)).hasSize(6);
+            assertThat(DatabaseCopies.verify(copy)).hasSize(6);
         }
     }
 
@@ -379,7 +382,7 @@ class SalesDatabaseTest {
     void verificationAcceptsDatabaseWithoutSales() {
         Path copy = dir.resolve("copy.db");
         database.copyTo(copy);
-        assertThat(StateCopy.verify(copy)).isEmpty();
+        assertThat(DatabaseCopies.verify(copy)).isEmpty();
     }
 
     @Test
@@ -409,7 +412,7 @@ class SalesDatabaseTest {
     @Test
     void fullDiskRollsBackBatchAndIsReported() throws Exception {
         loadSamples();
-        database.limitPages();
+        database.limitFileSize();
         String reason = "x".repeat(60_000);
         assertThatThrownBy(() -> database.apply(List.of(
                         entry(3, sale("a", JOAO, "martins-1", 100, "2026-01-01")),
@@ -417,7 +420,7 @@ class SalesDatabaseTest {
                 .isInstanceOf(DatabaseException.class)
                 .hasMessageContaining("SQLITE_FULL")
                 .hasMessageContaining("free up disk space");
-        assertThat(database.applied()).isEqualTo(2);
+        assertThat(database.appliedIndex()).isEqualTo(2);
         assertThat((boolean) database.read(view -> view.findSale("a").isPresent()))
                 .isFalse();
     }
@@ -438,7 +441,7 @@ class SalesDatabaseTest {
 
     /** The content of every table, in a fixed order. */
     static String dump(SalesDatabase database, Path file) {
-        assertThat(database.makeDurable()).isEqualTo(database.applied());
+        assertThat(database.makeDurable()).isEqualTo(database.appliedIndex());
         StringBuilder text = new StringBuilder();
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + file);
                 var statement = connection.createStatement()) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** The shared database on a real PostgreSQL. */
 class SharedDatabaseIT {
-    private static final Value.Bytes SEED = CommandCodec.encode(DemoData.seed("hash"));
+    private static final Value.Bytes SEED = CommandCodec.encode(DemoData.createFixedDateSeed("hash"));
 
     @BeforeAll
     static void start() {
@@ -43,8 +43,8 @@ class SharedDatabaseIT {
         try (SharedDatabase database = PostgresFixture.database()) {
             database.registerToken(3);
             assertThat(database.apply(3, List.of(SEED)).get(0)).isEqualTo(new Decision.Seeded(9));
-            assertThat(database.applied()).isEqualTo(1);
-            assertThat(database.<SalesView.Total>read(view -> view.networkTotal(Period.ALWAYS)))
+            assertThat(database.appliedIndex()).isEqualTo(1);
+            assertThat(database.<SalesView.Total>read(view -> view.sumAllSales(Period.ALWAYS)))
                     .isEqualTo(new SalesView.Total(9, 167_000));
             assertThat(database.<List<SalesView.RankingRow>>read(view -> view.rankChains(Period.ALWAYS)))
                     .extracting(ranked -> ranked.total().cents())

@@ -46,7 +46,7 @@ class CommandCodecTest {
                 new Command.RestoreImport("i", new Sale.Voiding(JOAO, "era certo", 5)),
                 new Command.CloseAccount(JOAO, Optional.of(JOAO), 5),
                 new Command.CloseAccount(JOAO, Optional.empty(), 5),
-                DemoData.seed("hash"));
+                DemoData.createFixedDateSeed("hash"));
     }
 
     private static Sale returnedSale() {

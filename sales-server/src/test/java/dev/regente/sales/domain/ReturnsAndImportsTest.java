@@ -24,7 +24,7 @@ class ReturnsAndImportsTest {
 
     @BeforeEach
     void sampleData() {
-        apply(DemoData.seed("hash"));
+        apply(DemoData.createFixedDateSeed("hash"));
     }
 
     private Decision apply(Command command) {

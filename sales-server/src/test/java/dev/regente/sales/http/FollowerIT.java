@@ -236,7 +236,7 @@ class FollowerIT {
     /** Opens a session in the follower's own copy, as replication would. */
     private String openSessionOnFollower() {
         long now = follower.clock.millis();
-        Session session = new Session(Caller.hash("known"), new Cpf(ANA), now + 1000);
+        Session session = new Session(Caller.hashText("known"), new Cpf(ANA), now + 1000);
         follower.log
                 .submit(CommandCodec.encode(new Command.OpenSession(session, now)))
                 .toCompletableFuture()

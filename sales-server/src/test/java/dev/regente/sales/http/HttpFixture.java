@@ -135,7 +135,8 @@ public final class HttpFixture implements AutoCloseable {
         scheme = web.tls().isPresent() ? "https" : "http";
         store = data;
         log = dataLog;
-        log.submit(CommandCodec.encode(DemoData.seed(PasswordHasher.hashBlocking(BCRYPT_COST, DemoData.PASSWORD))))
+        log.submit(CommandCodec.encode(
+                        DemoData.createFixedDateSeed(PasswordHasher.hashBlocking(BCRYPT_COST, DemoData.PASSWORD))))
                 .toCompletableFuture()
                 .join();
         RouteContext services = new RouteContext(

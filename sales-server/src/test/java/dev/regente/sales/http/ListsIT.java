@@ -284,8 +284,8 @@ class ListsIT {
         }
 
         @Override
-        public long applied() {
-            return store.applied();
+        public long appliedIndex() {
+            return store.appliedIndex();
         }
 
         @Override

@@ -40,7 +40,7 @@ public final class LocalLog implements SalesLog, AutoCloseable {
 
     public LocalLog(SalesDatabase database) {
         this(database, payload -> database.apply(
-                        List.of(new SalesDatabase.CommittedEntry(database.applied() + 1, payload)))
+                        List.of(new SalesDatabase.CommittedEntry(database.appliedIndex() + 1, payload)))
                 .get(0)
                 .decision()
                 .orElseThrow());
@@ -70,7 +70,7 @@ public final class LocalLog implements SalesLog, AutoCloseable {
     public CompletionStage<?> confirmRead() {
         return failure != null
                 ? CompletableFuture.failedFuture(failure)
-                : CompletableFuture.supplyAsync(database::applied, applier);
+                : CompletableFuture.supplyAsync(database::appliedIndex, applier);
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class LocalLog implements SalesLog, AutoCloseable {
     }
 
     @Override
-    public boolean isSecretOfNode(long secret) {
+    public boolean isPeerSecret(long secret) {
         return secret == SECRET;
     }
 
@@ -106,7 +106,7 @@ public final class LocalLog implements SalesLog, AutoCloseable {
                                 self,
                                 "127.0.0.1:7101",
                                 "voter",
-                                OptionalLong.of(database.applied()),
+                                OptionalLong.of(database.appliedIndex()),
                                 here,
                                 CommandCodec.NEWEST),
                         new ClusterStatus.Node(

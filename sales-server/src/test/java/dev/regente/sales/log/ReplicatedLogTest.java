@@ -14,9 +14,9 @@ import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.DemoData;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaNotice;
+import dev.regente.sales.replica.ReplicaRequest;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplicatedLogTest {
     private static final Value.Bytes NOTHING = Value.of(new byte[0]);
     private static final int COMPACTION = 100;
-    private static final Value.Bytes SEED = CommandCodec.encode(DemoData.seed("hash"));
+    private static final Value.Bytes SEED = CommandCodec.encode(DemoData.createFixedDateSeed("hash"));
 
     @TempDir
     Path dir;
@@ -51,7 +51,7 @@ class ReplicatedLogTest {
     private SalesDatabase database;
     private ReplicatedLog log;
     private final List<Ask> asked = new ArrayList<>();
-    private final BlockingQueue<ReplicaAsk.Compact> compactions = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ReplicaRequest.Compact> compactions = new LinkedBlockingQueue<>();
     private final BlockingQueue<ContactMessage.SnapshotPart> pieces = new LinkedBlockingQueue<>();
     private final AtomicInteger served = new AtomicInteger();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
@@ -101,14 +101,14 @@ class ReplicatedLogTest {
     }
 
     private void onAsk(Ask ask) {
-        if (ask instanceof ReplicaAsk.Compact compact) {
+        if (ask instanceof ReplicaRequest.Compact compact) {
             compactions.add(compact);
         } else if (ask instanceof ContactRequest.Send send
                 && send.message() instanceof ContactMessage.SnapshotPart piece) {
             pieces.add(piece);
-        } else if (ask instanceof ReplicaAsk.ProposeAll all) {
+        } else if (ask instanceof ReplicaRequest.ProposeAll all) {
             asked.addAll(all.proposals());
-        } else if (ask instanceof ReplicaAsk) {
+        } else if (ask instanceof ReplicaRequest) {
             asked.add(ask);
         }
     }
@@ -125,8 +125,8 @@ class ReplicatedLogTest {
         do {
             // fails while the applier still rejects earlier reads
             answer = log.confirmRead().toCompletableFuture();
-            ReplicaAsk.ConfirmRead read = (ReplicaAsk.ConfirmRead) asked.get(asked.size() - 1);
-            log.onReplica(new ReplicaNotice.ReadConfirmed(read.request(), database.applied()));
+            ReplicaRequest.ConfirmRead read = (ReplicaRequest.ConfirmRead) asked.get(asked.size() - 1);
+            log.onReplicaNotice(new ReplicaNotice.ReadConfirmed(read.request(), database.appliedIndex()));
             answer.handle((index, e) -> index).get(5, TimeUnit.MINUTES);
         } while (answer.isCompletedExceptionally());
     }
@@ -143,29 +143,29 @@ class ReplicatedLogTest {
     /** A node that continued without its log would look healthy, and the cluster would miss one copy. */
     @Test
     void failedDiskWriteStopsNode() {
-        log.onReplica(new ReplicaNotice.Eligible(false, "disk-slow"));
+        log.onReplicaNotice(new ReplicaNotice.Eligible(false, "disk-slow"));
         assertThat(failure).isNotDone();
-        log.onReplica(new ReplicaNotice.Eligible(false, "cannot-write"));
+        log.onReplicaNotice(new ReplicaNotice.Eligible(false, "cannot-write"));
         assertThat(failure).isCompletedWithValueMatching(reason -> reason.contains("cannot write the log to disk"));
     }
 
     @Test
     void proposalIsAnsweredAfterItIsApplied() {
         var answer = log.submit(SEED).toCompletableFuture();
-        ReplicaAsk.Propose propose = (ReplicaAsk.Propose) asked.get(0);
+        ReplicaRequest.Propose propose = (ReplicaRequest.Propose) asked.get(0);
         assertThat(propose.payload()).isEqualTo(SEED);
-        log.onReplica(new ReplicaNotice.Committed(1, 4, NOTHING, 0));
-        log.onReplica(new ReplicaNotice.Committed(2, 4, SEED, propose.request()));
+        log.onReplicaNotice(new ReplicaNotice.Committed(1, 4, NOTHING, 0));
+        log.onReplicaNotice(new ReplicaNotice.Committed(2, 4, SEED, propose.request()));
         assertThat(answer.join()).isEqualTo(new Decision.Seeded(9));
-        assertThat(database.applied()).isEqualTo(2);
+        assertThat(database.appliedIndex()).isEqualTo(2);
     }
 
     @Test
     void refusalSaysWhetherProposalIsSurelyNotDone() {
         var first = log.submit(SEED).toCompletableFuture();
         var second = log.submit(SEED).toCompletableFuture();
-        log.onReplica(new ReplicaNotice.RequestRefused(1, true, "not-serving"));
-        log.onReplica(new ReplicaNotice.RequestRefused(2, false, "lead-ended"));
+        log.onReplicaNotice(new ReplicaNotice.RequestRefused(1, true, "not-serving"));
+        log.onReplicaNotice(new ReplicaNotice.RequestRefused(2, false, "lead-ended"));
         assertThat(cause(first::join).isCertainlyNotDone()).isTrue();
         assertThat(cause(first::join)).hasMessage("this node is not the coordinator");
         assertThat(cause(second::join).isCertainlyNotDone()).isFalse();
@@ -174,7 +174,7 @@ class ReplicatedLogTest {
     @Test
     void unconfirmedReadIsSurelyNotDone() {
         var read = log.confirmRead().toCompletableFuture();
-        log.onReplica(new ReplicaNotice.RequestRefused(1, false, "lead-ended"));
+        log.onReplicaNotice(new ReplicaNotice.RequestRefused(1, false, "lead-ended"));
         assertThat(cause(read::join).isCertainlyNotDone()).isTrue();
     }
 
@@ -189,26 +189,26 @@ class ReplicatedLogTest {
     void readIsConfirmedAfterEarlierEntriesAreApplied() {
         var read = log.confirmRead().toCompletableFuture();
         for (int i = 1; i <= 50; i++) {
-            log.onReplica(new ReplicaNotice.Committed(i, 4, NOTHING, 0));
+            log.onReplicaNotice(new ReplicaNotice.Committed(i, 4, NOTHING, 0));
         }
-        log.onReplica(new ReplicaNotice.ReadConfirmed(1, 50));
+        log.onReplicaNotice(new ReplicaNotice.ReadConfirmed(1, 50));
         read.join();
-        assertThat(database.applied()).isEqualTo(50);
+        assertThat(database.appliedIndex()).isEqualTo(50);
     }
 
     /** If this node took the lead now, clients would have to wait for its database. */
     @Test
     void databaseFarBehindLogLagsUntilItCatchesUp() throws Exception {
-        log.onReplica(new ReplicaNotice.LeaderHeard(NodeId.of(2), 4, 0, 0, 1));
+        log.onReplicaNotice(new ReplicaNotice.LeaderHeard(NodeId.of(2), 4, 0, 0, 1));
         CountDownLatch held = new CountDownLatch(1);
         log.confirmRead().thenRun(() -> awaitUninterruptibly(held));
-        log.onReplica(new ReplicaNotice.ReadConfirmed(1, 0));
+        log.onReplicaNotice(new ReplicaNotice.ReadConfirmed(1, 0));
         int entries = 1 + 1024 * 1024 / SEED.length();
         for (int i = 1; i < entries; i++) {
-            log.onReplica(new ReplicaNotice.Committed(i, 4, SEED, 0));
+            log.onReplicaNotice(new ReplicaNotice.Committed(i, 4, SEED, 0));
         }
         assertThat(log.lagsBehind()).as("a little").isFalse();
-        log.onReplica(new ReplicaNotice.Committed(entries, 4, SEED, 0));
+        log.onReplicaNotice(new ReplicaNotice.Committed(entries, 4, SEED, 0));
         assertThat(log.lagsBehind()).isTrue();
         held.countDown();
         awaitApplied();
@@ -236,13 +236,13 @@ class ReplicatedLogTest {
     }
 
     private void hearLeader(long commit, long atMillis) {
-        log.onReplica(new ReplicaNotice.LeaderHeard(
+        log.onReplicaNotice(new ReplicaNotice.LeaderHeard(
                 NodeId.of(2), 4, commit, commit, TimeUnit.MILLISECONDS.toNanos(atMillis)));
     }
 
     private void commitAndApply(int from, int to) throws Exception {
         for (int index = from; index <= to; index++) {
-            log.onReplica(new ReplicaNotice.Committed(index, 4, NOTHING, 0));
+            log.onReplicaNotice(new ReplicaNotice.Committed(index, 4, NOTHING, 0));
         }
         awaitApplied();
     }
@@ -250,17 +250,17 @@ class ReplicatedLogTest {
     /** An open transaction of another program must neither stop the node nor cause a sale to be recorded twice. */
     @Test
     void lockedDatabaseLeavesOutcomeUnknownAndIsRetried() throws Exception {
-        log.onReplica(new ReplicaNotice.Committed(1, 4, NOTHING, 0));
-        log.onReplica(new ReplicaNotice.Serving(4));
+        log.onReplicaNotice(new ReplicaNotice.Committed(1, 4, NOTHING, 0));
+        log.onReplicaNotice(new ReplicaNotice.Serving(4));
         awaitApplied();
         assertThat(log.isServing()).isTrue();
         var sale = log.submit(SEED).toCompletableFuture();
         var read = log.confirmRead().toCompletableFuture();
-        long request = ((ReplicaAsk.Propose) asked.get(asked.size() - 2)).request();
+        long request = ((ReplicaRequest.Propose) asked.get(asked.size() - 2)).request();
         try (Connection other = DriverManager.getConnection("jdbc:sqlite:" + dir.resolve("sales.db"));
                 Statement statement = other.createStatement()) {
             statement.execute("BEGIN IMMEDIATE");
-            log.onReplica(new ReplicaNotice.Committed(2, 4, SEED, request));
+            log.onReplicaNotice(new ReplicaNotice.Committed(2, 4, SEED, request));
             assertThat(cause(sale::join).isCertainlyNotDone())
                     .as("the log holds it")
                     .isFalse();
@@ -274,7 +274,7 @@ class ReplicatedLogTest {
             statement.execute("ROLLBACK");
         }
         awaitApplied();
-        assertThat(database.applied()).isEqualTo(2);
+        assertThat(database.appliedIndex()).isEqualTo(2);
         assertThat(database.<Boolean>read(view -> view.isEmpty())).isFalse();
         assertThat(log.unhealthyReason()).isEmpty();
     }
@@ -290,26 +290,26 @@ class ReplicatedLogTest {
     @Test
     void nodeServesFromOpeningEntryUntilLeadEnds() throws Exception {
         assertThat(log.status().serving()).isFalse();
-        log.onReplica(new ReplicaNotice.Committed(1, 4, NOTHING, 0));
-        log.onReplica(new ReplicaNotice.Serving(4));
+        log.onReplicaNotice(new ReplicaNotice.Committed(1, 4, NOTHING, 0));
+        log.onReplicaNotice(new ReplicaNotice.Serving(4));
         awaitApplied();
         assertThat(log.status().serving()).isTrue();
         assertThat(log.status().token()).isEqualTo(4);
         assertThat(served).hasValue(1);
-        log.onReplica(new ReplicaNotice.NotServing(4, "token-taken-back"));
+        log.onReplicaNotice(new ReplicaNotice.NotServing(4, "token-taken-back"));
         assertThat(log.status().serving()).isFalse();
         assertThat(log.status().token()).isZero();
     }
 
     @Test
     void leadThatEndedBeforeServingIsIgnored() throws Exception {
-        log.onReplica(new ReplicaNotice.NotServing(5, "promised-higher"));
-        log.onReplica(new ReplicaNotice.Serving(5));
+        log.onReplicaNotice(new ReplicaNotice.NotServing(5, "promised-higher"));
+        log.onReplicaNotice(new ReplicaNotice.Serving(5));
         awaitApplied();
         assertThat(log.status().serving()).isFalse();
         assertThat(served).hasValue(0);
-        log.onReplica(new ReplicaNotice.Serving(6));
-        log.onReplica(new ReplicaNotice.NotServing(5, "late"));
+        log.onReplicaNotice(new ReplicaNotice.Serving(6));
+        log.onReplicaNotice(new ReplicaNotice.NotServing(5, "late"));
         awaitApplied();
         assertThat(log.status().token()).isEqualTo(6);
     }
@@ -318,31 +318,31 @@ class ReplicatedLogTest {
     void followerReportsAgeOfItsDataAfterCatchingUp() throws Exception {
         assertThat(log.status().ageMillis()).isEmpty();
         long now = System.nanoTime();
-        log.onReplica(new ReplicaNotice.LeaderHeard(NodeId.of(2), 4, 1, 1, now - 60_000_000_000L));
+        log.onReplicaNotice(new ReplicaNotice.LeaderHeard(NodeId.of(2), 4, 1, 1, now - 60_000_000_000L));
         assertThat(log.status().ageMillis()).as("entry 1 is not applied yet").isEmpty();
-        log.onReplica(new ReplicaNotice.Committed(1, 4, NOTHING, 0));
+        log.onReplicaNotice(new ReplicaNotice.Committed(1, 4, NOTHING, 0));
         awaitApplied();
-        log.onReplica(new ReplicaNotice.LeaderHeard(NodeId.of(2), 4, 1, 3, now));
+        log.onReplicaNotice(new ReplicaNotice.LeaderHeard(NodeId.of(2), 4, 1, 3, now));
         assertThat(log.status().ageMillis().orElseThrow()).isBetween(0L, 30_000L);
         assertThat(log.status().nodes().get(0).lastIndex()).hasValue(3);
     }
 
     @Test
     void addressesOfPeersAreReported() {
-        assertThat(log.status().leaderHttp()).isEmpty();
-        log.onContact(new ContactNotice.Received(
+        assertThat(log.status().leaderHttpAddress()).isEmpty();
+        log.onContactNotice(new ContactNotice.Received(
                 NodeId.of(2), new ContactMessage.Address("http://127.0.0.1:8102", 2, 0, "")));
-        log.onContact(new ContactNotice.Received(NodeId.of(2), new ContactMessage.LogEnd(17)));
-        assertThat(log.status().leaderHttp()).contains(URI.create("http://127.0.0.1:8102"));
+        log.onContactNotice(new ContactNotice.Received(NodeId.of(2), new ContactMessage.LogEnd(17)));
+        assertThat(log.status().leaderHttpAddress()).contains(URI.create("http://127.0.0.1:8102"));
         assertThat(log.status().nodes().get(1).lastIndex()).hasValue(17);
-        log.onContact(
+        log.onContactNotice(
                 new ContactNotice.Received(NodeId.of(2), new ContactMessage.Address("no address at all", 2, 0, "")));
-        assertThat(log.status().leaderHttp()).contains(URI.create("http://127.0.0.1:8102"));
+        assertThat(log.status().leaderHttpAddress()).contains(URI.create("http://127.0.0.1:8102"));
     }
 
     @Test
     void unreadableEntryStopsNode() throws Exception {
-        log.onReplica(new ReplicaNotice.Committed(1, 4, Value.of(new byte[] {9}), 0));
+        log.onReplicaNotice(new ReplicaNotice.Committed(1, 4, Value.of(new byte[] {9}), 0));
         assertThat(failure.get(5, TimeUnit.MINUTES)).contains("entry 1 cannot be read");
         assertThatThrownBy(() -> database.apply(List.of(new SalesDatabase.CommittedEntry(3, NOTHING))))
                 .hasMessageContaining("gap");
@@ -351,14 +351,14 @@ class ReplicatedLogTest {
     /** Commits entries. All but the last are applied before the last one arrives, which triggers a compaction. */
     private void commit(int from, int to) throws Exception {
         for (int index = from; index < to; index++) {
-            log.onReplica(new ReplicaNotice.Committed(index, 4, NOTHING, 0));
+            log.onReplicaNotice(new ReplicaNotice.Committed(index, 4, NOTHING, 0));
         }
         awaitApplied();
-        log.onReplica(new ReplicaNotice.Committed(to, 4, NOTHING, 0));
+        log.onReplicaNotice(new ReplicaNotice.Committed(to, 4, NOTHING, 0));
     }
 
     private ContactMessage.SnapshotPart requestPiece(long index, long offset) throws InterruptedException {
-        log.onContact(
+        log.onContactNotice(
                 new ContactNotice.Received(NodeId.of(2), new ContactMessage.SnapshotPartRequest(0, index, offset)));
         return pieces.poll(5, TimeUnit.MINUTES);
     }
@@ -376,20 +376,23 @@ class ReplicatedLogTest {
         }
         assertThat(compactions).allMatch(compact -> compact.index() <= first.index());
         compactions.clear();
-        log.onContact(new ContactNotice.Received(NodeId.of(2), new ContactMessage.LogEnd(6 * COMPACTION)));
+        log.onContactNotice(new ContactNotice.Received(NodeId.of(2), new ContactMessage.LogEnd(6 * COMPACTION)));
         commit(6 * COMPACTION + 1, 7 * COMPACTION);
-        assertThat(compactions.poll(5, TimeUnit.MINUTES)).isEqualTo(new ReplicaAsk.Compact(6 * COMPACTION));
+        assertThat(compactions.poll(5, TimeUnit.MINUTES)).isEqualTo(new ReplicaRequest.Compact(6 * COMPACTION));
     }
 
     /** A replica with a new disk must stay silent while the election is silent, or while that is unknown. */
     @Test
     void nodeMayBeUnadmittedWhileElectionIsSilentOrUnknown() {
-        assertThat(ReplicatedLog.mayBeUnadmitted(Explanation.of("no-leader").with("mute", "replaces a lost disk")))
+        assertThat(ReplicatedLog.mayStillAwaitAdmission(
+                        Explanation.of("no-leader").with("mute", "replaces a lost disk")))
                 .isTrue();
-        assertThat(ReplicatedLog.mayBeUnadmitted(Explanation.of("does-not-answer")))
+        assertThat(ReplicatedLog.mayStillAwaitAdmission(Explanation.of("does-not-answer")))
                 .isTrue();
-        assertThat(ReplicatedLog.mayBeUnadmitted(Explanation.of("halted"))).isTrue();
-        assertThat(ReplicatedLog.mayBeUnadmitted(Explanation.of("follows").with("leader", "n3")))
+        assertThat(ReplicatedLog.mayStillAwaitAdmission(Explanation.of("halted")))
+                .isTrue();
+        assertThat(ReplicatedLog.mayStillAwaitAdmission(
+                        Explanation.of("follows").with("leader", "n3")))
                 .isFalse();
     }
 }

@@ -41,7 +41,7 @@ class SharedLogIT {
                         new SharedLog(ReplicatedLogTest.election().config(), database, new IgnoringListener())) {
             log.connectToElection(ReplicatedLogTest.election());
             execute(url, "ALTER TABLE meta RENAME TO away");
-            log.onElection(new ElectionEvent(ElectionEvent.Kind.ELECTED, SELF, 3, true, "", null, 0, 0));
+            log.onElectionEvent(new ElectionEvent(ElectionEvent.Kind.ELECTED, SELF, 3, true, "", null, 0, 0));
             TimeUnit.MILLISECONDS.sleep(500);
             assertThat(log.isServing()).isFalse();
             execute(url, "ALTER TABLE away RENAME TO meta");
@@ -50,7 +50,7 @@ class SharedLogIT {
                 assertThat(System.nanoTime()).as("it serves").isLessThan(end);
                 TimeUnit.MILLISECONDS.sleep(20);
             }
-            assertThat(log.submit(CommandCodec.encode(DemoData.seed("hash")))
+            assertThat(log.submit(CommandCodec.encode(DemoData.createFixedDateSeed("hash")))
                             .toCompletableFuture()
                             .get(5, TimeUnit.MINUTES))
                     .isEqualTo(new Decision.Seeded(9));

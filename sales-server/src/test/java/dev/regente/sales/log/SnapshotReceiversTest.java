@@ -94,7 +94,7 @@ class SnapshotReceiversTest {
     void entriesAddedDuringCopyDoNotTriggerTruncation() {
         receivers.add(ONE, 50, 0);
         applied = 400;
-        receivers.recordGrowth(400);
+        receivers.recordLogSize(400);
         receivers.add(ONE, 50, 0);
         assertThat(truncatableAt(400, 0)).isZero();
     }

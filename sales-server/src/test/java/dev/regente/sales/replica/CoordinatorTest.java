@@ -8,16 +8,16 @@ import static dev.regente.sales.replica.TestReplica.payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.Event;
-import dev.regente.sales.replica.ReplicaAsk.ConfirmRead;
-import dev.regente.sales.replica.ReplicaAsk.Lead;
-import dev.regente.sales.replica.ReplicaAsk.Propose;
-import dev.regente.sales.replica.ReplicaAsk.ProposeAll;
 import dev.regente.sales.replica.ReplicaMessage.Ack;
 import dev.regente.sales.replica.ReplicaMessage.Append;
 import dev.regente.sales.replica.ReplicaMessage.Fetched;
 import dev.regente.sales.replica.ReplicaMessage.Mismatch;
 import dev.regente.sales.replica.ReplicaMessage.Promise;
 import dev.regente.sales.replica.ReplicaMessage.Promised;
+import dev.regente.sales.replica.ReplicaRequest.ConfirmRead;
+import dev.regente.sales.replica.ReplicaRequest.Lead;
+import dev.regente.sales.replica.ReplicaRequest.Propose;
+import dev.regente.sales.replica.ReplicaRequest.ProposeAll;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -207,8 +207,10 @@ class CoordinatorTest {
     @Test
     void endLeadAppliesOnlyToItsTerm() {
         TestReplica node = TestReplica.serving();
-        assertThat(node.ask(new ReplicaAsk.EndLead(9))).containsExactly("explain ignored-end-lead, term=9, leads=1");
-        assertThat(node.ask(new ReplicaAsk.EndLead(1))).contains("notice NotServing[token=1, reason=token-taken-back]");
+        assertThat(node.ask(new ReplicaRequest.EndLead(9)))
+                .containsExactly("explain ignored-end-lead, term=9, leads=1");
+        assertThat(node.ask(new ReplicaRequest.EndLead(1)))
+                .contains("notice NotServing[token=1, reason=token-taken-back]");
     }
 
     @Test
@@ -278,7 +280,7 @@ class CoordinatorTest {
         TestReplica node = TestReplica.serving();
         node.ask(new Propose(5, payload("a")));
         node.makeDurable();
-        node.ask(new ReplicaAsk.PrepareHandOff(N2));
+        node.ask(new ReplicaRequest.PrepareHandOff(N2));
         assertThat(node.ask(new Propose(6, payload("b"))))
                 .contains("notice RequestRefused[request=6, surelyNotDone=true, reason=handing-off]");
         node.receive(N2, new Ack(1, 2, 2, 1, 0));
@@ -293,12 +295,12 @@ class CoordinatorTest {
     @Test
     void handOffIsAbandonedIfInvalidLateOrCancelled() {
         TestReplica node = TestReplica.serving();
-        assertThat(node.ask(new ReplicaAsk.PrepareHandOff(N1)))
+        assertThat(node.ask(new ReplicaRequest.PrepareHandOff(N1)))
                 .containsExactly("notice HandOffAbandoned[target=n1, reason=not-another-voter]");
-        node.ask(new ReplicaAsk.PrepareHandOff(N3));
+        node.ask(new ReplicaRequest.PrepareHandOff(N3));
         assertThat(node.fire("hand-off")).contains("notice HandOffAbandoned[target=n3, reason=not-ready-in-time]");
-        node.ask(new ReplicaAsk.PrepareHandOff(N3));
-        assertThat(node.ask(new ReplicaAsk.CancelHandOff()))
+        node.ask(new ReplicaRequest.PrepareHandOff(N3));
+        assertThat(node.ask(new ReplicaRequest.CancelHandOff()))
                 .contains("notice HandOffAbandoned[target=n3, reason=cancelled]");
     }
 
@@ -363,7 +365,7 @@ class CoordinatorTest {
         TestReplica original = TestReplica.serving();
         original.ask(new Propose(5, payload("a")));
         original.ask(new ConfirmRead(6));
-        original.ask(new ReplicaAsk.PrepareHandOff(N2));
+        original.ask(new ReplicaRequest.PrepareHandOff(N2));
         TestReplica copy = TestReplica.fresh();
         copy.kernel().restore(original.kernel().save());
         assertThat(copy.kernel().save()).isEqualTo(original.kernel().save());

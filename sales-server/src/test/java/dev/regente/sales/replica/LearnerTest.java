@@ -28,9 +28,9 @@ class LearnerTest {
         assertThat(node.output()).isEmpty();
         node.receive(N2, new Append(1, Position.START, entries(1, 1), 0, 0));
         assertThat(node.output()).isEmpty();
-        node.ask(new ReplicaAsk.Lead(3));
+        node.ask(new ReplicaRequest.Lead(3));
         assertThat(node.output()).isEmpty();
-        node.ask(new ReplicaAsk.Admitted());
+        node.ask(new ReplicaRequest.Admitted());
         assertThat(node.output())
                 .containsExactly(
                         "notice Eligible[eligible=true, reason=admitted]",
@@ -50,7 +50,7 @@ class LearnerTest {
     @Test
     void learnerCopiesNothingUntilAllOthersAnswered() {
         TestReplica node = TestReplica.newDisk(VotingStatus.LEARNS);
-        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.LEARNS);
+        assertThat(node.kernel().log().votingStatus()).isEqualTo(VotingStatus.LEARNS);
         node.receive(N2, new LogEndReply(node.nonce(), 3, 2, true));
         node.receive(N2, new Append(2, Position.START, entries(1, 1, 2), 2, 0));
         assertThat(node.output()).as("n3 has not answered").isEmpty();
@@ -66,7 +66,7 @@ class LearnerTest {
         assertThat(node.output()).isEmpty();
         node.receive(N2, new Append(2, Position.START, entries(1, 1, 2), 2, 0));
         assertThat(node.output()).containsExactly("to n2 Refused[term=2, promised=4]");
-        assertThat(node.ask(new ReplicaAsk.Lead(9)))
+        assertThat(node.ask(new ReplicaRequest.Lead(9)))
                 .contains("notice NotServing[token=9, reason=learner]")
                 .contains("notice StepDown[durationNanos=5000000000, reason=learner]");
     }
@@ -76,16 +76,16 @@ class LearnerTest {
         TestReplica node = learner();
         node.receive(N3, new Append(4, Position.START, entries(1, 1, 2, 2), 3, 0));
         node.makeDurable();
-        assertThat(node.kernel().log().status())
+        assertThat(node.kernel().log().votingStatus())
                 .as("all up to the mark is not enough")
                 .isEqualTo(VotingStatus.LEARNS);
         node.receive(N3, new Append(4, new Position(2, 3), entries(4, 4), 3, 0));
         node.makeDurable();
-        assertThat(node.kernel().log().status())
+        assertThat(node.kernel().log().votingStatus())
                 .as("nor an entry above it that is not known to be committed")
                 .isEqualTo(VotingStatus.LEARNS);
         node.receive(N3, new Append(4, new Position(4, 4), List.of(), 4, 0));
-        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.VOTES);
+        assertThat(node.kernel().log().votingStatus()).isEqualTo(VotingStatus.VOTES);
         node.makeDurable();
         node.receive(N2, new Promise(5));
         node.makeDurable();
@@ -97,18 +97,20 @@ class LearnerTest {
         TestReplica node = TestReplica.newDisk(VotingStatus.LEARNS);
         node.receive(N2, new LogEndReply(node.nonce(), 0, 0, false));
         node.receive(N3, new LogEndReply(node.nonce(), 0, 0, false));
-        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.VOTES);
+        assertThat(node.kernel().log().votingStatus()).isEqualTo(VotingStatus.VOTES);
     }
 
     @Test
     void coordinatorDropsAcksOfOldDiskAndAddsEntryForLearner() {
         TestReplica node = TestReplica.serving();
-        node.ask(new ReplicaAsk.Propose(1, TestReplica.payload("a")));
+        node.ask(new ReplicaRequest.Propose(1, TestReplica.payload("a")));
         node.makeDurable();
         node.receive(N3, new LogEndRequest(9, false));
         assertThat(node.output()).containsExactly("to n3 LogEndReply[nonce=9, last=2, promised=1, votes=true]");
         node.receive(N2, new Ack(1, 2, 2, 1, 0));
-        assertThat(node.kernel().commit()).as("by its own and node 2's copy").isEqualTo(2);
+        assertThat(node.kernel().commitIndex())
+                .as("by its own and node 2's copy")
+                .isEqualTo(2);
         node.receive(N3, new LogEndRequest(9, true));
         assertThat(node.kernel().log().lastIndex())
                 .as("an entry to learn up to")
@@ -138,12 +140,12 @@ class LearnerTest {
     @Test
     void returnedDiskVotesAtOnceIfNobodyHasMore() {
         TestReplica node = returned(new Position(2, 3), new Position(1, 2), 1, 1, 2);
-        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.VOTES);
+        assertThat(node.kernel().log().votingStatus()).isEqualTo(VotingStatus.VOTES);
         List<Value> disk = node.disk();
-        assertThat(TestReplica.restarted(COPY, disk).kernel().log().status())
+        assertThat(TestReplica.restarted(COPY, disk).kernel().log().votingStatus())
                 .as("the same copy is known")
                 .isEqualTo(VotingStatus.VOTES);
-        assertThat(TestReplica.restarted(COPY + 1, disk).kernel().log().status())
+        assertThat(TestReplica.restarted(COPY + 1, disk).kernel().log().votingStatus())
                 .as("another copy")
                 .isEqualTo(VotingStatus.LEARNS);
     }
@@ -152,15 +154,15 @@ class LearnerTest {
     @Test
     void copyOfAnEmptyDiskCatchesUpBeforeItVotes() {
         TestReplica node = TestReplica.restarted(COPY, List.of());
-        assertThat(node.kernel().votes()).isFalse();
-        node.ask(new ReplicaAsk.Admitted());
+        assertThat(node.kernel().canVote()).isFalse();
+        node.ask(new ReplicaRequest.Admitted());
         answer(node, N2, new Position(1, 2));
         answer(node, N3, Position.START);
         node.makeDurable();
-        assertThat(node.kernel().votes()).isFalse();
+        assertThat(node.kernel().canVote()).isFalse();
         node.receive(N2, new Append(3, Position.START, entries(1, 1, 1), 0, 1));
         node.makeDurable();
-        assertThat(node.kernel().votes()).isTrue();
+        assertThat(node.kernel().canVote()).isTrue();
     }
 
     @Test
@@ -181,13 +183,13 @@ class LearnerTest {
             node.receive(N2, message);
             assertThat(node.output()).as("%s", message).isEmpty();
         }
-        assertThat(node.ask(new ReplicaAsk.Lead(9))).contains("notice NotServing[token=9, reason=learner]");
+        assertThat(node.ask(new ReplicaRequest.Lead(9))).contains("notice NotServing[token=9, reason=learner]");
     }
 
     @Test
     void returnedDiskHelpsOnlyTheNewestLogUntilItHasCaughtUp() {
         TestReplica node = returned(new Position(1, 5), new Position(2, 3), 1, 1);
-        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.LEARNS);
+        assertThat(node.kernel().log().votingStatus()).isEqualTo(VotingStatus.LEARNS);
         node.receive(N2, new Promise(4));
         node.makeDurable();
         assertThat(node.output())
@@ -198,7 +200,7 @@ class LearnerTest {
         assertThat(node.output()).containsExactly("to n3 Promised[term=4, position=1.2]");
         node.receive(N3, new Append(4, new Position(1, 2), entries(3, 2), 0, 1));
         node.makeDurable();
-        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.VOTES);
+        assertThat(node.kernel().log().votingStatus()).isEqualTo(VotingStatus.VOTES);
     }
 
     /** A copy with the same marks as the original: only the coordinator notices. */
@@ -209,7 +211,7 @@ class LearnerTest {
         assertThat(node.output()).as("it has that entry").isEmpty();
         node.receive(N2, LogEndReply.createReminder(3));
         assertThat(node.output()).contains("notice Eligible[eligible=false, reason=returned-from-copy]");
-        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.LEARNS);
+        assertThat(node.kernel().log().votingStatus()).isEqualTo(VotingStatus.LEARNS);
     }
 
     /** The clone may have acknowledged entries that this log lacks. */
@@ -217,34 +219,34 @@ class LearnerTest {
     void cloneEndsVoteAndThePromiseThatWaitsForTheDisk() {
         TestReplica node = TestReplica.with(3, 1, 1);
         node.receive(N2, new Promise(4));
-        assertThat(node.ask(new ReplicaAsk.RestoredFromCopy(17)))
+        assertThat(node.ask(new ReplicaRequest.RestoredFromCopy(17)))
                 .contains("notice Eligible[eligible=false, reason=returned-from-copy]");
         node.makeDurable();
         assertThat(node.output()).noneMatch(each -> each.contains("Promised"));
-        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.LEARNS);
+        assertThat(node.kernel().log().votingStatus()).isEqualTo(VotingStatus.LEARNS);
 
         long first = node.nonce();
         answer(node, N2, new Position(1, 2));
-        node.ask(new ReplicaAsk.RestoredFromCopy(18));
+        node.ask(new ReplicaRequest.RestoredFromCopy(18));
         assertThat(node.nonce()).isNotEqualTo(first);
         answer(node, N3, new Position(1, 2));
-        assertThat(node.kernel().votes()).as("n2 has not answered again").isFalse();
+        assertThat(node.kernel().canVote()).as("n2 has not answered again").isFalse();
         answer(node, N2, new Position(1, 2));
-        assertThat(node.kernel().votes()).isTrue();
+        assertThat(node.kernel().canVote()).isTrue();
     }
 
     @Test
     void coordinatorStopsServingAfterItsClone() {
         TestReplica node = TestReplica.serving();
-        node.ask(new ReplicaAsk.RestoredFromCopy(17));
-        assertThat(node.kernel().serves()).isFalse();
+        node.ask(new ReplicaRequest.RestoredFromCopy(17));
+        assertThat(node.kernel().isServing()).isFalse();
     }
 
     @Test
     void eachReturnNeedsNewAnswers() {
         TestReplica node = returned(new Position(1, 2), new Position(1, 2), 1, 1);
         long first = node.nonce();
-        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.VOTES);
+        assertThat(node.kernel().log().votingStatus()).isEqualTo(VotingStatus.VOTES);
         node.receive(N2, LogEndReply.createReminder(9));
         assertThat(node.nonce()).isNotEqualTo(first);
         node.makeDurable();
@@ -256,10 +258,10 @@ class LearnerTest {
     @Test
     void coordinatorRemindsFollowerOfWhatItAcknowledged() {
         TestReplica node = TestReplica.serving();
-        node.ask(new ReplicaAsk.Propose(1, TestReplica.payload("a")));
+        node.ask(new ReplicaRequest.Propose(1, TestReplica.payload("a")));
         node.makeDurable();
         node.receive(N2, new Ack(1, 2, 2, 1, 0));
-        assertThat(node.kernel().commit()).isEqualTo(2);
+        assertThat(node.kernel().commitIndex()).isEqualTo(2);
         node.receive(N2, new Mismatch(1, new Position(1, 2), Position.START, 0));
         assertThat(node.output()).as("a late answer").isEmpty();
         node.fire("beat");
@@ -272,12 +274,12 @@ class LearnerTest {
         TestReplica node = TestReplica.with(2, 1, 1, 2);
         node.receive(N2, new Append(2, new Position(2, 3), List.of(), 2, 1));
         for (long reported : new long[] {2, 3, 9}) {
-            node.ask(new ReplicaAsk.RemindRestartedPeer(N3, reported));
+            node.ask(new ReplicaRequest.RemindRestartedPeer(N3, reported));
             assertThat(node.output())
                     .as("%s entries", reported)
                     .containsExactly("to n3 LogEndReply[nonce=0, last=2, promised=0, votes=true]");
         }
-        node.ask(new ReplicaAsk.RemindRestartedPeer(N3, 0));
+        node.ask(new ReplicaRequest.RemindRestartedPeer(N3, 0));
         assertThat(node.output()).isEmpty();
     }
 
@@ -293,7 +295,7 @@ class LearnerTest {
         for (ReplicaMessage message : others) {
             TestReplica node = TestReplica.with(2, 1, 1, 2);
             node.receive(N2, new Append(2, new Position(2, 3), List.of(), 3, 1));
-            assertThat(node.kernel().commit()).isEqualTo(3);
+            assertThat(node.kernel().commitIndex()).isEqualTo(3);
             node.receive(N3, message);
             assertThat(node.output())
                     .as("%s", message)

@@ -97,7 +97,7 @@ final class TestReplica implements Host<ReplicaMessage> {
     /** Node 1 of three, serving term 1 with node 2's copy of the opening entry. */
     static TestReplica serving() {
         TestReplica bench = fresh();
-        bench.ask(new ReplicaAsk.Lead(1));
+        bench.ask(new ReplicaRequest.Lead(1));
         bench.makeDurable();
         bench.receive(N2, new ReplicaMessage.Promised(1, Position.START));
         bench.makeDurable();
@@ -131,7 +131,7 @@ final class TestReplica implements Host<ReplicaMessage> {
 
     // ---- events in, effects out
 
-    List<String> ask(ReplicaAsk ask) {
+    List<String> ask(ReplicaRequest ask) {
         return on(new Event.Asked<>(ask));
     }
 

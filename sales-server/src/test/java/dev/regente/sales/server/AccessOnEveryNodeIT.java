@@ -24,7 +24,7 @@ class AccessOnEveryNodeIT {
             await("the principal serves", () -> cluster.serves(3));
             await("the nodes recognize what they forward to each other", () -> cluster.node(3)
                     .log()
-                    .isSecretOfNode(cluster.node(1).log().secret()));
+                    .isPeerSecret(cluster.node(1).log().secret()));
             assertAccess(cluster, 3, documented);
             assertAccess(cluster, 1, documented);
             cluster.stop(3);

@@ -112,7 +112,7 @@ class ReleasedDataIT {
         unpack(release);
         try (SalesNode node = start("log")) {
             assertAnswers("log.json", logIn(manager, password));
-            assertThat(node.failure()).isNotDone();
+            assertThat(node.whenFailed()).isNotDone();
         }
     }
 
@@ -124,7 +124,7 @@ class ReleasedDataIT {
         Files.delete(dir.resolve("log/sales.db-wal"));
         try (SalesNode node = start("log")) {
             assertAnswers("log.json", logIn(manager, password));
-            assertThat(node.failure()).isNotDone();
+            assertThat(node.whenFailed()).isNotDone();
         }
     }
 
@@ -135,7 +135,7 @@ class ReleasedDataIT {
         unpack(release);
         try (SalesNode node = start("log")) {
             assertThat(logIn(seller, password)).isNotEmpty();
-            assertThat(node.failure()).isNotDone();
+            assertThat(node.whenFailed()).isNotDone();
         }
     }
 
@@ -144,7 +144,7 @@ class ReleasedDataIT {
         unpack("0.3");
         try (SalesNode node = start("moved", 2, "1=127.0.0.1:27101,2=127.0.0.1:27102/observer")) {
             assertAnswers("log.json", logIn(LUCAS, "demo"));
-            assertThat(node.failure()).isNotDone();
+            assertThat(node.whenFailed()).isNotDone();
         }
     }
 
@@ -153,7 +153,7 @@ class ReleasedDataIT {
         unpack("0.1");
         try (SalesNode node = start("cut")) {
             assertAnswers("cut.json", logIn(LUCAS, "demo"));
-            assertThat(node.failure()).isNotDone();
+            assertThat(node.whenFailed()).isNotDone();
         }
     }
 
@@ -167,7 +167,7 @@ class ReleasedDataIT {
         assertThat(new CommandLine(new ServerCommand()).execute(restore)).isZero();
         try (SalesNode node = start("restored")) {
             assertAnswers("log.json", logIn(manager, password));
-            assertThat(node.failure()).isNotDone();
+            assertThat(node.whenFailed()).isNotDone();
         }
     }
 }

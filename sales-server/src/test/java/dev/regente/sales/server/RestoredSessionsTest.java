@@ -27,7 +27,7 @@ class RestoredSessionsTest {
         Path backup = dir.resolve("backup.db");
         try (SalesDatabase database = SalesDatabase.open(backup, "n1")) {
             database.apply(List.of(
-                    new SalesDatabase.CommittedEntry(1, CommandCodec.encode(DemoData.seed("hash"))),
+                    new SalesDatabase.CommittedEntry(1, CommandCodec.encode(DemoData.createFixedDateSeed("hash"))),
                     new SalesDatabase.CommittedEntry(
                             2, CommandCodec.encode(new Command.OpenSession(new Session(token, ana, 100), 1)))));
             assertThat(database.findLogin(token)).isPresent();
@@ -39,7 +39,7 @@ class RestoredSessionsTest {
         try (SalesDatabase restored = SalesDatabase.open(data.resolve("sales.db"), "n2")) {
             assertThat(restored.findLogin(token)).isEmpty();
             assertThat(restored.read(view -> view.findUser(ana)).isPresent()).isTrue();
-            assertThat(restored.applied()).isEqualTo(2);
+            assertThat(restored.appliedIndex()).isEqualTo(2);
         }
     }
 }

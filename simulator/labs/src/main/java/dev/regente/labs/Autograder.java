@@ -74,7 +74,7 @@ final class Autograder {
             Lab.Test test = verdict.test();
             tests.addObject()
                     .put("number", Integer.toString(test.number()))
-                    .put("name", test.name().in(texts.portuguese()))
+                    .put("name", test.name().inLanguage(texts.portuguese()))
                     .put("score", verdict.points())
                     .put("max_score", test.points())
                     .put("output", verdict.passed() ? "" : describeFailure(verdict, texts))

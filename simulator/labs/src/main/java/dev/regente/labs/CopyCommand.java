@@ -28,7 +28,7 @@ final class CopyCommand extends LabCommand.Base {
     int run(LocalizedTexts texts, PrintWriter out) throws IOException {
         LabFiles files = LabFiles.find(name);
         Lab lab = Lab.read(files);
-        if (!NewCommand.isEmpty(to)) {
+        if (!NewCommand.isEmptyOrMissing(to)) {
             throw new IllegalArgumentException(texts.format("exists", to));
         }
         files.copy(lab.kernel(), to, NewCommand.SEARCH, "en/README.md", "pt/README.md");

@@ -179,13 +179,13 @@ final class GradeCommand extends LabCommand.Base {
                 Grader grader =
                         new Grader(tests, files.readAllStarters(tests.kernel()), key, sandbox, maxSeconds, texts);
                 Workers workers = new Workers(Runtime.getRuntime().availableProcessors())) {
-            grader.setTrustsPython(trustsPython);
-            if (!sandbox.isolates()) {
+            grader.setAllowsUnsandboxedPython(trustsPython);
+            if (!sandbox.providesIsolation()) {
                 err().println(texts.format("no-sandbox") + " " + sandbox.explainUnavailable(texts));
                 err().flush();
             }
-            workers.all(dated.size(), i -> {
-                programs[i] = gradeOrReuse(dated.get(i), i, grader, results, book, texts);
+            workers.runAll(dated.size(), i -> {
+                programs[i] = gradeOrUseCachedResult(dated.get(i), i, grader, results, book, texts);
                 return null;
             });
         }
@@ -235,7 +235,7 @@ final class GradeCommand extends LabCommand.Base {
      * Grades a submission, or reuses its cached result. Returns the fingerprint of its source code for the plagiarism
      * check.
      */
-    private Similarity.Fingerprint gradeOrReuse(
+    private Similarity.Fingerprint gradeOrUseCachedResult(
             Submission submission,
             int index,
             Grader grader,

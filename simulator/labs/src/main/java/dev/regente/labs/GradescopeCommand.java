@@ -69,7 +69,7 @@ final class GradescopeCommand extends LabCommand.Base {
             int number = 0;
             for (String entry : ChildJvm.CLASS_PATH.split(File.pathSeparator)) {
                 if (Files.exists(Path.of(entry))) {
-                    Files.write(lib.resolve(number++ + ".jar"), readLibrary(Path.of(entry)));
+                    Files.write(lib.resolve(number++ + ".jar"), readAsJarWithoutLabs(Path.of(entry)));
                 }
             }
         }
@@ -79,7 +79,8 @@ final class GradescopeCommand extends LabCommand.Base {
     }
 
     private static void writeScript(String resource, Path to) throws IOException {
-        Files.writeString(to, Resources.text(GradescopeCommand.class, resource).replace("\r\n", "\n"));
+        Files.writeString(
+                to, Resources.readText(GradescopeCommand.class, resource).replace("\r\n", "\n"));
         Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
@@ -87,7 +88,7 @@ final class GradescopeCommand extends LabCommand.Base {
      * Returns a class path entry as a jar without the bundled labs. Submissions can read the libraries, and must not
      * see the hidden tests.
      */
-    private static byte[] readLibrary(Path entry) throws IOException {
+    private static byte[] readAsJarWithoutLabs(Path entry) throws IOException {
         if (Files.isDirectory(entry)) {
             return createJarWithoutLabs(entry);
         }

@@ -4,7 +4,7 @@ import dev.regente.labs.definition.Lab;
 import dev.regente.labs.definition.LabFiles;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
-import dev.regente.sim.jvm.HandlerWatch;
+import dev.regente.sim.jvm.HandlerWatchdog;
 import dev.regente.sim.replay.LauncherCommand;
 import dev.regente.sim.scenario.ScenarioException;
 import java.io.IOException;
@@ -72,7 +72,7 @@ public final class LabCommand implements Callable<Integer> {
                 return status;
             } catch (ScenarioException | IllegalArgumentException e) {
                 throw new CommandLine.ParameterException(spec.commandLine(), texts.translate(e.getMessage()), e);
-            } catch (UnusableSubmissionException | HandlerWatch.NoReturn e) {
+            } catch (UnusableSubmissionException | HandlerWatchdog.NoReturn e) {
                 out.println(texts.translate(e.getMessage()));
                 out.flush();
                 return FAILED;
@@ -113,7 +113,7 @@ public final class LabCommand implements Callable<Integer> {
         int run(LocalizedTexts texts, PrintWriter out) throws IOException {
             for (String name : LabFiles.BUNDLED) {
                 Lab lab = Lab.read(LabFiles.find(name));
-                out.printf("%-10s %3d  %s%n", name, lab.points(), lab.title().in(texts.portuguese()));
+                out.printf("%-10s %3d  %s%n", name, lab.points(), lab.title().inLanguage(texts.portuguese()));
             }
             return PASSED;
         }

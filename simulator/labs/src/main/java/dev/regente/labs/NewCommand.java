@@ -76,7 +76,7 @@ final class NewCommand extends LabCommand.Base {
         LabFiles files = LabFiles.find(name);
         Lab lab = Lab.read(files);
         Path project = directory == null ? Path.of(files.name()) : directory;
-        if (!isEmpty(project)) {
+        if (!isEmptyOrMissing(project)) {
             throw new IllegalArgumentException(texts.format("exists", project));
         }
         String source = programmingLanguage == Language.python
@@ -106,7 +106,7 @@ final class NewCommand extends LabCommand.Base {
                 files.readStarter(lab.kernel(), texts));
         writeFile(project.resolve("README.md"), files.readRequired(language + "README.md"));
         String debugging = texts.portuguese() ? "debugging.pt-BR.md" : "debugging.md";
-        writeFile(project.resolve("DEBUGGING.md"), Resources.text(NewCommand.class, "/labs/" + debugging));
+        writeFile(project.resolve("DEBUGGING.md"), Resources.readText(NewCommand.class, "/labs/" + debugging));
         String release = NewCommand.class.getPackage().getImplementationVersion();
         String version = release == null ? "0-SNAPSHOT" : release;
         writeFile(project.resolve("pom.xml"), renderPom(files.name(), version));
@@ -122,7 +122,7 @@ final class NewCommand extends LabCommand.Base {
         return PythonSource.fileNameOf(lab.kernel());
     }
 
-    static boolean isEmpty(Path directory) throws IOException {
+    static boolean isEmptyOrMissing(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return true;
         }
@@ -168,7 +168,7 @@ final class NewCommand extends LabCommand.Base {
      * need Maven.
      */
     private static String renderPom(String name, String version) {
-        return Resources.text(NewCommand.class, "pom.xml")
+        return Resources.readText(NewCommand.class, "pom.xml")
                 .replace("LAB_NAME", name.replaceAll("[^A-Za-z0-9_.-]", "-"))
                 .replace("REGENTE_VERSION", version);
     }

@@ -116,7 +116,8 @@ final class NodeCommand extends LabCommand.Base {
             Setting setting = createSetting(lab, List.copyOf(nodes.keySet()), Files.exists(dataDirectory));
             SocketKernel kernel = new SocketKernel(
                     student.kernels()
-                            .createKernel(lab.successorOnly() ? new SuccessorCheck().restrict(setting) : setting),
+                            .createKernel(
+                                    lab.successorOnly() ? new SuccessorCheck().restrictToSuccessor(setting) : setting),
                     setting,
                     lab.successorOnly() ? 0 : WAIT_NANOS,
                     messages);
@@ -127,7 +128,7 @@ final class NodeCommand extends LabCommand.Base {
                         "lab",
                         kernel,
                         student.codec(),
-                        Map.of(SocketKernel.STORE, storage.journal(SocketKernel.STORE, record -> false)),
+                        Map.of(SocketKernel.STORE, storage.openJournal(SocketKernel.STORE, record -> false)),
                         printer,
                         null,
                         null);
@@ -145,7 +146,7 @@ final class NodeCommand extends LabCommand.Base {
                 loop.start(() -> {});
                 try {
                     if (lab.tests().stream().anyMatch(test -> !test.sales().isEmpty())) {
-                        startReadingSales(loop.host(setup));
+                        startReadingSales(loop.findHost(setup));
                     }
                     printer.printUntilStopped(out);
                 } finally {
@@ -239,7 +240,7 @@ final class NodeCommand extends LabCommand.Base {
     /** Receives the lifecycle callbacks of the node's event loop, and tells the printer why the node stopped. */
     private record LoopOwner(NodeEventPrinter printer) implements NodeLoop.Owner {
         @Override
-        public void stopped(String reason, boolean hasFailed) {
+        public void onStopped(String reason, boolean hasFailed) {
             printer.stop(reason);
         }
 
@@ -249,7 +250,7 @@ final class NodeCommand extends LabCommand.Base {
         }
 
         @Override
-        public void ended(boolean hasFailed) {
+        public void onEnded(boolean hasFailed) {
             // A lab node is never restarted, so there is nothing to do.
         }
     }

@@ -7,7 +7,7 @@ import dev.regente.labs.program.UnsavedStateDetector;
 import dev.regente.labs.project.Project;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
-import dev.regente.sim.jvm.HandlerWatch;
+import dev.regente.sim.jvm.HandlerWatchdog;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -84,8 +84,8 @@ final class TestCommand extends LabCommand.Base {
     /** Runs a test. If the student's code hangs, this test fails and the remaining tests still run. */
     private static Judge.Verdict runTest(Judge judge, Lab.Test test) {
         try {
-            return HandlerWatch.get(() -> judge.judge(test, 1));
-        } catch (HandlerWatch.NoReturn e) {
+            return HandlerWatchdog.callUnchecked(() -> judge.runTest(test, 1));
+        } catch (HandlerWatchdog.NoReturn e) {
             return new Judge.Verdict(test, 0, 1, e.getMessage());
         }
     }
@@ -99,7 +99,7 @@ final class TestCommand extends LabCommand.Base {
 
     private void printVerdict(Judge.Verdict verdict, LocalizedTexts texts, PrintWriter out) {
         Lab.Test test = verdict.test();
-        String name = test.name().in(texts.portuguese());
+        String name = test.name().inLanguage(texts.portuguese());
         String line = texts.format(verdict.passed() ? "passed" : "failed", test.number(), name, test.points());
         out.println(makePrintable(Charset.forName(System.getProperty("stdout.encoding", "UTF-8")), line));
         if (!verdict.passed()) {

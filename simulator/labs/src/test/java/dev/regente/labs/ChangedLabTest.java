@@ -25,7 +25,7 @@ class ChangedLabTest {
                 Course.compile(List.of(source), "Ring", new LocalizedTexts(false))
                         .createLocalFactory());
         return lab.tests().stream()
-                .mapToInt(test -> judge.judge(test, 1).points())
+                .mapToInt(test -> judge.runTest(test, 1).points())
                 .sum();
     }
 

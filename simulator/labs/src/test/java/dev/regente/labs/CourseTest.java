@@ -88,7 +88,7 @@ class CourseTest {
         Program program = Course.compile(List.of(source), lab.kernel(), WORDS);
         Judge judge = new Judge(lab, program.createLocalFactory());
         return seeds().stream()
-                .flatMap(seed -> lab.tests().stream().map(test -> judge.judge(test, seed)))
+                .flatMap(seed -> lab.tests().stream().map(test -> judge.runTest(test, seed)))
                 .filter(verdict -> !verdict.passed())
                 .toList();
     }
@@ -102,7 +102,7 @@ class CourseTest {
         KernelFactory kernels = program.createLocalFactory();
         Judge judge = new Judge(lab, setting -> counted(kernels.createKernel(setting), events));
         assertThat(lab.tests())
-                .allSatisfy(test -> assertThat(judge.judge(test, 1).reason())
+                .allSatisfy(test -> assertThat(judge.runTest(test, 1).reason())
                         .as(test.name().en())
                         .isNull());
         assertThat(events.get()).isLessThan(MOST_EVENTS);
@@ -145,7 +145,7 @@ class CourseTest {
         Judge judge = new Judge(lab, program.createLocalFactory());
         for (int number : variant.fails()) {
             for (long seed : seeds()) {
-                Judge.Verdict verdict = judge.judge(lab.tests().get(number - 1), seed);
+                Judge.Verdict verdict = judge.runTest(lab.tests().get(number - 1), seed);
                 assertThat(verdict.passed())
                         .as("test " + number + ", seed " + seed)
                         .isFalse();

@@ -22,7 +22,7 @@ class GradescopeIT {
     @Test
     void autograderGradesAndKeepsSubmissionsFromTestsAndResults(@TempDir Path directory) throws Exception {
         if (!"root".equals(System.getProperty("user.name")) || !Files.exists(Path.of("/usr/bin/setpriv"))) {
-            Programs.missing("this test needs root on Linux, and apt-get install util-linux");
+            Programs.skipOrFail("this test needs root on Linux, and apt-get install util-linux");
         }
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path zip = directory.resolve("autograder.zip");

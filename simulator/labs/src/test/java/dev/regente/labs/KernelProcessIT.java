@@ -76,7 +76,7 @@ class KernelProcessIT {
     private static List<String> judge(Lab lab, KernelFactory kernels) {
         Judge judge = new Judge(lab, kernels);
         return lab.tests().stream()
-                .map(test -> judge.judge(test, 1))
+                .map(test -> judge.runTest(test, 1))
                 .map(verdict -> verdict.test().number() + " " + verdict.seed() + " " + verdict.reason())
                 .toList();
     }
@@ -163,8 +163,8 @@ class KernelProcessIT {
     /** The search for forbidden calls is left out here, as if a class had deceived it. */
     @Test
     void submissionReachesNeitherFilesNorNetwork(@TempDir Path directory) throws Exception {
-        if (!sandbox.isolates()) {
-            Programs.missing(
+        if (!sandbox.providesIsolation()) {
+            Programs.skipOrFail(
                     "there is no sandbox. To run this test: Linux with user namespaces, and apt-get install util-linux");
         }
         Path file = Files.writeString(directory.resolve("grades.txt"), "secret");

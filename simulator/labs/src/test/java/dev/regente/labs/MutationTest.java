@@ -89,7 +89,7 @@ class MutationTest {
 
     private static Judge.Verdict firstLost(Lab lab, Judge judge) {
         for (Lab.Test test : lab.tests()) {
-            Judge.Verdict verdict = judge.judge(test, 1);
+            Judge.Verdict verdict = judge.runTest(test, 1);
             if (!verdict.passed()) {
                 return verdict;
             }

@@ -64,7 +64,7 @@ class PythonLabsIT {
         Lab lab = Course.lab(name);
         try (PythonKernelFactory kernels = python(lab, reference(name))) {
             for (Lab.Test test : lab.tests()) {
-                assertThat(new Judge(lab, kernels).judge(test, 1).reason())
+                assertThat(new Judge(lab, kernels).runTest(test, 1).reason())
                         .as(test.name().en())
                         .isNull();
             }
@@ -125,7 +125,7 @@ class PythonLabsIT {
     private static List<Integer> failed(Lab lab, KernelFactory kernels) {
         Judge judge = new Judge(lab, kernels);
         return lab.tests().stream()
-                .filter(test -> !judge.judge(test, 1).passed())
+                .filter(test -> !judge.runTest(test, 1).passed())
                 .map(Lab.Test::number)
                 .toList();
     }
@@ -244,7 +244,8 @@ class PythonLabsIT {
                 .replace("self.stored: dict[int, int] = {}", "self.stored = {}; " + first)
                 .replace("self.votes.add(sender)", "self.votes.add(sender); " + later);
         try (PythonKernelFactory kernels = python(lab, source)) {
-            String reason = new Judge(lab, kernels).judge(lab.tests().get(6), 1).reason();
+            String reason =
+                    new Judge(lab, kernels).runTest(lab.tests().get(6), 1).reason();
 
             assertThat(String.valueOf(reason)).endsWith(String.valueOf(refusal));
         }
@@ -283,7 +284,7 @@ class PythonLabsIT {
         Files.writeString(submissions.resolve("bia.py"), reference("ring") + "\nopen('" + secret + "').close()\n");
         lab("grade", submissions.toString(), "--lab", "ring", "--out", directory + "/out", "--lang", "en");
         if (out.toString().contains("--python-without-sandbox")) {
-            Programs.missing("this test needs user namespaces: " + out);
+            Programs.skipOrFail("this test needs user namespaces: " + out);
         }
         assertThat(out.toString()).containsPattern("ana +100 of").containsPattern("bia +0 of");
         assertThat(directory.resolve("out/grades.csv")).content().contains("uses open");

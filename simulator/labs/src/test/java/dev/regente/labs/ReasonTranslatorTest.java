@@ -102,7 +102,7 @@ class ReasonTranslatorTest {
         Program program = Course.compile(List.of(source), "Ring", PORTUGUESE);
         Lab lab = Course.lab("ring");
         String reason = new Judge(lab, program.createLocalFactory())
-                .judge(lab.tests().get(0), 1)
+                .runTest(lab.tests().get(0), 1)
                 .reason();
         assertPortuguese(PORTUGUESE.translate(reason).replace("For input string", ""));
     }

@@ -22,7 +22,7 @@ final class ModelCheck {
         String model = check.model() + ".tla";
         Files.copy(Check.SPEC.resolve(model), directory.resolve(model));
         Files.writeString(directory.resolve(check.model() + ".cfg"), check.configuration());
-        return result(Tlc.find(null).search(directory, model));
+        return result(Tlc.find(null).checkAllStates(directory, model));
     }
 
     private static String result(String output) {

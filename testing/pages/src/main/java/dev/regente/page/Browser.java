@@ -31,7 +31,7 @@ import org.openqa.selenium.logging.LogType;
 
 /**
  * Drives the installed Chromium in headless mode. All tests in a JVM share one browser, because starting it takes longer
- * than most tests. Each test begins with {@link #newVisitor}. Tests that use it have the tag {@code browser}.
+ * than most tests. Each test begins with {@link #startFreshSession}. Tests that use it have the tag {@code browser}.
  */
 public final class Browser {
     static final Duration LIMIT = Duration.ofMinutes(5);
@@ -68,7 +68,7 @@ public final class Browser {
      *
      * @param language the language that the browser requests from pages, such as {@code pt-BR}
      */
-    public static synchronized Browser newVisitor(String language) {
+    public static synchronized Browser startFreshSession(String language) {
         Browser browser = SHARED.computeIfAbsent(language, Browser::new);
         browser.reset();
         return browser;
@@ -93,45 +93,45 @@ public final class Browser {
             driver.executeCdpCommand("Storage.clearDataForOrigin", Map.of("origin", origin, "storageTypes", "all"));
         }
         visited.clear();
-        desktop();
-        print(false);
+        emulateDesktop();
+        emulatePrintMedia(false);
         ignoredErrors = List.of();
-        consoleErrors();
+        drainConsoleErrors();
     }
 
     /** Switches to a desktop window of the default size, without touch input. */
-    public void desktop() {
+    public void emulateDesktop() {
         driver.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
         driver.executeCdpCommand("Emulation.setTouchEmulationEnabled", Map.of("enabled", false));
-        screen(1280, 1000);
+        resizeWindow(1280, 1000);
     }
 
     /** Resizes the browser's window, including its toolbars. */
-    public void screen(int width, int height) {
+    public void resizeWindow(int width, int height) {
         driver.manage().window().setSize(new Dimension(width, height));
         awaitLayout("innerWidth === " + width);
     }
 
     /** Emulates a phone with a touch screen. The browser's real window cannot be made that narrow. */
-    public void phone() {
-        phone(390, 844);
+    public void emulatePhone() {
+        emulatePhone(390, 844);
     }
 
     /** Emulates a phone with a touch screen of the given size. */
-    public void phone(int width, int height) {
+    public void emulatePhone(int width, int height) {
         emulate(width, height, true);
     }
 
     /** Emulates the part of a phone's screen that stays visible while the keyboard is open. */
-    public void phoneWithKeyboard() {
+    public void emulatePhoneWithKeyboard() {
         emulate(390, 380, true);
     }
 
     /**
-     * Emulates a desktop viewport of exactly the given size. In contrast, the size passed to {@link #screen} includes
+     * Emulates a desktop viewport of exactly the given size. In contrast, the size passed to {@link #resizeWindow} includes
      * the browser's toolbars.
      */
-    public void viewport(int width, int height) {
+    public void emulateViewport(int width, int height) {
         emulate(width, height, false);
     }
 
@@ -146,7 +146,7 @@ public final class Browser {
 
     /** Waits for the new layout, because the browser resizes a page asynchronously. Skips an empty tab. */
     private void awaitLayout(String resized) {
-        if (!Boolean.TRUE.equals(ask("location.href === 'about:blank'"))) {
+        if (!Boolean.TRUE.equals(evaluate("location.href === 'about:blank'"))) {
             await(resized);
             awaitFrame();
         }
@@ -154,26 +154,26 @@ public final class Browser {
 
     /** Waits until the page has drawn a whole frame, in which it reacts to new sizes of its elements. */
     public void awaitFrame() {
-        ask("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
+        evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
     }
 
     /** Runs statements in each page that the current tab opens from now on, before the page's own scripts. */
-    public void beforeEachPage(String script) {
+    public void runBeforeEachPage(String script) {
         driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
     }
 
     /**
      * Returns whether the first element that matches a CSS selector is displayed and lies entirely inside the window.
      */
-    public boolean inWindow(String css) {
-        return (Boolean) script(
+    public boolean isInsideWindow(String css) {
+        return (Boolean) executeScript(
                 "const box = arguments[0].getBoundingClientRect(); return box.height > 0 && box.top >= 0 && box.left >= 0"
                         + " && box.bottom <= innerHeight + 1 && box.right <= innerWidth + 1",
                 find(css));
     }
 
     /** Turns the page's print styles on or off. */
-    public void print(boolean printed) {
+    public void emulatePrintMedia(boolean printed) {
         driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", printed ? "print" : ""));
     }
 
@@ -208,13 +208,13 @@ public final class Browser {
      * Presses the browser's back button. Use this instead of a script, because the driver may repeat a script that
      * navigates away from the page.
      */
-    public void back() {
+    public void navigateBack() {
         driver.navigate().back();
     }
 
     /** Opens the current page in a new tab with the same session, and switches to it. */
-    public void openCopy() {
-        script("window.open(location.href)");
+    public void duplicateTab() {
+        executeScript("window.open(location.href)");
         switchTab();
     }
 
@@ -230,19 +230,19 @@ public final class Browser {
     }
 
     /** Returns all matches of a selector. */
-    public List<WebElement> all(String css) {
+    public List<WebElement> findAll(String css) {
         return driver.findElements(By.cssSelector(css));
     }
 
-    /** Returns the number of matching elements. This is much faster than fetching them with {@link #all}. */
+    /** Returns the number of matching elements. This is much faster than fetching them with {@link #findAll}. */
     public long count(String css) {
-        return (Long) script("return document.querySelectorAll(arguments[0]).length", css);
+        return (Long) executeScript("return document.querySelectorAll(arguments[0]).length", css);
     }
 
     /** Returns the text of the first matching element, or an empty string if there is none. */
     public String text(String css) {
         return retryIfStale(
-                () -> all(css).stream().map(WebElement::getText).findFirst().orElse(""));
+                () -> findAll(css).stream().map(WebElement::getText).findFirst().orElse(""));
     }
 
     /** Repeats an action if the page has replaced an element since it was found. */
@@ -268,7 +268,7 @@ public final class Browser {
 
     /** Waits until an expression on the page is true. */
     public void await(String expression) {
-        await(() -> expression, () -> Boolean.TRUE.equals(ask(expression)));
+        await(() -> expression, () -> Boolean.TRUE.equals(evaluate(expression)));
     }
 
     private void await(Supplier<String> what, BooleanSupplier condition) {
@@ -300,20 +300,20 @@ public final class Browser {
     public void click(String css) {
         await(() -> "a click reaches " + css, () -> {
             WebElement element = find(css);
-            script(WATCH_CLICK, element);
+            executeScript(WATCH_CLICK, element);
             try {
                 element.click();
             } catch (ElementClickInterceptedException | StaleElementReferenceException e) {
                 // the click missed the element, and is repeated
             }
             // If endClick no longer exists, the click has opened another page, so it hit the element.
-            return (Boolean) script("return window.endClick?.() ?? true");
+            return (Boolean) executeScript("return window.endClick?.() ?? true");
         });
     }
 
     /** Gives an element the focus, as the Tab key would. */
     public void focus(String css) {
-        script("arguments[0].focus()", find(css));
+        executeScript("arguments[0].focus()", find(css));
     }
 
     /** Presses keys on the element that has the focus, as a user without a mouse does. */
@@ -324,7 +324,7 @@ public final class Browser {
     /** Presses Tab until the element with the given id has the focus. */
     public void tabTo(String id) {
         for (int i = 0; i < 40; i++) {
-            if (id.equals(focused())) {
+            if (id.equals(focusedElementId())) {
                 return;
             }
             press(Keys.TAB);
@@ -333,12 +333,12 @@ public final class Browser {
     }
 
     /** Returns the id of the element that has the focus. */
-    public String focused() {
+    public String focusedElementId() {
         return driver.switchTo().activeElement().getAttribute("id");
     }
 
     /** Runs JavaScript statements on the page and returns their result. */
-    public Object script(String text, Object... arguments) {
+    public Object executeScript(String text, Object... arguments) {
         return driver.executeScript(text, arguments);
     }
 
@@ -346,7 +346,7 @@ public final class Browser {
      * Evaluates a JavaScript expression on the page and returns its value. If the value is a promise, waits for its
      * result.
      */
-    public Object ask(String expression) {
+    public Object evaluate(String expression) {
         Object answer = driver.executeAsyncScript("const done = arguments[arguments.length - 1];"
                 + "Promise.resolve().then(() => (" + expression
                 + ")).then(done, e => done({failed: String(e)}));");
@@ -357,22 +357,23 @@ public final class Browser {
     }
 
     /** Evaluates a JavaScript expression on the page whose value is an integer. */
-    public long number(String expression) {
-        return ((Number) ask(expression)).longValue();
+    public long evaluateLong(String expression) {
+        return ((Number) evaluate(expression)).longValue();
     }
 
     /** Returns whether the page must be scrolled sideways. */
-    public boolean tooWide() {
-        return (Boolean) script("return document.documentElement.scrollWidth > document.documentElement.clientWidth");
+    public boolean isTooWide() {
+        return (Boolean)
+                executeScript("return document.documentElement.scrollWidth > document.documentElement.clientWidth");
     }
 
-    /** Ignores browser messages that contain one of the given texts, until the next call of {@link #newVisitor}. */
+    /** Ignores browser messages that contain one of the given texts, until the next call of {@link #startFreshSession}. */
     public void ignoreErrors(String... parts) {
         ignoredErrors = List.of(parts);
     }
 
     /** Returns the browser's errors and warnings since the last call, such as violations of the security policy. */
-    public List<String> consoleErrors() {
+    public List<String> drainConsoleErrors() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .map(entry -> entry.getMessage())
                 .filter(message -> ignoredErrors.stream().noneMatch(message::contains))
@@ -383,13 +384,13 @@ public final class Browser {
      * Returns the accessibility violations of the page as it is now, found by axe-core: each with the rule, its help
      * text, and the elements.
      */
-    public List<String> accessibilityViolations() {
-        if (!Boolean.TRUE.equals(script("return !!window.axe"))) {
-            script(readAxeScript());
+    public List<String> findAccessibilityViolations() {
+        if (!Boolean.TRUE.equals(executeScript("return !!window.axe"))) {
+            executeScript(readAxeScript());
         }
         @SuppressWarnings("unchecked")
         List<String> found = (List<String>)
-                ask(
+                evaluate(
                         "axe.run({resultTypes: ['violations']}).then(result => result.violations.map("
                                 + "each => each.id + ': ' + each.help + ': ' + each.nodes.map(node => node.target.join(' ')).join(', ')))");
         return found;
@@ -404,7 +405,7 @@ public final class Browser {
     }
 
     /** Saves a screenshot if {@code -Dregente.pictures=DIRECTORY} is set. */
-    public void picture(String name) {
+    public void saveScreenshot(String name) {
         String directory = System.getProperty("regente.pictures");
         if (directory != null) {
             try {

@@ -57,12 +57,12 @@ public final class FaultyDataSource {
     }
 
     /** Returns the {@code DataSource} to give to the code under test. */
-    public DataSource source() {
+    public DataSource dataSource() {
         return source;
     }
 
     /** Injects a fault into the calls with the given numbers. The next call, on any thread, has the number 0. */
-    public synchronized void fail(Fault how, Set<Integer> numbers) {
+    public synchronized void injectFault(Fault how, Set<Integer> numbers) {
         fault = how;
         chosen = numbers;
         thread = null;
@@ -70,8 +70,8 @@ public final class FaultyDataSource {
     }
 
     /** Injects a fault into one call of the current thread, whose next call has the number 0. */
-    public synchronized void failOnThisThread(Fault how, int number) {
-        fail(how, Set.of(number));
+    public synchronized void injectFaultOnThisThread(Fault how, int number) {
+        injectFault(how, Set.of(number));
         thread = Thread.currentThread();
     }
 
@@ -83,12 +83,12 @@ public final class FaultyDataSource {
     }
 
     /** Returns the method names of the calls into which a fault was injected. */
-    public List<String> failed() {
+    public List<String> failedCalls() {
         return List.copyOf(failed);
     }
 
     /** Returns the number of connections that have not been closed. */
-    public int borrowed() {
+    public int openConnectionCount() {
         return borrowed.get();
     }
 
@@ -98,20 +98,22 @@ public final class FaultyDataSource {
     }
 
     /** Runs an action once, just before the next query, to simulate a concurrent process. */
-    public void beforeNextQuery(Callable<?> action) {
+    public void runBeforeNextQuery(Callable<?> action) {
         beforeNextQuery.set(action);
     }
 
     private Object intercept(JdbcCall call) throws Throwable {
-        if (call.isOfDataSource()) {
-            return call.is("getConnection") ? connect(call) : call.proceed();
+        if (call.isDataSourceCall()) {
+            return call.hasName("getConnection") ? connect(call) : call.proceed();
         }
-        if (call.is("abort")) {
+        if (call.hasName("abort")) {
             // Only mark the connection as broken. The pool keeps the real connection and rolls it back.
             broken.add(call.connection());
             return null;
         }
-        if (call.isOfConnection() && call.is("close") && !call.connection().isClosed()) {
+        if (call.isConnectionCall()
+                && call.hasName("close")
+                && !call.connection().isClosed()) {
             borrowed.decrementAndGet();
         }
         return NUMBERED.contains(call.name()) ? executeWithFaults(call) : call.proceed();
@@ -130,7 +132,7 @@ public final class FaultyDataSource {
         if (broken.contains(call.connection())) {
             throw new SQLException("injected fault: the connection is closed", "08003");
         }
-        Callable<?> action = call.is("executeQuery") ? beforeNextQuery.getAndSet(null) : null;
+        Callable<?> action = call.hasName("executeQuery") ? beforeNextQuery.getAndSet(null) : null;
         if (action != null) {
             action.call();
         }

@@ -46,10 +46,10 @@ public final class JdbcCall {
                 JdbcCall.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     JdbcCall call = new JdbcCall(target, method, arguments, connection, prepared);
                     if (method.getDeclaringClass() == Object.class) {
-                        return call.is("equals") ? proxy == arguments[0] : call.proceed();
+                        return call.hasName("equals") ? proxy == arguments[0] : call.proceed();
                     }
                     Object result = interceptor.intercept(call);
-                    if (call.isOfDataSource() && result instanceof Connection opened) {
+                    if (call.isDataSourceCall() && result instanceof Connection opened) {
                         return intercept(opened, interceptor);
                     }
                     return Statement.class.isAssignableFrom(method.getReturnType())
@@ -64,17 +64,17 @@ public final class JdbcCall {
     }
 
     /** Returns whether the called method has the given name. */
-    public boolean is(String name) {
+    public boolean hasName(String name) {
         return name().equals(name);
     }
 
     /** Returns whether the method was called on the {@code DataSource} itself. */
-    public boolean isOfDataSource() {
+    public boolean isDataSourceCall() {
         return connection == null;
     }
 
     /** Returns whether the method was called on a connection. */
-    public boolean isOfConnection() {
+    public boolean isConnectionCall() {
         return target instanceof Connection;
     }
 

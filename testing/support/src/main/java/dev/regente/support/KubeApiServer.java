@@ -94,14 +94,14 @@ public final class KubeApiServer implements AutoCloseable {
 
     private void createCredentials() throws IOException, InterruptedException {
         // The certificate is self-signed, and also serves as the CA for client certificates.
-        openssl("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj /CN=kube-apiserver"
+        runOpenssl("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj /CN=kube-apiserver"
                 + " -addext subjectAltName=IP:127.0.0.1 -keyout ca.key -out ca.crt");
         Files.writeString(directory.resolve("tokens.csv"), adminToken + ",admin,1,system:masters\n");
-        kubeconfig("kubeconfig", port(), "default", "token: " + adminToken);
+        writeKubeconfig("kubeconfig", port(), "default", "token: " + adminToken);
     }
 
     /** Runs {@code openssl} in this server's directory, which contains {@code ca.crt} and {@code ca.key}. */
-    public void openssl(String arguments) throws IOException, InterruptedException {
+    public void runOpenssl(String arguments) throws IOException, InterruptedException {
         Programs.require("openssl", "apt-get install openssl");
         if (launch("openssl", arguments).waitFor() != 0) {
             throw new IOException("openssl failed: " + Files.readString(directory.resolve("openssl.log")));
@@ -155,8 +155,8 @@ public final class KubeApiServer implements AutoCloseable {
      */
     private boolean isReady() throws InterruptedException {
         try {
-            kubectl("get", "--request-timeout=30s", "--raw", "/readyz");
-            kubectl("get", "--request-timeout=30s", "--raw", "/api/v1/namespaces/default");
+            runKubectl("get", "--request-timeout=30s", "--raw", "/readyz");
+            runKubectl("get", "--request-timeout=30s", "--raw", "/api/v1/namespaces/default");
             return true;
         } catch (IOException e) {
             return false;
@@ -179,7 +179,7 @@ public final class KubeApiServer implements AutoCloseable {
      * @param loopbackPort the port of this server, or of a proxy for it
      * @param user the credentials in YAML, such as {@code token: abc}
      */
-    public Path kubeconfig(String name, int loopbackPort, String namespace, String user) throws IOException {
+    public Path writeKubeconfig(String name, int loopbackPort, String namespace, String user) throws IOException {
         return Files.writeString(directory.resolve(name), """
                 apiVersion: v1
                 kind: Config
@@ -191,12 +191,12 @@ public final class KubeApiServer implements AutoCloseable {
     }
 
     /** Runs {@code kubectl} as an administrator, and returns what it printed. If it fails, the exception has that output. */
-    public String kubectl(String... arguments) throws IOException, InterruptedException {
-        return kubectlWithInput("", arguments);
+    public String runKubectl(String... arguments) throws IOException, InterruptedException {
+        return runKubectlWithInput("", arguments);
     }
 
-    /** Like {@link #kubectl}, but passes {@code input} as the standard input. */
-    public String kubectlWithInput(String input, String... arguments) throws IOException, InterruptedException {
+    /** Like {@link #runKubectl}, but passes {@code input} as the standard input. */
+    public String runKubectlWithInput(String input, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Programs.find("kubectl").orElseThrow().toString(),
                 "--kubeconfig=" + directory.resolve("kubeconfig"),

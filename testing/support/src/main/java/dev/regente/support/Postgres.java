@@ -27,7 +27,7 @@ public final class Postgres implements AutoCloseable {
             return new Postgres(builder.start());
         } catch (IllegalStateException e) {
             if ("root".equals(System.getProperty("user.name"))) {
-                Programs.missing("PostgreSQL does not run as root, and this system does not allow 'unshare -U': "
+                Programs.skipOrFail("PostgreSQL does not run as root, and this system does not allow 'unshare -U': "
                         + e.getMessage());
             }
             throw e;

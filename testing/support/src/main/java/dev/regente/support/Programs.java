@@ -26,7 +26,7 @@ public final class Programs {
     public static Path require(String name, String installation) {
         Optional<Path> found = find(name);
         if (found.isEmpty()) {
-            missing(name + " is not on the PATH. To run this test: " + installation);
+            skipOrFail(name + " is not on the PATH. To run this test: " + installation);
         }
         return found.orElseThrow();
     }
@@ -47,7 +47,7 @@ public final class Programs {
     }
 
     /** Skips or fails the calling test because a prerequisite is missing. The message should say what to install. */
-    public static void missing(String message) {
+    public static void skipOrFail(String message) {
         if (Boolean.getBoolean(REQUIRED)) {
             Assertions.fail(message);
         }

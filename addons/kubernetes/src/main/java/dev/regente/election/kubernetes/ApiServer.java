@@ -46,7 +46,7 @@ final class ApiServer {
         // Never pause for longer than the request timeout, which the caller has derived from its lease.
         long now = System.nanoTime();
         if (resumeNanos - now > 0 && now - throttledNanos < TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
-            throw throttledException();
+            throw createThrottledException();
         }
         String token = access.tokens().get(false);
         Answer answer = exchange(method, path, body, token, timeoutMillis);
@@ -59,12 +59,12 @@ final class ApiServer {
                     + " certificate. Renew it if it has expired; no restart is needed");
         }
         if (answer.status() == TOO_MANY_REQUESTS) {
-            throw throttledException();
+            throw createThrottledException();
         }
         return answer;
     }
 
-    private static IOException throttledException() {
+    private static IOException createThrottledException() {
         return new OutageException(
                 "429 Too Many Requests: the API server is overloaded or is throttling this client. Requests"
                         + " pause as its Retry-After header asks. A FlowSchema can give requests for Leases priority",
@@ -85,11 +85,11 @@ final class ApiServer {
             transfer.cancel(true);
             // Disconnect in the background, because that call blocks while a read is in progress.
             var unused = Background.start("disconnect", Executors.callable(http::disconnect));
-            throw OutageException.unlessRefusedByTls(
+            throw OutageException.forConnectionFailure(
                     e instanceof SocketTimeoutException
                             ? "timeout: " + access.server() + " did not answer within " + timeoutMillis + " ms"
                             : "no connection to " + access.server() + describeProxy() + ": " + e
-                                    + access.tls().problem(),
+                                    + access.tls().describeReloadProblem(),
                     e);
         }
     }

@@ -41,7 +41,7 @@ final class ClusterState {
     }
 
     /** Raises the highest known token and the longest known lease duration, which the next write stores. */
-    void observe(long token, Duration lease) {
+    void recordTokenAndLease(long token, Duration lease) {
         highestToken = Math.max(highestToken, token);
         longestMillis = Math.max(longestMillis, lease.toMillis());
     }
@@ -56,8 +56,8 @@ final class ClusterState {
      * Lease may be deleted at any moment. Throws an exception if storing them used up too much of the lease duration.
      * The caller's next attempt then starts a new lease, and is faster because both values are already stored.
      */
-    void reserve(LeaseRecord next) throws IOException {
-        observe(next.token(), next.lease());
+    void storeTokenAndLeaseInAdvance(LeaseRecord next) throws IOException {
+        recordTokenAndLease(next.token(), next.lease());
         if (next.token() > storedToken || next.lease().toMillis() > storedMillis) {
             long began = System.nanoTime();
             refresh();
@@ -96,7 +96,7 @@ final class ClusterState {
             Lease lease = leases.get(name);
             renewals.run(); // Run before the write is built, because a renewal may raise the highest token.
             JsonNode before = lease.annotation(STATE);
-            observe(
+            recordTokenAndLease(
                     before.path("highestToken").asLong(),
                     Duration.ofMillis(before.path("longestLeaseMillis").asLong()));
             SortedMap<Integer, Candidate> listed = parseCandidates(before);

@@ -63,7 +63,7 @@ public final class KubernetesLeases implements LeaseStore {
      *     cannot be used
      */
     public static KubernetesLeases inCluster() {
-        return find(System.getenv(), SERVICE_ACCOUNT, false);
+        return createFromEnvironment(System.getenv(), SERVICE_ACCOUNT, false);
     }
 
     /**
@@ -75,7 +75,7 @@ public final class KubernetesLeases implements LeaseStore {
      *     cannot be used
      */
     public static KubernetesLeases fromEnvironment() {
-        return find(System.getenv(), SERVICE_ACCOUNT, true);
+        return createFromEnvironment(System.getenv(), SERVICE_ACCOUNT, true);
     }
 
     /**
@@ -88,7 +88,8 @@ public final class KubernetesLeases implements LeaseStore {
         return of(Kubeconfig.read(List.of(file), System.getenv()));
     }
 
-    static KubernetesLeases find(Map<String, String> environment, Path serviceAccount, boolean prefersKubeconfig) {
+    static KubernetesLeases createFromEnvironment(
+            Map<String, String> environment, Path serviceAccount, boolean prefersKubeconfig) {
         String host = environment.getOrDefault("KUBERNETES_SERVICE_HOST", "");
         List<Path> files = Stream.of(environment.getOrDefault("KUBECONFIG", "").split(File.pathSeparator))
                 .filter(name -> !name.isEmpty())

@@ -32,7 +32,7 @@ record Lease(ObjectNode json) {
     }
 
     /** Returns a placeholder for a Lease that does not exist yet. Writing the placeholder creates the Lease. */
-    static Lease missing(String name) {
+    static Lease createPlaceholder(String name) {
         ObjectNode json = Leases.JSON
                 .createObjectNode()
                 .put("apiVersion", "coordination.k8s.io/v1")

@@ -19,17 +19,17 @@ record LeaseNames(String cluster) {
     private static final int HASH_BYTES = 8;
 
     /** Returns the name of the Lease that holds the record of an election. */
-    String election(String name) {
+    String electionLeaseName(String name) {
         return toNamePart(cluster) + (name.equals(SINGLE_ELECTION) ? "" : "." + toNamePart(name));
     }
 
     /** Returns the name of the Lease that all elections of the cluster share. */
-    String state() {
+    String stateLeaseName() {
         return toNamePart(cluster) + ".regente.state";
     }
 
     /** Returns the name of a Lease that stores a job's scheduled runs; {@code copy} is 1 or 2. */
-    String slots(String job, int copy) {
+    String slotsLeaseName(String job, int copy) {
         return toNamePart(cluster) + ".slots" + copy + "." + toNamePart(job);
     }
 

@@ -41,7 +41,7 @@ final class LeaseSession implements LeaseStore.Session {
         this.leases = leases;
         this.names = names;
         this.host = host;
-        this.state = new ClusterState(leases, names.state());
+        this.state = new ClusterState(leases, names.stateLeaseName());
     }
 
     // --- elections
@@ -61,7 +61,7 @@ final class LeaseSession implements LeaseStore.Session {
             if (attempt == Leases.ATTEMPTS) {
                 throw leases.tooManyConflictsException(present.lease().name());
             }
-            state.reserve(next);
+            state.storeTokenAndLeaseInAdvance(next);
             Version written = write(election, present.lease(), next, next.token() != expected.token());
             if (written != null) {
                 return next;
@@ -75,7 +75,7 @@ final class LeaseSession implements LeaseStore.Session {
 
     private Version load(String election) throws IOException {
         last.remove(election);
-        String name = names.election(election);
+        String name = names.electionLeaseName(election);
         for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
             Lease lease = leases.get(name);
             // Create the Lease empty. The cluster state must be read after the new uid was seen, because only then does
@@ -100,11 +100,11 @@ final class LeaseSession implements LeaseStore.Session {
                 stored.path("holder").asInt(),
                 stored.path("identity").asLong(),
                 stored.path("version").asLong());
-        state.observe(record.token(), record.lease());
+        state.recordTokenAndLease(record.token(), record.lease());
         boolean isSameHolder =
                 lease.holder().equals(stored.path("holderIdentity").asText(""));
         if (isSameHolder && lease.uid().equals(stored.path("uid").asText())) {
-            return remember(election, lease, record);
+            return cacheVersion(election, lease, record);
         }
         if (!isSameHolder && !lease.holder().isEmpty()) {
             throw new LeaseStore.RefusedException("the Lease " + lease.name() + " is held by '"
@@ -129,10 +129,10 @@ final class LeaseSession implements LeaseStore.Session {
                 .put("uid", lease.uid());
         Lease written = leases.write(
                 lease.withHolder(holder, record.lease(), isAcquired).withAnnotation(RECORD, stored));
-        return written == null ? null : remember(election, written, record);
+        return written == null ? null : cacheVersion(election, written, record);
     }
 
-    private Version remember(String election, Lease lease, LeaseRecord record) {
+    private Version cacheVersion(String election, Lease lease, LeaseRecord record) {
         Version version = new Version(lease, record);
         last.put(election, version);
         return version;
@@ -167,7 +167,7 @@ final class LeaseSession implements LeaseStore.Session {
 
     @Override
     public boolean join(Candidate candidate) throws IOException {
-        state.observe(0, candidate.lease());
+        state.recordTokenAndLease(0, candidate.lease());
         // A candidate that has already sent heartbeats keeps its node number.
         boolean hasJoined = (candidate.heartbeats() > 0 || !takesNumberOfHolder(candidate))
                 && state.update(listed -> listed.computeIfAbsent(candidate.number(), free -> candidate)
@@ -181,7 +181,8 @@ final class LeaseSession implements LeaseStore.Session {
      * is missing from the list until its next heartbeat.
      */
     private boolean takesNumberOfHolder(Candidate candidate) throws IOException {
-        JsonNode record = leases.get(names.election(LeaseNames.SINGLE_ELECTION)).annotation(RECORD);
+        JsonNode record =
+                leases.get(names.electionLeaseName(LeaseNames.SINGLE_ELECTION)).annotation(RECORD);
         return record.path("holder").asInt() == candidate.number()
                 && record.path("identity").asLong() != candidate.identity();
     }

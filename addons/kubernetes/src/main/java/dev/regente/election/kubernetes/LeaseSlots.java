@@ -65,23 +65,23 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
                 }
             }
         }
-        throw leases.tooManyConflictsException(names.slots(jobOf(job), 1));
+        throw leases.tooManyConflictsException(names.slotsLeaseName(jobOf(job), 1));
     }
 
     private Copies synchronizeCopies(String row) throws IOException {
         String job = jobOf(row);
         for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
-            Lease first = leases.get(names.slots(job, 1));
-            Lease second = leases.get(names.slots(job, 2));
+            Lease first = leases.get(names.slotsLeaseName(job, 1));
+            Lease second = leases.get(names.slotsLeaseName(job, 2));
             JsonNode inFirst = first.annotation(SLOTS);
             JsonNode inSecond = second.annotation(SLOTS);
             if (inFirst.equals(inSecond)) {
                 return new Copies(first, second);
             }
-            boolean isAhead = sequence(inFirst) > sequence(inSecond);
+            boolean isAhead = readSequenceNumber(inFirst) > readSequenceNumber(inSecond);
             leases.write(isAhead ? second.withAnnotation(SLOTS, inFirst) : first.withAnnotation(SLOTS, inSecond));
         }
-        throw leases.tooManyConflictsException(names.slots(job, 1));
+        throw leases.tooManyConflictsException(names.slotsLeaseName(job, 1));
     }
 
     /** Returns the job of a row such as {@code report/running}. All rows of a job are stored in the same Leases. */
@@ -89,12 +89,12 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
         return row.split("/", 2)[0];
     }
 
-    private static long sequence(JsonNode content) {
+    private static long readSequenceNumber(JsonNode content) {
         return content.path("sequence").asLong();
     }
 
     private static JsonNode withSlot(JsonNode content, String row, Slot slot, String writer) {
-        ObjectNode next = Leases.JSON.createObjectNode().put("sequence", sequence(content) + 1);
+        ObjectNode next = Leases.JSON.createObjectNode().put("sequence", readSequenceNumber(content) + 1);
         ObjectNode rows = next.putObject("rows");
         if (content.path("rows") instanceof ObjectNode before) {
             rows.setAll(before);

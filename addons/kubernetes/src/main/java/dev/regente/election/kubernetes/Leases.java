@@ -61,7 +61,9 @@ final class Leases {
      */
     Lease get(String name) throws IOException {
         ApiServer.Answer answer = server.send("GET", path + "/" + name, null, timeoutMillis);
-        return answer.status() == HTTP_NOT_FOUND ? Lease.missing(name) : parseLeaseOrThrow(answer, "get", name);
+        return answer.status() == HTTP_NOT_FOUND
+                ? Lease.createPlaceholder(name)
+                : parseLeaseOrThrow(answer, "get", name);
     }
 
     /**

@@ -16,7 +16,7 @@ final class OutageException extends IOException {
      * Creates the exception for a failed connection: an {@code OutageException}, unless the TLS handshake was rejected,
      * for example because of a wrong certificate. That is no temporary failure, and gives a plain {@code IOException}.
      */
-    static IOException unlessRefusedByTls(String message, IOException cause) {
+    static IOException forConnectionFailure(String message, IOException cause) {
         // If the connection merely closed during the handshake, the SSLException has an IOException as its cause.
         boolean isRefused = cause instanceof SSLException && !(cause.getCause() instanceof IOException);
         return isRefused ? new IOException(message, cause) : new OutageException(message, cause);

@@ -54,7 +54,7 @@ final class Tls {
     }
 
     /** Returns a text to append to a connection error if the current files are unusable, or else an empty string. */
-    String problem() {
+    String describeReloadProblem() {
         return problem;
     }
 

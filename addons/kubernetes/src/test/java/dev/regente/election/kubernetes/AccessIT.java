@@ -42,7 +42,7 @@ class AccessIT {
     }
 
     private KubernetesLeases as(String user) throws Exception {
-        return KubernetesLeases.fromKubeconfig(server().kubeconfig(cluster, server().port(), "default", user));
+        return KubernetesLeases.fromKubeconfig(server().writeKubeconfig(cluster, server().port(), "default", user));
     }
 
     private void replaceToken(String token) throws Exception {
@@ -57,17 +57,17 @@ class AccessIT {
         replaceToken(TestCluster.token());
         Map<String, String> pod =
                 Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1", "KUBERNETES_SERVICE_PORT", "" + server().port());
-        try (Election election =
-                election(KubernetesLeases.find(pod, directory, false)).start()) {
+        try (Election election = election(KubernetesLeases.createFromEnvironment(pod, directory, false))
+                .start()) {
             await(election::isLeader);
             replaceToken("expired-token");
             awaitExplanation(election, "401 Unauthorized");
             assertThat(election.explain().toString()).doesNotContain("expired-token");
-            server().kubectl("create", "serviceaccount", cluster);
-            replaceToken(server().kubectl("create", "token", cluster));
+            server().runKubectl("create", "serviceaccount", cluster);
+            replaceToken(server().runKubectl("create", "token", cluster));
             awaitExplanation(election, "needs a Role with get, create and update on leases in the namespace default");
             await(() -> !election.isLeader());
-            replaceToken(server().kubectl("create", "token", "orders"));
+            replaceToken(server().runKubectl("create", "token", "orders"));
             await(election::isLeader);
         }
     }
@@ -106,10 +106,10 @@ class AccessIT {
     })
     void clientCertificateIsReadInEachForm(String algorithm, String form, String label) throws Exception {
         KubeApiServer server = server();
-        server.openssl("req -new -nodes -newkey " + algorithm
+        server.runOpenssl("req -new -nodes -newkey " + algorithm
                 + " -subj /CN=system:serviceaccount:default:orders -keyout new.key -out client.csr");
-        server.openssl("x509 -req -in client.csr -CA ca.crt -CAkey ca.key -set_serial 2 -days 1 -out client.crt");
-        server.openssl("pkey -in new.key -out client.key " + form);
+        server.runOpenssl("x509 -req -in client.csr -CA ca.crt -CAkey ca.key -set_serial 2 -days 1 -out client.crt");
+        server.runOpenssl("pkey -in new.key -out client.key " + form);
         Path key = server.directory().resolve("client.key");
         assertThat(key).content().startsWith("-----BEGIN " + label);
         String user = "client-certificate: client.crt, client-key-data: "
@@ -138,10 +138,10 @@ class AccessIT {
     void changedCertificatesAreReadWithoutARestart() throws Exception {
         KubeApiServer server = server();
         Path files = server.directory();
-        server.openssl("req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -days 1 -subj /CN=other"
+        server.runOpenssl("req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -days 1 -subj /CN=other"
                 + " -keyout rotating.key -out rotating.crt");
         Path trusted = Files.copy(files.resolve("rotating.crt"), files.resolve("trusted.crt"));
-        Path config = server.kubeconfig(
+        Path config = server.writeKubeconfig(
                 cluster, server.port(), "default", "client-certificate: rotating.crt, client-key: rotating.key");
         Files.writeString(config, Files.readString(config).replace("ca.crt", "trusted.crt"));
         Session session = KubernetesLeases.fromKubeconfig(config).open(cluster);
@@ -152,9 +152,10 @@ class AccessIT {
         Files.write(trusted, Files.readAllBytes(files.resolve("ca.crt")));
         assertThatThrownBy(session::candidates).hasMessageNotContaining("SSLHandshakeException");
 
-        server.openssl("req -new -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256"
+        server.runOpenssl("req -new -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256"
                 + " -subj /CN=system:serviceaccount:default:orders -keyout rotating.key -out rotating.csr");
-        server.openssl("x509 -req -in rotating.csr -CA ca.crt -CAkey ca.key -set_serial 3 -days 1 -out rotating.crt");
+        server.runOpenssl(
+                "x509 -req -in rotating.csr -CA ca.crt -CAkey ca.key -set_serial 3 -days 1 -out rotating.crt");
         assertThat(session.candidates()).isEmpty();
         Files.delete(trusted);
         assertThat(session.candidates()).as("in the middle of a rotation").isEmpty();

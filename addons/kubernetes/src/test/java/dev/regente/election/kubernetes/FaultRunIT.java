@@ -152,7 +152,7 @@ class FaultRunIT {
     private void delete(String suffix) throws Exception {
         List<String> command = new ArrayList<>(List.of("delete", "lease", "--wait=false", "--ignore-not-found"));
         FaultRunNode.KINDS.forEach(kind -> command.add(prefix + "-" + kind + suffix));
-        server().kubectl(command.toArray(String[]::new));
+        server().runKubectl(command.toArray(String[]::new));
     }
 
     private long highestStoredToken(String kind) throws Exception {

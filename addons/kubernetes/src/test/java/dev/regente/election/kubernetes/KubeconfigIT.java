@@ -73,14 +73,15 @@ class KubeconfigIT {
                 directory.resolve("missing").toString(),
                 first.toString(),
                 write("second", CONFIG).toString());
-        assertThat(KubernetesLeases.find(Map.of("KUBECONFIG", files), directory, false))
+        assertThat(KubernetesLeases.createFromEnvironment(Map.of("KUBECONFIG", files), directory, false))
                 .hasToString("the Leases of the namespace mine");
 
         Map<String, String> pod = Map.of("KUBECONFIG", files, "KUBERNETES_SERVICE_HOST", "127.0.0.1");
-        assertThat(KubernetesLeases.find(pod, directory, true)).hasToString("the Leases of the namespace mine");
-        assertThatThrownBy(() -> KubernetesLeases.find(pod, directory, false))
+        assertThat(KubernetesLeases.createFromEnvironment(pod, directory, true))
+                .hasToString("the Leases of the namespace mine");
+        assertThatThrownBy(() -> KubernetesLeases.createFromEnvironment(pod, directory, false))
                 .hasMessageContaining("automountServiceAccountToken");
-        assertThatThrownBy(() -> KubernetesLeases.find(Map.of(), directory, true))
+        assertThatThrownBy(() -> KubernetesLeases.createFromEnvironment(Map.of(), directory, true))
                 .hasMessageContaining("set KUBECONFIG");
     }
 

@@ -12,7 +12,7 @@ class KubernetesContractIT extends LeaseStoreContract {
 
     @Override
     protected boolean delete(String clusterName, String election) throws Exception {
-        TestCluster.deleteLease(new LeaseNames(clusterName).election(election));
+        TestCluster.deleteLease(new LeaseNames(clusterName).electionLeaseName(election));
         return true;
     }
 }

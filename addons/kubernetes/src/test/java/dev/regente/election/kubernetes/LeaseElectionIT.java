@@ -76,7 +76,7 @@ class LeaseElectionIT {
                 .security(Security.key(key));
         Election first = start(quiet);
         assertThat(leads.take().token()).isEqualTo(1);
-        assertThat(server().kubectl("get", "lease", cluster)).containsPattern(cluster + " +\\S+_n1 ");
+        assertThat(server().runKubectl("get", "lease", cluster)).containsPattern(cluster + " +\\S+_n1 ");
         Election second = start(quiet);
         awaitExplanation(second, "n1=connected");
         // a node whose event loop is a second late is not live at that moment
@@ -85,9 +85,9 @@ class LeaseElectionIT {
         await(() -> first.handOff(2).get().done());
         assertThat(leads.take().token()).isEqualTo(2);
         assertThat(second.isLeader()).isTrue();
-        assertThat(server().kubectl("get", "lease", cluster, "-o", "jsonpath={.spec}"))
+        assertThat(server().runKubectl("get", "lease", cluster, "-o", "jsonpath={.spec}"))
                 .contains("_n2\"", "\"leaseDurationSeconds\":600", "\"leaseTransitions\":1");
-        assertThat(server().kubectl("get", "leases", "-o", "yaml"))
+        assertThat(server().runKubectl("get", "leases", "-o", "yaml"))
                 .contains("127.0.0.1:")
                 .doesNotContain(Files.readString(key).strip().split(" ")[1]);
     }
@@ -109,7 +109,7 @@ class LeaseElectionIT {
         node.election("mail").open();
         node.election("Nightly_Report").open();
         await(() -> node.elections().stream().allMatch(Election::isLeader));
-        assertThat(server().kubectl("get", "leases")).contains(cluster + ".mail ", cluster + ".nightly-report--");
+        assertThat(server().runKubectl("get", "leases")).contains(cluster + ".mail ", cluster + ".nightly-report--");
     }
 
     /** The holder has renewed once, and knows nothing of the deletion. The newcomer has a shorter lease, and never saw the token. */
@@ -129,7 +129,7 @@ class LeaseElectionIT {
     void deletedStateIsRestoredByTheNextHeartbeat() throws Exception {
         Session holder = store().open(cluster);
         take(holder, 41);
-        TestCluster.deleteLease(new LeaseNames(cluster).state());
+        TestCluster.deleteLease(new LeaseNames(cluster).stateLeaseName());
         assertThat(holder.renew(new Candidate(1, 1, null, 1, "", ""))).isFalse();
         TestCluster.deleteLease(cluster);
         LeaseRecord unknown = store().open(cluster).read("election");
@@ -140,7 +140,7 @@ class LeaseElectionIT {
     @Test
     void newcomerDoesNotTakeTheNumberOfTheHolderAfterTheStateWasDeleted() throws Exception {
         take(store().open(cluster), 1);
-        TestCluster.deleteLease(new LeaseNames(cluster).state());
+        TestCluster.deleteLease(new LeaseNames(cluster).stateLeaseName());
         assertThat(start(builder()).config().self().number()).isEqualTo(2);
     }
 
@@ -149,7 +149,7 @@ class LeaseElectionIT {
         BlockingQueue<RevokeReason> ends = new LinkedBlockingQueue<>();
         Election election = start(builder().safety(Safety.TOKENS).lease(LONG).onRevoked((lead, why) -> ends.add(why)));
         leads.take();
-        server().kubectl("patch", "lease", cluster, "--type=merge", "-p", "{\"spec\":{\"holderIdentity\":\"old\"}}");
+        server().runKubectl("patch", "lease", cluster, "--type=merge", "-p", "{\"spec\":{\"holderIdentity\":\"old\"}}");
         // brings the next write forward
         election.control().request(new ElectionRequest.TermFloor(5));
         assertThat(ends.take()).isEqualTo(RevokeReason.SUPERSEDED);
@@ -161,15 +161,15 @@ class LeaseElectionIT {
         Session session = store().open(cluster);
         LeaseRecord free = new LeaseRecord(1, 0, 0, 2);
         session.compareAndSet("election", take(session, 1), free);
-        String copy = server().kubectl("get", "lease", cluster, "-o", "yaml");
+        String copy = server().runKubectl("get", "lease", cluster, "-o", "yaml");
         take(session, 41);
         TestCluster.deleteLease(cluster);
-        server().kubectlWithInput(copy, "create", "-f", "-");
+        server().runKubectlWithInput(copy, "create", "-f", "-");
         LeaseRecord restored = store().open(cluster).read("election");
         assertThat(List.of(restored.token(), restored.lease())).containsExactly(41L, LONG);
 
         take(session, 42);
-        server().kubectl("patch", "lease", cluster, "--type=merge", "-p", "{\"spec\":{\"holderIdentity\":null}}");
+        server().runKubectl("patch", "lease", cluster, "--type=merge", "-p", "{\"spec\":{\"holderIdentity\":null}}");
         LeaseRecord cleared = session.read("election");
         assertThat(List.of(cleared.token(), cleared.holder(), cleared.lease())).containsExactly(42L, 0, LONG);
     }
@@ -178,15 +178,16 @@ class LeaseElectionIT {
     void labelOfAnOperatorEndsNoLeadershipAndIsKept() throws Exception {
         Session session = store().open(cluster);
         LeaseRecord held = take(session, 1);
-        server().kubectl("label", "lease", cluster, "team=orders");
+        server().runKubectl("label", "lease", cluster, "team=orders");
         LeaseRecord renewal = new LeaseRecord(1, 1, held.identity(), 2);
         assertThat(session.compareAndSet("election", held, renewal)).isEqualTo(renewal);
-        assertThat(server().kubectl("get", "lease", cluster, "--show-labels")).contains("team=orders");
+        assertThat(server().runKubectl("get", "lease", cluster, "--show-labels"))
+                .contains("team=orders");
     }
 
     @Test
     void leaseOfAnotherElectorIsLeftAloneUntilItIsReleased() throws Exception {
-        server().kubectlWithInput("""
+        server().runKubectlWithInput("""
                 apiVersion: coordination.k8s.io/v1
                 kind: Lease
                 metadata: { name: %s }
@@ -194,16 +195,16 @@ class LeaseElectionIT {
                 """.formatted(cluster), "create", "-f", "-");
         Election election = start(builder().safety(Safety.TOKENS).lease(LONG));
         awaitExplanation(election, "held by 'old-pod_1234', which is another kind of elector");
-        assertThat(server().kubectl("get", "lease", cluster)).contains("old-pod_1234");
+        assertThat(server().runKubectl("get", "lease", cluster)).contains("old-pod_1234");
         assertThat(leads).isEmpty();
-        server().kubectl("patch", "lease", cluster, "--type=merge", "-p", "{\"spec\":{\"holderIdentity\":\"\"}}");
+        server().runKubectl("patch", "lease", cluster, "--type=merge", "-p", "{\"spec\":{\"holderIdentity\":\"\"}}");
         assertThat(leads.take().token()).isEqualTo(1);
     }
 
     /** The steps of {@code docs/library/kubernetes.md}, after the last pod of another elector has exited without releasing its Lease. */
     @Test
     void commandsOfTheManualEndAMigration() throws Exception {
-        server().kubectlWithInput("""
+        server().runKubectlWithInput("""
                 apiVersion: coordination.k8s.io/v1
                 kind: Lease
                 metadata: { name: %s }
@@ -241,7 +242,7 @@ class LeaseElectionIT {
                 .filter(line -> line.startsWith("kubectl " + verb + " lease orders"))
                 .findFirst()
                 .orElseThrow();
-        return server().kubectl(command.replace("kubectl ", "")
+        return server().runKubectl(command.replace("kubectl ", "")
                 .replace("orders", cluster)
                 .replace("'", "")
                 .split(" ", -1));

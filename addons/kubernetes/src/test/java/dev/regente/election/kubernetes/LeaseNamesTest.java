@@ -12,11 +12,11 @@ class LeaseNamesTest {
     void namesAreFixed() {
         LeaseNames names = new LeaseNames("orders");
         assertThat(List.of(
-                        names.election("election"),
-                        names.election("mail"),
-                        names.election("A"),
-                        names.state(),
-                        names.slots("report", 2)))
+                        names.electionLeaseName("election"),
+                        names.electionLeaseName("mail"),
+                        names.electionLeaseName("A"),
+                        names.stateLeaseName(),
+                        names.slotsLeaseName("report", 2)))
                 .containsExactly(
                         "orders",
                         "orders.mail",
@@ -47,9 +47,9 @@ class LeaseNamesTest {
         List<String> all = new ArrayList<>();
         for (String cluster : texts) {
             LeaseNames names = new LeaseNames(cluster);
-            all.addAll(List.of(names.state(), names.election("election")));
-            texts.forEach(
-                    text -> all.addAll(List.of(names.election(text), names.slots(text, 1), names.slots(text, 2))));
+            all.addAll(List.of(names.stateLeaseName(), names.electionLeaseName("election")));
+            texts.forEach(text -> all.addAll(List.of(
+                    names.electionLeaseName(text), names.slotsLeaseName(text, 1), names.slotsLeaseName(text, 2))));
         }
         String label = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
         assertThat(all).doesNotHaveDuplicates().allMatch(name -> name.matches(label + "(\\." + label + "){0,2}"));

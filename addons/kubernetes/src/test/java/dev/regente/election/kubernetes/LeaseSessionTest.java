@@ -84,7 +84,7 @@ class LeaseSessionTest {
     @Test
     void deletedLeaseComesBackWithItsTokenAndAnUnknownHolder() throws IOException {
         LeaseRecord held = take(open());
-        server.delete(NAMES.election("duty"));
+        server.delete(NAMES.electionLeaseName("duty"));
         LeaseRecord restored = open().read("duty");
         assertThat(restored.token()).isGreaterThanOrEqualTo(held.token());
         assertThat(restored.holder()).isZero();
@@ -94,7 +94,7 @@ class LeaseSessionTest {
     @Test
     void leaseOfAnotherElectorIsLeftAlone() throws IOException {
         take(open());
-        server.setHolder(NAMES.election("duty"), "client-go");
+        server.setHolder(NAMES.electionLeaseName("duty"), "client-go");
         server.takeMethods();
         assertThatThrownBy(() -> open().read("duty"))
                 .isInstanceOf(LeaseStore.RefusedException.class)

@@ -31,7 +31,7 @@ class LeaseSlotsIT {
     }
 
     private void deleteCopy(int copy) throws Exception {
-        TestCluster.deleteLease(new LeaseNames(cluster).slots(JOB, copy));
+        TestCluster.deleteLease(new LeaseNames(cluster).slotsLeaseName(JOB, copy));
     }
 
     @Test

@@ -25,7 +25,7 @@ class ManifestsIT {
     /** In one step: Pod Security reads a cache, which would show labels that are added later only after a while. */
     @BeforeAll
     static void createNamespace() throws Exception {
-        server().kubectlWithInput("""
+        server().runKubectlWithInput("""
                 apiVersion: v1
                 kind: Namespace
                 metadata:
@@ -81,7 +81,7 @@ class ManifestsIT {
         }
         String input =
                 String.join("\n", objects.stream().map(JsonNode::toString).toList());
-        return server().kubectlWithInput(
+        return server().runKubectlWithInput(
                         input,
                         "create",
                         "-n",

@@ -23,11 +23,11 @@ final class TestCluster {
         if (server == null) {
             Path target = Files.createDirectories(HOME.resolve("addons/kubernetes/target"));
             KubeApiServer started = KubeApiServer.start(Files.createTempDirectory(target, "api-server"));
-            started.kubectl(
+            started.runKubectl(
                     "apply",
                     "-f",
                     HOME.resolve("docs/cluster/kubernetes-leases.yaml").toString());
-            token = started.kubectl("create", "token", "orders", "--duration=24h");
+            token = started.runKubectl("create", "token", "orders", "--duration=24h");
             server = started;
             // RBAC learns of a binding a moment later
             await(() -> {
@@ -48,7 +48,7 @@ final class TestCluster {
 
     /** Returns a kubeconfig of the service account. */
     static Path kubeconfig(int port) throws Exception {
-        return server().kubeconfig(newName(), port, "default", "token: " + token());
+        return server().writeKubeconfig(newName(), port, "default", "token: " + token());
     }
 
     static KubernetesLeases store() throws Exception {
@@ -60,7 +60,7 @@ final class TestCluster {
     }
 
     static void deleteLease(String name) throws Exception {
-        server().kubectl("delete", "lease", name, "--wait=false", "--ignore-not-found");
+        server().runKubectl("delete", "lease", name, "--wait=false", "--ignore-not-found");
     }
 
     static void awaitExplanation(Election election, String part) throws Exception {

@@ -82,7 +82,7 @@ public class ElectionAutoConfiguration {
         ElectionBuilder builder = createBuilder(properties, environment)
                 .onElected(lead -> {
                     if (components != null) {
-                        components.wake();
+                        components.wakeWatcher();
                     }
                     try {
                         events.publishElected(lead);
@@ -95,7 +95,7 @@ public class ElectionAutoConfiguration {
                 })
                 .onRevoked((lead, reason) -> {
                     if (components != null) {
-                        components.wake();
+                        components.wakeWatcher();
                     }
                     if (work != null) {
                         work.warnOfRunningJobs(reason);
@@ -165,7 +165,7 @@ public class ElectionAutoConfiguration {
 
     private static ElectionBuilder createBuilder(ElectionProperties properties, Environment environment) {
         NodeSettings settings = new NodeSettings(environment);
-        ElectionBuilder builder = Election.builder(settings.cluster())
+        ElectionBuilder builder = Election.builder(settings.clusterName())
                 .safety(properties.safety())
                 .algorithm(properties.algorithm())
                 .heartbeat(properties.heartbeat())
@@ -186,7 +186,7 @@ public class ElectionAutoConfiguration {
                         "regente.database=true and regente.peers are both set, and only one of them can choose the leader",
                         "remove regente.peers, or leave it empty");
             }
-            builder.node(Integer.parseInt(settings.node())).peers(peers);
+            builder.node(Integer.parseInt(settings.nodeNumber())).peers(peers);
         }
         settings.read("regente.max-clock-drift-ppm", Long.class).ifPresent(builder::maxClockDriftPpm);
         if (!settings.usesLeaseStore() || environment.containsProperty("regente.lease")) {

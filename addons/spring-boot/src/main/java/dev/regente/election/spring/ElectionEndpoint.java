@@ -134,7 +134,7 @@ public final class ElectionEndpoint {
         }
         try {
             HandOffResult result = jobs.mainGroup()
-                    .transfer(election, target == null ? 0 : target)
+                    .transferLeadership(election, target == null ? 0 : target)
                     .get(HAND_OFF_SECONDS, TimeUnit.SECONDS);
             return result.done()
                     ? Map.of("done", true, "leader", result.target().number())
@@ -162,7 +162,7 @@ public final class ElectionEndpoint {
         if (method.annotation().exactlyOnce()) {
             return refusalResponse(job + " is an exactly-once job, and cannot be run outside its schedule");
         }
-        if (!method.group().leads()) {
+        if (!method.group().isLeader()) {
             return refusalResponse(
                     method.group() != jobs.mainGroup()
                             ? "this instance is not the job's leader: ask the instance that leads the group of " + job

@@ -39,9 +39,9 @@ public class ElectionMetricsAutoConfiguration {
 
     private static Tags createTags(Environment environment) {
         NodeSettings settings = new NodeSettings(environment);
-        Tags cluster = Tags.of("cluster", settings.cluster());
+        Tags cluster = Tags.of("cluster", settings.clusterName());
         // With a lease store there is no node tag, because the node gets its number only when it starts.
-        return settings.usesLeaseStore() ? cluster : cluster.and("node", settings.node());
+        return settings.usesLeaseStore() ? cluster : cluster.and("node", settings.nodeNumber());
     }
 
     @Bean

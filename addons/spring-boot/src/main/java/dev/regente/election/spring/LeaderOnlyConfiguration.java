@@ -66,7 +66,7 @@ public class LeaderOnlyConfiguration {
             ObjectProvider<SlotStore> store, ApplicationDatabase database, Environment environment) {
         SlotStore own = store.getIfAvailable();
         NodeSettings settings = new NodeSettings(environment);
-        Path directory = settings.slots();
+        Path directory = settings.slotsDirectory();
         if (own != null) {
             return own;
         } else if (directory != null) {
@@ -94,7 +94,7 @@ public class LeaderOnlyConfiguration {
     @Bean
     LeadershipTransfer regenteTransfer(ObjectProvider<LeaderElection> elections, LeaderOnlyJobs jobs) {
         return target -> elections.getIfUnique() instanceof Election election
-                ? jobs.mainGroup().transfer(election, target)
+                ? jobs.mainGroup().transferLeadership(election, target)
                 : CompletableFuture.completedFuture(new HandOffResult(
                         false,
                         null,

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.regente.election.JdbcRegister;
 import dev.regente.election.spring.internal.database.DedicatedConnections;
-import dev.regente.election.spring.internal.database.HikariCopy;
+import dev.regente.election.spring.internal.database.HikariPoolCopy;
 import dev.regente.election.spring.internal.database.TenantFreeConnector;
 import java.io.File;
 import java.net.URL;
@@ -196,7 +196,7 @@ class DedicatedConnectionsIT {
     @Test
     void openConnectionsOfAFormerUserAreReplacedAtOnce() throws Exception {
         try (HikariDataSource pool = poolOf("alice");
-                HikariCopy copy = HikariCopy.of(pool, "jobs", 1)) {
+                HikariPoolCopy copy = HikariPoolCopy.of(pool, "jobs", 1)) {
             pool.getConnection().close();
             copy.borrow().close();
             jdbc(url).execute("CREATE USER bob PASSWORD 'first' ADMIN");
@@ -206,7 +206,7 @@ class DedicatedConnectionsIT {
     }
 
     /** A new connection may take longer than one attempt waits for it. */
-    private static String userOf(HikariCopy copy) {
+    private static String userOf(HikariPoolCopy copy) {
         List<String> users = new ArrayList<>();
         await(() -> {
             try (Connection connection = copy.borrow()) {
@@ -222,7 +222,7 @@ class DedicatedConnectionsIT {
     void theyDoNotInheritSerializable() throws Exception {
         try (HikariDataSource pool = poolOf("alice")) {
             pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
-            try (HikariCopy copy = HikariCopy.of(pool, "jobs", 1);
+            try (HikariPoolCopy copy = HikariPoolCopy.of(pool, "jobs", 1);
                     Connection connection = copy.borrow()) {
                 assertThat(connection.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_READ_COMMITTED);
             }
@@ -233,7 +233,7 @@ class DedicatedConnectionsIT {
     void newConnectionsHaveTheRotatedCredentialsAndLeaveTheLoginTimeout() throws Exception {
         try (HikariDataSource pool = poolOf("alice");
                 Connection only = pool.getConnection();
-                HikariCopy copy = HikariCopy.of(pool, "jobs", 1)) {
+                HikariPoolCopy copy = HikariPoolCopy.of(pool, "jobs", 1)) {
             int loginTimeout = DriverManager.getLoginTimeout();
             copy.borrow().close();
             jdbc(url).execute("CREATE USER bob PASSWORD 'second' ADMIN");

@@ -129,19 +129,19 @@ class ExactlyOnceContractIT {
 
         @Bean
         SlotStore slots(FaultyDataSource calls) {
-            return SlotStore.inDatabase(calls.source());
+            return SlotStore.inDatabase(calls.dataSource());
         }
 
         @Bean
         PlatformTransactionManager manager(FaultyDataSource calls, ObjectProvider<EntityManagerFactory> entities) {
             return entities.getIfAvailable() == null
-                    ? new DataSourceTransactionManager(calls.source())
+                    ? new DataSourceTransactionManager(calls.dataSource())
                     : new JpaTransactionManager(entities.getObject());
         }
 
         @Bean
         Billing billing(FaultyDataSource calls, ObjectProvider<EntityManagerFactory> entities) {
-            return new Billing(calls.source(), entities.getIfAvailable());
+            return new Billing(calls.dataSource(), entities.getIfAvailable());
         }
     }
 
@@ -171,7 +171,7 @@ class ExactlyOnceContractIT {
         @Bean
         LocalContainerEntityManagerFactoryBean entities(FaultyDataSource calls) {
             LocalContainerEntityManagerFactoryBean factory = new LocalContainerEntityManagerFactoryBean();
-            factory.setDataSource(calls.source());
+            factory.setDataSource(calls.dataSource());
             factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
             factory.setManagedTypes(PersistenceManagedTypes.of(Invoice.class.getName()));
             return factory;
@@ -284,14 +284,14 @@ class ExactlyOnceContractIT {
         long oldToken = token++;
         CompletableFuture<Void> poll = CompletableFuture.runAsync(
                 () -> {
-                    old.calls().failOnThisThread(fault, number);
+                    old.calls().injectFaultOnThisThread(fault, number);
                     old.poll(oldToken);
                 },
                 work -> new Thread(work).start());
-        await(() ->
-                poll.isDone() || (fault == Fault.PAUSE && !old.calls().failed().isEmpty()));
+        await(() -> poll.isDone()
+                || (fault == Fault.PAUSE && !old.calls().failedCalls().isEmpty()));
         pollUntilDone(next);
-        String hit = old.calls().failed().stream().findFirst().orElse(null);
+        String hit = old.calls().failedCalls().stream().findFirst().orElse(null);
         old.calls().reset();
         poll.get();
         old.job().runDue(old.election());

@@ -87,7 +87,7 @@ class KubernetesJobsIT {
             }
             try (second) {
                 second.getBean(Job.class).runs().take();
-                assertThat(server.kubectl("get", "leases"))
+                assertThat(server.runKubectl("get", "leases"))
                         .contains("orders ", "orders.slots1.report", "orders.slots2.report");
             }
         }
@@ -121,7 +121,7 @@ class KubernetesJobsIT {
                                         .count()
                                 == count));
             }
-            assertThat(server.kubectl("get", "leases")).contains("orders-job-groups.mail ");
+            assertThat(server.runKubectl("get", "leases")).contains("orders-job-groups.mail ");
         }
     }
 

@@ -30,9 +30,10 @@ class NodeSettingsTest {
     @CsvSource({"orders-0, 1", "orders-2, 3", "orders-20, 4", "other, 1", "'', 1"})
     void numberComesFromNameOfPod(String host, String node) {
         String peers = "1=orders-0.orders:7101, 2=orders-1.orders:7101,3=orders-2:7101,4=orders-20.orders:7101";
-        assertThat(settings("HOSTNAME", host, "regente.peers", peers).node()).isEqualTo(node);
+        assertThat(settings("HOSTNAME", host, "regente.peers", peers).nodeNumber())
+                .isEqualTo(node);
         assertThat(settings("HOSTNAME", host, "regente.peers", peers, "regente.node", "2")
-                        .node())
+                        .nodeNumber())
                 .isEqualTo("2");
     }
 
@@ -64,7 +65,7 @@ class NodeSettingsTest {
                         application,
                         "regente.cluster",
                         cluster)
-                .cluster();
+                .clusterName();
     }
 
     @ParameterizedTest
@@ -81,10 +82,11 @@ class NodeSettingsTest {
 
     @Test
     void settingsAreReadAsSpringBootDoes() {
-        assertThat(settings("regente.node", "2 ").node()).isEqualTo("2");
+        assertThat(settings("regente.node", "2 ").nodeNumber()).isEqualTo("2");
         assertThat(settings("regente.database", "off").hasElection()).isFalse();
-        assertThat(settings("regente.slots", "file:/var/slots").slots()).isEqualTo(Path.of("/var/slots"));
-        assertThat(settings("regente.slots", "").slots()).isNull();
+        assertThat(settings("regente.slots", "file:/var/slots").slotsDirectory())
+                .isEqualTo(Path.of("/var/slots"));
+        assertThat(settings("regente.slots", "").slotsDirectory()).isNull();
         assertThat(settings("regente.stop-timeout", "2m").stopTimeout()).hasMinutes(2);
         assertThatThrownBy(() -> settings("regente.stop-timeout", "2 minutes").stopTimeout())
                 .hasMessageContaining("'regente.stop-timeout'");

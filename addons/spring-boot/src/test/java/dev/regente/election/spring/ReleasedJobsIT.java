@@ -145,11 +145,11 @@ class ReleasedJobsIT {
 
     /** The server gives each object a new uid. An election's Lease names its own, so that a copy is noticed, and gets the new one. */
     private static void restore(KubeApiServer server, String leases) throws Exception {
-        server.kubectlWithInput(leases, "create", "-f", "-");
+        server.runKubectlWithInput(leases, "create", "-f", "-");
         for (String election : List.of("orders", "orders-job-groups.mail")) {
-            String uid = server.kubectl("get", "lease", election, "-o", "jsonpath={.metadata.uid}");
-            String lease = server.kubectl("get", "lease", election, "-o", "json");
-            server.kubectlWithInput(lease.replaceAll("[0-9a-f]{8}-[0-9a-f-]{27}", uid), "replace", "-f", "-");
+            String uid = server.runKubectl("get", "lease", election, "-o", "jsonpath={.metadata.uid}");
+            String lease = server.runKubectl("get", "lease", election, "-o", "json");
+            server.runKubectlWithInput(lease.replaceAll("[0-9a-f]{8}-[0-9a-f-]{27}", uid), "replace", "-f", "-");
         }
     }
 

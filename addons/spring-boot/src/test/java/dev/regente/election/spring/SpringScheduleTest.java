@@ -89,7 +89,8 @@ class SpringScheduleTest {
     void slotsAreThoseOfSpring(String method, String slots, long initialDelay) throws Exception {
         SpringSchedule schedule = read(method);
         List<Instant> next = Stream.iterate(
-                        schedule.all().next(Instant.parse("2027-03-01T01:00:00Z")), schedule.all()::next)
+                        schedule.combinedSchedule().next(Instant.parse("2027-03-01T01:00:00Z")),
+                        schedule.combinedSchedule()::next)
                 .limit(2)
                 .toList();
         assertThat(next).hasToString("[" + slots.replace(" ", ", ") + "]");
@@ -108,7 +109,7 @@ class SpringScheduleTest {
     @ParameterizedTest
     @CsvSource({"delay, true", "ownScheduler, true", "simple, true", "once, false"})
     void oneTimeTaskDoesNotRepeat(String name, boolean repeats) throws Exception {
-        assertThat(SpringSchedule.repeats(Jobs.class.getMethod(name))).isEqualTo(repeats);
+        assertThat(SpringSchedule.isRecurring(Jobs.class.getMethod(name))).isEqualTo(repeats);
     }
 
     @ParameterizedTest

@@ -111,7 +111,7 @@ class StopTest {
         payroll.begun().await();
         Future<?> stop = threads.submit(context::close);
         LeaderOnlyJobs jobs = context.getBean(LeaderOnlyJobs.class);
-        while (!jobs.mainGroup().work().isPaused()) {
+        while (!jobs.mainGroup().runningWork().isPaused()) {
             Thread.onSpinWait();
         }
         payroll.report();
@@ -156,7 +156,7 @@ class StopTest {
                         return answer;
                     })
                     .get());
-            while (!jobs.mainGroup().work().isPaused()) {
+            while (!jobs.mainGroup().runningWork().isPaused()) {
                 Thread.onSpinWait();
             }
             payroll.report();

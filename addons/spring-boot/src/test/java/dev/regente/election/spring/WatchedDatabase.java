@@ -22,8 +22,8 @@ final class WatchedDatabase extends DriverManagerDataSource {
     public Connection getConnection() throws SQLException {
         Connection real = super.getConnection();
         return JdbcCall.intercept(real, call -> {
-            if (call.name().startsWith("execute") || call.is("commit")) {
-                listener.accept(real, call.is("commit") ? "commit" : call.sql());
+            if (call.name().startsWith("execute") || call.hasName("commit")) {
+                listener.accept(real, call.hasName("commit") ? "commit" : call.sql());
             }
             return call.proceed();
         });

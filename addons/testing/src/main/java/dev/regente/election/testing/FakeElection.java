@@ -99,7 +99,7 @@ public final class FakeElection implements LeaderElection {
                     "a new token must be larger than the current term " + leadership.term() + ", but was " + token);
         }
         endLeadership(leaderlessState(), RevokeReason.RENEWED);
-        lead = Lead.of(token, () -> leads(token));
+        lead = Lead.of(token, () -> isLeaderWithToken(token));
         leadership = new Leadership(Optional.of(SELF), token, true, false, Instant.now());
         checksLeft = NO_LIMIT;
         elected.accept(lead);
@@ -167,7 +167,7 @@ public final class FakeElection implements LeaderElection {
         return new Leadership(Optional.empty(), 0, false, false, Instant.EPOCH);
     }
 
-    private synchronized boolean leads(long token) {
+    private synchronized boolean isLeaderWithToken(long token) {
         return lead != null && lead.token() == token && isLeader();
     }
 

@@ -3,7 +3,7 @@ package dev.regente.election.lease.jdbc;
 import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.jdbc.Sql;
 import dev.regente.election.jdbc.Table;
-import dev.regente.election.jdbc.TablePlace;
+import dev.regente.election.jdbc.TableLocation;
 import dev.regente.election.jdbc.Tables;
 import dev.regente.election.lease.Candidate;
 import dev.regente.election.lease.LeaseRecord;
@@ -53,7 +53,7 @@ public final class LeaseTables implements LeaseStore.Session {
      * Finds the tables, and creates them at the first use of the database. Refuses a connection in a transaction of the
      * caller.
      */
-    public LeaseTables(DataSource database, TablePlace place, String cluster) throws IOException {
+    public LeaseTables(DataSource database, TableLocation place, String cluster) throws IOException {
         this.database = database;
         this.cluster = cluster;
         try {
@@ -62,7 +62,7 @@ public final class LeaseTables implements LeaseStore.Session {
             String select = "SELECT cluster_name FROM %s WHERE cluster_name = ?";
             for (String found : BorrowedConnection.call(
                     database, it -> candidates.query(it, select, row -> row.getString(1), cluster))) {
-                checkName("cluster", cluster, found);
+                checkNoNameCollision("cluster", cluster, found);
             }
         } catch (SQLException e) {
             throw new IOException(e.getMessage(), e);
@@ -70,7 +70,7 @@ public final class LeaseTables implements LeaseStore.Session {
     }
 
     /** Returns the statements that create the tables. */
-    public static List<String> formatDefinitions(TablePlace place) {
+    public static List<String> formatDefinitions(TableLocation place) {
         return List.of(
                 formatElectionsDefinition(place.qualify(ELECTIONS)),
                 formatCandidatesDefinition(place.qualify(CANDIDATES)));
@@ -122,7 +122,7 @@ public final class LeaseTables implements LeaseStore.Session {
             NamedRow row = read(calls, election);
             return row == null ? insert(calls, election) : row;
         });
-        checkName("election", election, found.election());
+        checkNoNameCollision("election", election, found.election());
         return found.row();
     }
 
@@ -179,7 +179,7 @@ public final class LeaseTables implements LeaseStore.Session {
     }
 
     /** Refuses a name that the database confuses with another. MySQL, for example, ignores case by default. */
-    private static void checkName(String what, String name, String found) throws RefusedException {
+    private static void checkNoNameCollision(String what, String name, String found) throws RefusedException {
         if (!found.equals(name)) {
             throw new RefusedException(
                     "this database does not distinguish the " + what + " '" + name + "' from '" + found

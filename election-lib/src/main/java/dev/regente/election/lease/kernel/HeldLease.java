@@ -48,7 +48,9 @@ final class HeldLease {
 
     private long leaseNanos() {
         boolean isShorter = node.settings().isLeased() && !removed.contains(LeaseRule.DRIFT_OFF_THE_LEASE);
-        return isShorter ? node.settings().leadNanos() : node.settings().times().leaseNanos();
+        return isShorter
+                ? node.settings().leadershipValidityNanos()
+                : node.settings().times().leaseNanos();
     }
 
     /**
@@ -103,7 +105,7 @@ final class HeldLease {
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         token = state.number("token", token);
         newestToken = state.number("newestToken", newestToken);
         endNanos = state.number("endNanos", endNanos);

@@ -148,18 +148,18 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
     public Explanation explainState(long nowNanos) {
         RegisterRow row = access.row();
         if (lead.holdsToken()) {
-            long remaining = LocalNode.millis(lead.endNanos() - nowNanos);
+            long remaining = LocalNode.toMillis(lead.endNanos() - nowNanos);
             return Explanation.of("leads", "token", lead.token(), "remainingMillis", remaining);
         }
         if (follower.isFollowing()) {
-            long heard = LocalNode.millis(nowNanos - follower.lastHeardNanos());
+            long heard = LocalNode.toMillis(nowNanos - follower.lastHeardNanos());
             return Explanation.of("follows", "leader", follower.leader(), "term", follower.term())
                     .with("heardMillisAgo", heard);
         }
         if (leader() != null) {
             return Explanation.of("follows", "leader", leader(), "term", row.term(), "knownFrom", "the " + storeName);
         }
-        if (!access.isKnown()) {
+        if (!access.isRowKnown()) {
             return Explanation.of(Explanation.NO_LEADER, storeName.replace(' ', '-'), "has not answered yet");
         }
         Explanation why = Explanation.of(Explanation.NO_LEADER, "lastTerm", row.term());
@@ -183,14 +183,14 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
 
     @Override
     public void started(Restored restored, long identity, Host<ElectionMessage> host) {
-        node.setBoot(identity, 1);
+        node.setIdentityAndBootNumber(identity, 1);
         node.markStarted();
         roles.start();
     }
 
     @Override
     public void linkUp(NodeId peer, Host<ElectionMessage> host) {
-        if (!peer.equals(access.register())) {
+        if (!peer.equals(access.storeId())) {
             node.connectedPeers().add(peer);
             roles.sendIntroduction(peer);
             if (lead.holdsToken()) {
@@ -202,10 +202,10 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
     @Override
     public void linkDown(NodeId peer, Host<ElectionMessage> host) {
         if (node.connectedPeers().remove(peer)) {
-            roles.nominator.linkDown(peer);
+            roles.nominator.onLinkDown(peer);
             ineligible.remove(peer);
             if (node.roster().contains(peer)) {
-                node.leave(peer);
+                node.removeMember(peer);
             }
             if (follower.isFollowing() && peer.equals(follower.leader())) {
                 roles.suspectLeader("connection-closed");
@@ -222,7 +222,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         } else if (body instanceof RowAnswer answer) {
             roles.handleAnswer(answer);
         } else if (body instanceof Introduction it) {
-            node.join(new Roster.Member(from, Roster.Role.VOTER, it.priority()));
+            node.addOrUpdateMember(new Roster.Member(from, Roster.Role.VOTER, it.priority()));
             setEligible(from, it.mayLead());
             roles.handleTerm(it.term());
         } else if (body instanceof HoldsRow held) {
@@ -231,7 +231,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
             setEligible(from, ack.mayLead());
         } else if (body instanceof ReleasesRow released) {
             roles.handleRelease(from, message.identity(), released);
-        } else if (!roles.nominator.received(from, message.boot(), body)) {
+        } else if (!roles.nominator.onMessage(from, message.boot(), body)) {
             node.explain("ignored-message", "type", body.type(), "from", from);
         }
     }
@@ -260,8 +260,8 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
             case HeldLease.HEARTBEAT -> roles.sendHeartbeats();
             case HeldLease.RENEWAL -> roles.writeRow();
             case HeldLease.AT_RISK -> lead.warnOfEnd();
-            case HeldLease.LEAD_END -> roles.endLead(Reason.QUORUM_LOST);
-            default -> roles.nominator.timerFired(timer);
+            case HeldLease.LEAD_END -> roles.endLeadership(Reason.QUORUM_LOST);
+            default -> roles.nominator.onTimer(timer);
         }
     }
 
@@ -338,21 +338,21 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
 
     @Override
     public Value save() {
-        return StateFields.save("register", this::fields);
+        return StateFields.save("register", this::saveOrRestoreFields);
     }
 
     @Override
     public void restore(Value state) {
-        StateFields.restore(state, this::fields);
+        StateFields.restore(state, this::saveOrRestoreFields);
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    private void fields(StateFields state) {
-        state.part("node", node::fields);
+    private void saveOrRestoreFields(StateFields state) {
+        state.part("node", node::saveOrRestoreFields);
         state.nodes("connected", node.connectedPeers());
         state.nodes("ineligible", ineligible);
         closed = state.flag("closed", closed);
-        state.part("roles", roles::fields);
+        state.part("roles", roles::saveOrRestoreFields);
         if (state.optional(LATE_ANSWERS, true)) {
             state.part(LATE_ANSWERS, access::saveOrRestoreLateAnswers);
         }

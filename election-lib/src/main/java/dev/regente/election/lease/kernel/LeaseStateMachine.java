@@ -116,7 +116,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
      * that node may take the row at once.
      */
     private void releaseRow(boolean hasLed, NodeId target) {
-        if (access.mayHold()) {
+        if (access.mayHoldRow()) {
             RegisterRow released = access.release();
             startAnswerTimer();
             if (hasLed) {
@@ -140,8 +140,8 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         if (access.isHeldByThisProcess()) {
             boolean wantsLead = lead.holdsToken() || campaigning;
             boolean mayLead = wantsLead || whyIneligible() == null;
-            if (isWritten && mayLead && lead.extend(access.row().term(), access.writtenNanos())) {
-                beginOrExtendLead();
+            if (isWritten && mayLead && lead.extend(access.row().term(), access.writeSentAtNanos())) {
+                beginOrExtendLeadership();
             } else if (wantsLead) {
                 // Write again, because a lease can only be measured from a write whose send time is known.
                 writeRow();
@@ -149,20 +149,20 @@ final class LeaseStateMachine implements Nominator.Confirmation {
                 releaseRow(false, null);
             }
         } else if (lead.holdsToken()) {
-            endLead(Reason.SUPERSEDED);
-            followRow();
+            endLeadership(Reason.SUPERSEDED);
+            followRowHolder();
         } else if (campaigning && (result == LeaseStoreAccess.Result.READ || remainingHolderLeaseNanos() == 0)) {
             takeRowWhenLeaseExpires();
         } else if (!isWritten) {
             if (campaigning) {
                 withdraw();
-                nominator.campaignFailed();
+                nominator.onCampaignFailed();
             }
-            followRow();
+            followRowHolder();
         }
     }
 
-    private void beginOrExtendLead() {
+    private void beginOrExtendLeadership() {
         if (!follower.isFollowing(node.self(), lead.token())) {
             endCampaign();
             failures = 0;
@@ -172,12 +172,12 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     /** Follows the holder of the row, if no heartbeats arrive. */
-    private void followRow() {
+    private void followRowHolder() {
         RegisterRow row = access.row();
         if (row.holder() == null) {
             suspectLeader(row.isHolderUnknown() ? "holder-unknown" : "released");
         } else if (!follower.isFollowing()) {
-            follower.followByHearsay(row.holder(), row.term());
+            follower.followReportedLeader(row.holder(), row.term());
         }
     }
 
@@ -192,7 +192,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         if (lead.holdsToken() || follower.isFollowing() || campaigning || stagger.isWaiting()) {
             return;
         }
-        if (access.isKnown() && barred == 0) {
+        if (access.isRowKnown() && barred == 0) {
             suspectLeader("row-unchanged");
         }
         if (!campaigning && !access.isWaiting()) {
@@ -220,7 +220,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
             return;
         }
         if (lead.holdsToken()) {
-            endLead(Reason.SUPERSEDED);
+            endLeadership(Reason.SUPERSEDED);
         }
         if (row.identity() == endedIdentity) {
             endedIdentity = 0;
@@ -314,7 +314,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
                         && !removed.contains(LeaseRule.UNKNOWN_IS_HELD));
         return !mayBeHeld || access.isHeldByThisProcess() || isOver || removed.contains(LeaseRule.WHOLE_WAIT)
                 ? 0
-                : Math.max(0, findHolderLeaseNanos(row) - access.unchangedNanos());
+                : Math.max(0, findHolderLeaseNanos(row) - access.rowUnchangedNanos());
     }
 
     private long findHolderLeaseNanos(RegisterRow row) {
@@ -349,7 +349,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         nominator.stop();
     }
 
-    void endLead(Reason reason) {
+    void endLeadership(Reason reason) {
         lead.end(reason);
         follower.suspectLeader(reason.name().toLowerCase(Locale.ROOT).replace('_', '-'));
         schedulePoll(node.settings().timeoutNanos());
@@ -359,7 +359,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         endCampaign();
         boolean hasLed = lead.holdsToken();
         if (hasLed && !removed.contains(LeaseRule.END_BEFORE_RELEASE)) {
-            endLead(reason);
+            endLeadership(reason);
         }
         awaitsSuccessor |= target != null;
         releaseRow(hasLed, target);
@@ -405,7 +405,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
      * may stay open for long, and waiting for its answer would take longer than the staggered turns of all other nodes.
      */
     @Override
-    public boolean mayAnswer(NodeId peer) {
+    public boolean isWorthAsking(NodeId peer) {
         boolean isLostLeader = node.settings().staggers() && peer.equals(follower.leader());
         return !isLostLeader && node.connectedPeers().contains(peer);
     }
@@ -444,30 +444,30 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     @Override
-    public void followByHearsay(NodeId leader, long term) {
-        follower.followByHearsay(leader, term);
+    public void followReportedLeader(NodeId leader, long term) {
+        follower.followReportedLeader(leader, term);
     }
 
     @Override
     public void backOff(String reason) {
         long shortest = node.settings().timeoutNanos() / 4;
         long bound = shortest << Math.min(failures++, 3);
-        node.explain("backs-off", "reason", reason, "mostMillis", LocalNode.millis(2 * bound));
+        node.explain("backs-off", "reason", reason, "mostMillis", LocalNode.toMillis(2 * bound));
         node.host().startTimer(RETRY, shortest, 2 * bound);
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
-        state.part("access", access::fields);
-        state.part("lead", lead::fields);
-        state.part("follower", follower::fields);
+    void saveOrRestoreFields(StateFields state) {
+        state.part("access", access::saveOrRestoreFields);
+        state.part("lead", lead::saveOrRestoreFields);
+        state.part("follower", follower::saveOrRestoreFields);
         campaigning = state.flag("campaigning", campaigning);
         endedIdentity = state.number("overIdentity", endedIdentity);
         endedTerm = state.number("overTerm", endedTerm);
         failures = state.integer("failures", failures);
         ineligibleReason = state.text("whyNot", ineligibleReason);
         steppedDown = state.flag("steppedDown", steppedDown);
-        stagger.fields(state);
-        state.part("nominator", nominator::fields);
+        stagger.saveOrRestoreFields(state);
+        state.part("nominator", nominator::saveOrRestoreFields);
     }
 }

@@ -65,7 +65,7 @@ final class LeaseStoreAccess {
         this.removed = removed;
     }
 
-    NodeId register() {
+    NodeId storeId() {
         return register;
     }
 
@@ -73,12 +73,12 @@ final class LeaseStoreAccess {
         return row;
     }
 
-    boolean isKnown() {
+    boolean isRowKnown() {
         return known;
     }
 
     /** Returns how long this node has known the present row. */
-    long unchangedNanos() {
+    long rowUnchangedNanos() {
         return node.now() - seenNanos;
     }
 
@@ -92,7 +92,7 @@ final class LeaseStoreAccess {
     }
 
     /** Returns the time at which this node sent the write that ended with {@link Result#WRITTEN}. */
-    long writtenNanos() {
+    long writeSentAtNanos() {
         return pendingWriteNanos;
     }
 
@@ -128,7 +128,7 @@ final class LeaseStoreAccess {
     }
 
     /** Returns whether this node holds the row, or has tried to and does not know the result. */
-    boolean mayHold() {
+    boolean mayHoldRow() {
         return isHeldByThisProcess() || (pendingWrite != null && pendingWrite.holder() != null);
     }
 
@@ -217,7 +217,7 @@ final class LeaseStoreAccess {
     // ------------------------------------------------------------------ state
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
-    void fields(StateFields state) {
+    void saveOrRestoreFields(StateFields state) {
         row = state.value("row", row, RegisterRow::toValue, RegisterRow::fromValue);
         known = state.flag("known", known);
         seenNanos = state.number("seenNanos", seenNanos);

@@ -169,7 +169,7 @@ public final class CandidateRegistration {
     }
 
     /** Returns the key with which candidates prove who they are, if the store keeps it. */
-    public Optional<CredentialSource> key() {
+    public Optional<CredentialSource> sharedKey() {
         return settings.keepsKey()
                 ? Optional.of(SharedKeys.createInMemorySource(
                         "register", HexFormat.of().parseHex(self.secret())))
@@ -177,7 +177,7 @@ public final class CandidateRegistration {
     }
 
     /** Returns the time until the next call of {@link #renew}. */
-    Duration interval() {
+    Duration renewalInterval() {
         return obstacle == null ? settings.interval() : settings.interval().dividedBy(READS_WHILE_WAITING);
     }
 

@@ -114,7 +114,7 @@ public final class StoreThread implements StoreLink {
 
     @Override
     public MeshConfig addSharedKey(MeshConfig network) {
-        return registration.key().map(network::withKey).orElse(network);
+        return registration.sharedKey().map(network::withKey).orElse(network);
     }
 
     @Override
@@ -265,7 +265,7 @@ public final class StoreThread implements StoreLink {
             handleFailure(e);
         } finally {
             upkeepSinceNanos = null;
-            upkeepDueNanos = NanoClock.nanos() + registration.interval().toNanos();
+            upkeepDueNanos = NanoClock.nanos() + registration.renewalInterval().toNanos();
         }
     }
 

@@ -25,7 +25,7 @@ public record DueSlots(Function<Instant, @Nullable Instant> schedule) {
     private static final Duration BETWEEN_SAMPLES = Duration.parse("P7DT5H17M11.3S");
 
     /** Returns the first slot that is later than {@code after}, or null. */
-    public @Nullable Instant next(Instant after) {
+    public @Nullable Instant nextSlotAfter(Instant after) {
         return schedule.apply(after);
     }
 
@@ -37,10 +37,10 @@ public record DueSlots(Function<Instant, @Nullable Instant> schedule) {
             Instant from = now.minus(back);
             boolean all = !from.isAfter(last);
             found.clear();
-            Instant slot = next(all ? last : from);
+            Instant slot = nextSlotAfter(all ? last : from);
             while (slot != null && !slot.isAfter(now)) {
                 found.add(slot);
-                slot = next(slot);
+                slot = nextSlotAfter(slot);
             }
             if (all || found.size() >= limit) {
                 return found.subList(Math.max(0, found.size() - limit), found.size());
@@ -51,10 +51,10 @@ public record DueSlots(Function<Instant, @Nullable Instant> schedule) {
     /** Counts the slots between the two given times, up to {@link #MAX_COUNTED}. */
     public int countBetween(Instant after, Instant before) {
         int count = 0;
-        Instant slot = next(after);
+        Instant slot = nextSlotAfter(after);
         while (count < MAX_COUNTED && slot != null && slot.isBefore(before)) {
             count++;
-            slot = next(slot);
+            slot = nextSlotAfter(slot);
         }
         return count;
     }
@@ -64,7 +64,7 @@ public record DueSlots(Function<Instant, @Nullable Instant> schedule) {
         long hash = 1;
         Instant moment = FIRST_SAMPLE;
         for (int i = 0; i < SAMPLES; i++) {
-            Instant next = next(moment);
+            Instant next = nextSlotAfter(moment);
             hash = 31 * hash + (next == null ? 0 : next.toEpochMilli());
             moment = moment.plus(BETWEEN_SAMPLES);
         }

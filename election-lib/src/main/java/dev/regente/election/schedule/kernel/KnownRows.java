@@ -25,12 +25,12 @@ final class KnownRows {
     }
 
     /** Returns a step that reads the row from the store and caches it. */
-    Step read(RowKey key) {
+    Step createReadStep(RowKey key) {
         return new Step.Read(key, row -> rows.put(key, row));
     }
 
     /** Returns a compare-and-set step. The row is cached again only if the store confirms the write. */
-    Step replace(RowKey key, @Nullable Row expected, Row next, Consumer<Boolean> then) {
+    Step createReplaceStep(RowKey key, @Nullable Row expected, Row next, Consumer<Boolean> then) {
         rows.remove(key);
         return new Step.Replace(key, expected, next, isWritten -> {
             if (isWritten) {

@@ -50,7 +50,7 @@ public final class RunLock {
         this.removed = removed;
     }
 
-    long holder() {
+    long holderId() {
         return holder;
     }
 
@@ -71,7 +71,7 @@ public final class RunLock {
      */
     public @Nullable Step acquire(long limitMillis, long millis) {
         if (rows.needsRead(RowKey.LOCK)) {
-            return rows.read(RowKey.LOCK);
+            return rows.createReadStep(RowKey.LOCK);
         }
         Lock stored = (Lock) rows.get(RowKey.LOCK);
         if (observeOtherRun(stored, limitMillis, millis)) {
@@ -83,7 +83,7 @@ public final class RunLock {
             return null;
         }
         mayHold = true;
-        return rows.replace(RowKey.LOCK, stored, createNextHeldRow(stored, limitMillis), isWritten -> {
+        return rows.createReplaceStep(RowKey.LOCK, stored, createNextHeldRow(stored, limitMillis), isWritten -> {
             isHeld = isWritten;
             isWaiting &= !isWritten;
             if (isWritten && stored != null && !stored.released() && stored.holder() != holder) {
@@ -144,11 +144,11 @@ public final class RunLock {
     public @Nullable Step release() {
         isHeld = false;
         if (mayHold && rows.needsRead(RowKey.LOCK)) {
-            return rows.read(RowKey.LOCK);
+            return rows.createReadStep(RowKey.LOCK);
         }
         if (mayHold && rows.get(RowKey.LOCK) instanceof Lock own && own.holder() == holder && !own.released()) {
             Lock released = new Lock(own.limitMillis(), holder, own.heartbeats(), true);
-            return rows.replace(RowKey.LOCK, own, released, isWritten -> mayHold = !isWritten);
+            return rows.createReplaceStep(RowKey.LOCK, own, released, isWritten -> mayHold = !isWritten);
         }
         if (mayHold) {
             // The cached row may show another node's run, which can end before the next poll.

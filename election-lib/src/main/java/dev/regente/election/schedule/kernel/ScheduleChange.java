@@ -25,7 +25,7 @@ final class ScheduleChange {
         this.notices = notices;
     }
 
-    Instant since() {
+    Instant effectiveSince() {
         return since;
     }
 
@@ -40,7 +40,7 @@ final class ScheduleChange {
         if (sinceToken == token && !since.isAfter(now)) {
             return null;
         } else if (rows.needsRead(RowKey.SCHEDULE)) {
-            return rows.read(RowKey.SCHEDULE);
+            return rows.createReadStep(RowKey.SCHEDULE);
         }
         fingerprint = fingerprint == 0 ? slots.computeFingerprint() : fingerprint;
         ScheduleVersion stored = (ScheduleVersion) rows.get(RowKey.SCHEDULE);
@@ -49,14 +49,14 @@ final class ScheduleChange {
         if (stored == null || differs || stored.since().isAfter(now)) {
             // Older releases wrote no such row. Assume that the schedule has not changed.
             ScheduleVersion own = new ScheduleVersion(stored == null ? Instant.EPOCH : deployed, fingerprint);
-            return rows.replace(RowKey.SCHEDULE, stored, own, isWritten -> {
+            return rows.createReplaceStep(RowKey.SCHEDULE, stored, own, isWritten -> {
                 if (isWritten && differs) {
                     notices.onScheduleMismatch(stored.fingerprint());
                     onChange.run();
                 }
             });
         } else if (hasFormerName && rows.needsRead(RowKey.FORMER)) {
-            return rows.read(RowKey.FORMER);
+            return rows.createReadStep(RowKey.FORMER);
         }
         since = stored.since();
         sinceToken = token;

@@ -49,9 +49,9 @@ final class SlotGaps {
     Step nextRead() {
         for (int gap = 0; gap < RowKey.GAPS; gap++) {
             if (rows.needsRead(lastInGap(gap))) {
-                return rows.read(lastInGap(gap));
+                return rows.createReadStep(lastInGap(gap));
             } else if (rows.get(lastInGap(gap)) != null && rows.needsRead(gapEnd(gap))) {
-                return rows.read(gapEnd(gap));
+                return rows.createReadStep(gapEnd(gap));
             }
         }
         return null;
@@ -95,7 +95,7 @@ final class SlotGaps {
         if (read != null) {
             return read;
         } else if (rows.needsRead(lastInGap(index)) || rows.needsRead(gapEnd(index))) {
-            return rows.read(rows.needsRead(lastInGap(index)) ? lastInGap(index) : gapEnd(index));
+            return rows.createReadStep(rows.needsRead(lastInGap(index)) ? lastInGap(index) : gapEnd(index));
         }
         GapEnd emptied = new GapEnd(Instant.EPOCH, writer);
         if (writes > 0 && !emptied.equals(rows.get(gapEnd(index)))) {
@@ -110,7 +110,7 @@ final class SlotGaps {
                     case 1 -> new Run(claim.before().slot(), claim.run().token(), true);
                     default -> new GapEnd(claim.run().slot(), writer);
                 };
-        return rows.replace(key, rows.get(key), next, isWritten -> {
+        return rows.createReplaceStep(key, rows.get(key), next, isWritten -> {
             if (!isWritten || ++writes == 3) {
                 setPendingClaim(null);
             }
@@ -125,7 +125,7 @@ final class SlotGaps {
         index = inUse.equals(lastInGap(0)) ? 1 : 0;
         for (int gap = 0; gap < RowKey.GAPS; gap++) {
             if (rows.needsRead(gapEnd(gap))) {
-                return rows.read(gapEnd(gap));
+                return rows.createReadStep(gapEnd(gap));
             }
             index = !inUse.equals(lastInGap(gap)) && getGapEnd(gap).isBefore(getGapEnd(index)) ? gap : index;
         }

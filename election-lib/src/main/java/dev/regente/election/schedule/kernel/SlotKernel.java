@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which scheduled runs (<em>slots</em>) of a job this node executes. It is a deterministic state machine
  * without threads, clocks or I/O. About once a second the host begins a <em>poll</em> with {@link #beginPoll}, and then
- * carries out each step that {@link #next} returns until that is null.
+ * carries out each step that {@link #nextStep} returns until that is null.
  *
  * <p>To <em>claim</em> a slot is to write it into the job's row with a compare-and-set. A claimed slot is <em>open</em>
  * until it is marked as done. A poll that finds one slot due reads the last slot, acquires the run lock, claims the
@@ -130,7 +130,7 @@ public final class SlotKernel {
         this.lock = lock;
         this.notices = notices;
         this.removed = removed;
-        this.gaps = new SlotGaps(rows, lock.holder(), removed);
+        this.gaps = new SlotGaps(rows, lock.holderId(), removed);
         this.scheduleChange = new ScheduleChange(rows, slots, notices);
     }
 
@@ -152,7 +152,7 @@ public final class SlotKernel {
      * @param token the fencing token of this node's current leadership, or {@link #NO_TOKEN}
      * @param millis the time of a monotonic clock
      */
-    public @Nullable Step next(long token, long millis) {
+    public @Nullable Step nextStep(long token, long millis) {
         if (state instanceof Idle || state instanceof MarkDeferred) {
             return null;
         }
@@ -247,7 +247,7 @@ public final class SlotKernel {
         } else if (backoff.isPaused(token, poll.now)) {
             return null;
         } else if (rows.needsRead(RowKey.LAST)) {
-            return rows.read(RowKey.LAST);
+            return rows.createReadStep(RowKey.LAST);
         }
         Run last = (Run) rows.get(RowKey.LAST);
         if (last == null || (last.token() == 0 && last.slot().isAfter(poll.now))) {
@@ -290,7 +290,8 @@ public final class SlotKernel {
         if (step != null) {
             return step;
         }
-        Instant from = last.slot().isAfter(scheduleChange.since()) ? last.slot() : scheduleChange.since();
+        Instant from =
+                last.slot().isAfter(scheduleChange.effectiveSince()) ? last.slot() : scheduleChange.effectiveSince();
         Instant due = findFirstDue(from);
         if (due == null || due.isAfter(poll.now)) {
             backoff.pause(token, poll.now, due);
@@ -319,7 +320,7 @@ public final class SlotKernel {
 
     /** Returns the first slot after {@code from} that is not too old to catch up. It may not be due yet. */
     private @Nullable Instant findFirstDue(Instant from) {
-        Instant next = slots.next(from);
+        Instant next = slots.nextSlotAfter(from);
         if (next == null || next.isAfter(poll.now)) {
             return next;
         } else if (poll.oldestDue == null) {
@@ -336,7 +337,7 @@ public final class SlotKernel {
         int missed = slots.countBetween(after, next);
         if (missed > 0) {
             reportedUntil = next;
-            notices.onRunsDropped(slots.next(after), next, missed);
+            notices.onRunsDropped(slots.nextSlotAfter(after), next, missed);
         }
     }
 
@@ -385,7 +386,7 @@ public final class SlotKernel {
             return work;
         }
         unconfirmed.add(work, stored);
-        return rows.replace(work.key(), stored, work.run(), isWritten -> {
+        return rows.createReplaceStep(work.key(), stored, work.run(), isWritten -> {
             unconfirmed.clear();
             if (isWritten || removed.contains(JobRule.CLAIM_BEFORE_WORK)) {
                 state = new Working(work);
@@ -398,14 +399,14 @@ public final class SlotKernel {
 
     /** Starts to store the range of slots that this claim has skipped, if there is one. */
     private void storeGapOf(Work work) {
-        Instant next = slots.next(work.before().slot());
+        Instant next = slots.nextSlotAfter(work.before().slot());
         if (next != null && next.isBefore(work.run().slot())) {
             gaps.setPendingClaim(work);
         }
     }
 
     private Step markDone(Work work) {
-        return rows.replace(work.key(), work.run(), work.run().asDone(), isWritten -> {
+        return rows.createReplaceStep(work.key(), work.run(), work.run().asDone(), isWritten -> {
             state = new Choosing();
             if (!isWritten) {
                 notices.onRunEndedLate(work.run());
@@ -422,10 +423,10 @@ public final class SlotKernel {
         }
         if (rows.needsRead(work.key())) {
             lock.abandon();
-            return rows.read(work.key());
+            return rows.createReadStep(work.key());
         }
         if (lock.isHeld()) {
-            return rows.replace(work.key(), work.run(), work.before(), isWritten -> unconfirmed.clear());
+            return rows.createReplaceStep(work.key(), work.run(), work.before(), isWritten -> unconfirmed.clear());
         }
         Step step = lock.acquire(poll.settings.limitMillis(), millis);
         if (step == null) {
@@ -435,7 +436,7 @@ public final class SlotKernel {
     }
 
     private Step write(RowKey key, @Nullable Run stored, Run next, Runnable onSuccess) {
-        return rows.replace(key, stored, next, isWritten -> {
+        return rows.createReplaceStep(key, stored, next, isWritten -> {
             if (isWritten) {
                 onSuccess.run();
             }

@@ -51,7 +51,7 @@ final class TokenConflict {
             // The slot was claimed by a node whose clock was ahead.
             return now;
         }
-        Instant next = slots.next(last.slot());
+        Instant next = slots.nextSlotAfter(last.slot());
         Instant end = last.done() ? Instant.MAX.minus(LATE_AFTER) : last.slot().plus(LONG_RUN);
         return (next != null && next.isBefore(end) ? next : end).plus(LATE_AFTER);
     }

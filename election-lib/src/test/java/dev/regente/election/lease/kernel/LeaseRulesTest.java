@@ -44,7 +44,7 @@ class LeaseRulesTest {
     private static final NodeId N3 = NodeId.of(3);
     private static final int REGISTER = 64;
     private static final long OWN_LEASE_NANOS =
-            ElectionSettings.of(N3, Roster.of(3), SafetyLevel.LEASED).leadNanos();
+            ElectionSettings.of(N3, Roster.of(3), SafetyLevel.LEASED).leadershipValidityNanos();
 
     private final RecordedEffects effects = new RecordedEffects();
     private LeaseKernel kernel = started(SafetyLevel.LEASED);

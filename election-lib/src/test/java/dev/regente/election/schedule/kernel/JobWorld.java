@@ -259,7 +259,7 @@ final class JobWorld {
     }
 
     private void step(Node node, Kind how) {
-        Step step = node.kernel.next(node.seenToken, node.seenTime);
+        Step step = node.kernel.nextStep(node.seenToken, node.seenTime);
         if (step == null) {
             endPoll(node);
             return;
@@ -349,7 +349,7 @@ final class JobWorld {
         // a clock that is behind can make a new job begin earlier
         boolean isInOrder = committed.size() == 1
                 ? slot.getEpochSecond() <= START + setup.period()
-                : slot.equals(slots.next(committed.get(committed.size() - 2)));
+                : slot.equals(slots.nextSlotAfter(committed.get(committed.size() - 2)));
         check(!mustRunEverySlot() || isInOrder, "a slot is lost");
     }
 

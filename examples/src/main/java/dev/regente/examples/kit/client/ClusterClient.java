@@ -132,7 +132,7 @@ public final class ClusterClient implements AutoCloseable {
     private Line connect() throws IOException {
         currentNode = chooseNextNode();
         connection = new LineConnection(currentNode, sockets, REPLY_TIMEOUT);
-        for (String known : connection.call("NOS").texts(3)) {
+        for (String known : connection.call("NOS").textsFrom(3)) {
             HostPort node = HostPort.parse(known);
             if (!nodes.contains(node)) {
                 nodes.add(node);

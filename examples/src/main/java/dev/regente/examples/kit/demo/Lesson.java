@@ -98,7 +98,7 @@ public final class Lesson implements AutoCloseable {
     }
 
     /** Prints and records the result of a check, described by the message with this key. */
-    public synchronized void check(String key, boolean passed) {
+    public synchronized void reportCheck(String key, boolean passed) {
         out.println("   " + (passed ? "[ok]" : format("lesson.failed")) + " " + format(key));
         allPassed &= passed;
     }

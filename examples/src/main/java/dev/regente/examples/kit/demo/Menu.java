@@ -31,7 +31,7 @@ public final class Menu {
      * Adds an item whose label is the message {@code menu.KEY}. The user selects it by typing the part of the key after
      * the last dot, such as 1 for {@code staff.1}.
      */
-    public Menu item(String key, Action action) {
+    public Menu addItem(String key, Action action) {
         String typed = key.substring(key.lastIndexOf('.') + 1);
         actions.put(typed, action);
         labels.put(typed, "menu." + key);
@@ -39,8 +39,8 @@ public final class Menu {
     }
 
     /** Adds the item that leaves this menu. */
-    public Menu exit(String key) {
-        return item(key, () -> {
+    public Menu addExitItem(String key) {
+        return addItem(key, () -> {
             throw new ExitRequested();
         });
     }

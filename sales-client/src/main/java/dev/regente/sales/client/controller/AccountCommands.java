@@ -39,7 +39,7 @@ public final class AccountCommands {
                     options.openPasswordTerminal(command.commandLine().getOut(), fromInput);
             Optional<String> typed = fromInput
                     ? terminal.ask("")
-                    : terminal.askSecret(options.texts().text(promptKey));
+                    : terminal.askSecret(options.texts().formatMessage(promptKey));
             return typed.filter(text -> !text.isEmpty())
                     .orElseThrow(() -> new CommandLine.ParameterException(
                             command.commandLine(), "No password: type it, or pipe it with --password-stdin"));
@@ -67,7 +67,7 @@ public final class AccountCommands {
 
         private String formatCreatedMessage(SalesAction action, JsonNode answer) {
             return action.texts()
-                    .text("user.done", SafeText.of(answer.path("name").asText(name)));
+                    .formatMessage("user.done", SafeText.of(answer.path("name").asText(name)));
         }
     }
 
@@ -85,10 +85,10 @@ public final class AccountCommands {
             SalesClient client = options().newClient();
             Session session = client.login(user.cpf, password.read(options(), "prompt.password"));
             options().openSessionFile().write(session, client.nodes());
-            String role = texts().text(session.isManager() ? "role.manager" : "role.seller");
+            String role = texts().formatMessage(session.isManager() ? "role.manager" : "role.seller");
             print(
                     newJsonObject().put("name", session.name()).put("role", session.role()),
-                    texts().text("login.done", session.name(), role));
+                    texts().formatMessage("login.done", session.name(), role));
         }
     }
 
@@ -100,7 +100,7 @@ public final class AccountCommands {
             SalesClient client = options().createLoggedInClient();
             options().openSessionFile().delete();
             client.logOut();
-            print(newJsonObject().put("loggedOut", true), texts().text("logout.done"));
+            print(newJsonObject().put("loggedOut", true), texts().formatMessage("logout.done"));
         }
     }
 
@@ -120,7 +120,7 @@ public final class AccountCommands {
             String current = password.read(options(), "prompt.password");
             print(
                     client.changePassword(current, password.read(options(), "prompt.password.new")),
-                    texts().text("password.done"));
+                    texts().formatMessage("password.done"));
         }
     }
 
@@ -186,7 +186,9 @@ public final class AccountCommands {
             JsonNode answer = options().createLoggedInClient().closeUser(user.cpf);
             print(
                     answer,
-                    texts().text("close.done", SafeText.of(answer.path("name").asText(user.cpf))));
+                    texts().formatMessage(
+                                    "close.done",
+                                    SafeText.of(answer.path("name").asText(user.cpf))));
         }
     }
 
@@ -210,7 +212,7 @@ public final class AccountCommands {
             SalesClient client = options().createLoggedInClient();
             print(
                     client.resetPassword(user.cpf, password.read(options(), "prompt.password.new")),
-                    texts().text("password.done"));
+                    texts().formatMessage("password.done"));
         }
     }
 }

@@ -92,6 +92,6 @@ final class AnswerOptions {
         if (guess) {
             texts.add(Answers.GUESS);
         }
-        return Answers.NONE.and(texts);
+        return Answers.NONE.withAdded(texts);
     }
 }

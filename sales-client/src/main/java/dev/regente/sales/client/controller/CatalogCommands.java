@@ -24,7 +24,7 @@ public final class CatalogCommands {
             String lines = places.stream()
                     .map(place -> place.id() + "  " + place.name())
                     .collect(Collectors.joining(System.lineSeparator()));
-            print(result, places.isEmpty() ? texts().text(emptyKey) : lines);
+            print(result, places.isEmpty() ? texts().formatMessage(emptyKey) : lines);
         }
     }
 
@@ -32,7 +32,7 @@ public final class CatalogCommands {
     public static final class Stores extends ListCommand {
         @Override
         protected void run() throws SalesException {
-            print(options().createLoggedInClient().stores(), "menu.none.store");
+            print(options().createLoggedInClient().fetchStores(), "menu.none.store");
         }
     }
 
@@ -48,7 +48,7 @@ public final class CatalogCommands {
     public static final class Sellers extends ListCommand {
         @Override
         protected void run() throws SalesException {
-            print(options().createLoggedInClient().sellers(), "menu.none.seller");
+            print(options().createLoggedInClient().fetchSellers(), "menu.none.seller");
         }
     }
 
@@ -65,7 +65,8 @@ public final class CatalogCommands {
         private String name;
 
         private String formatCreatedMessage(SalesAction action, String key, JsonNode answer) {
-            return action.texts().text(key, SafeText.of(answer.path("name").asText(name)), id);
+            return action.texts()
+                    .formatMessage(key, SafeText.of(answer.path("name").asText(name)), id);
         }
     }
 

@@ -37,7 +37,7 @@ final class Dialog {
     }
 
     void showMessage(String key, Object... arguments) {
-        show(texts.text(key, arguments));
+        show(texts.formatMessage(key, arguments));
     }
 
     /**
@@ -48,17 +48,17 @@ final class Dialog {
         if (e.kind() == SalesException.Kind.SESSION_ENDED) {
             throw e;
         }
-        show(texts.failure(e));
+        show(texts.formatFailure(e));
     }
 
     /** Asks for a text. */
     String askText(String promptKey) throws EndOfInput {
-        return requireText(terminal.ask(texts.text(promptKey))).strip();
+        return requireText(terminal.ask(texts.formatMessage(promptKey))).strip();
     }
 
     /** Asks for a password, which is neither shown nor trimmed. */
     String askPassword(String promptKey) throws EndOfInput {
-        return requireText(terminal.askSecret(texts.text(promptKey)));
+        return requireText(terminal.askSecret(texts.formatMessage(promptKey)));
     }
 
     /** Asks twice for a new password, because the user cannot see typing errors in hidden input. */
@@ -94,7 +94,7 @@ final class Dialog {
 
     /** Asks for an amount above zero, such as 199,90 or 199.90. The server checks all other rules. */
     String askAmount(String promptKey) throws EndOfInput {
-        return ask(Money::parseTyped, promptKey, "retry.amount");
+        return ask(Money::normalizeUserInput, promptKey, "retry.amount");
     }
 
     LocalDate askDate(String promptKey) throws EndOfInput {
@@ -108,7 +108,7 @@ final class Dialog {
             if (understood.isPresent()) {
                 return understood.get();
             }
-            show(texts.text(retryKey, arguments) + " " + texts.text("retry.back"));
+            show(texts.formatMessage(retryKey, arguments) + " " + texts.formatMessage("retry.back"));
         }
     }
 
@@ -126,14 +126,14 @@ final class Dialog {
     }
 
     private boolean isYes(String typed) {
-        return typed.equalsIgnoreCase(texts.text("answer.yes"));
+        return typed.equalsIgnoreCase(texts.formatMessage("answer.yes"));
     }
 
     private String readConfirmation(String other, String promptKey, Object... arguments) throws EndOfInput {
         while (true) {
-            String typed = readLine(texts.text(promptKey, arguments));
+            String typed = readLine(texts.formatMessage(promptKey, arguments));
             if (isYes(typed)
-                    || typed.equalsIgnoreCase(texts.text("answer.no"))
+                    || typed.equalsIgnoreCase(texts.formatMessage("answer.no"))
                     || (!typed.isEmpty() && typed.matches(other))) {
                 return typed;
             }
@@ -149,7 +149,7 @@ final class Dialog {
         }
         showMessage("menu.leave");
         while (true) {
-            String typed = typedAhead != null ? typedAhead : readLine(texts.text("prompt.choice"));
+            String typed = typedAhead != null ? typedAhead : readLine(texts.formatMessage("prompt.choice"));
             typedAhead = null;
             if (typed.matches("\\d{1,6}") && Integer.parseInt(typed) <= places.size()) {
                 int number = Integer.parseInt(typed);
@@ -164,8 +164,8 @@ final class Dialog {
         return choose(
                 "prompt.role",
                 List.of(
-                        new Place("seller", texts.text("register.seller")),
-                        new Place("manager", texts.text("register.manager"))));
+                        new Place("seller", texts.formatMessage("register.seller")),
+                        new Place("manager", texts.formatMessage("register.manager"))));
     }
 
     private static String requireText(Optional<String> typed) throws EndOfInput {

@@ -62,7 +62,7 @@ public final class ExportCommand extends SalesAction {
         }
         print(
                 newJsonObject().put("sales", written).put("file", file.toString()),
-                texts().text("export.done", written, file));
+                texts().formatMessage("export.done", written, file));
     }
 
     /**
@@ -110,7 +110,7 @@ public final class ExportCommand extends SalesAction {
         try (ExportFile out = ExportFile.open(to, chooseFormat(), withOptional, texts())) {
             SalesQuery query = filter.toQuery(PAGE, null);
             while (query != null) {
-                JsonNode page = client.sales(query);
+                JsonNode page = client.fetchSales(query);
                 for (JsonNode sale : page.path("sales")) {
                     if (!withOptional && ExportFile.hasOptionalField(sale)) {
                         return -1;
@@ -118,7 +118,9 @@ public final class ExportCommand extends SalesAction {
                     out.add(sale);
                     written++;
                 }
-                query = page.hasNonNull("next") ? query.after(page.path("next").asText()) : null;
+                query = page.hasNonNull("next")
+                        ? query.withCursor(page.path("next").asText())
+                        : null;
             }
         }
         return written;

@@ -2,7 +2,7 @@ package dev.regente.sales.client.controller;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.regente.sales.client.model.Merge;
+import dev.regente.sales.client.model.ExportMerger;
 import dev.regente.sales.client.model.Outcome;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.file.ExportedSales;
@@ -26,7 +26,7 @@ final class ImportById {
     private final Path file;
     private final List<BadLine> differences = new ArrayList<>();
     private int differenceCount;
-    private Merge merge;
+    private ExportMerger merge;
 
     ImportById(SalesAction command, Path file) {
         this.command = command;
@@ -40,35 +40,37 @@ final class ImportById {
      */
     void run(boolean dryRun, boolean skipBad) throws SalesException {
         String name = SafeText.of(String.valueOf(file.getFileName()));
-        merge = new Merge(command.options().createLoggedInClient(), name, dryRun, this::reportDifference);
+        merge = new ExportMerger(command.options().createLoggedInClient(), name, dryRun, this::reportDifference);
         try {
             checkFormat();
             mergeAll();
         } catch (ExportedSales.NotAnExport e) {
             throw SalesException.notDone(
-                    SalesException.Kind.FILE, file.toString(), command.texts().text("merge.no-export", e.line()));
+                    SalesException.Kind.FILE,
+                    file.toString(),
+                    command.texts().formatMessage("merge.no-export", e.line()));
         } catch (IOException e) {
             throw SalesException.unusableFile(file, e);
         }
         String counts = command.texts()
-                .text(
+                .formatMessage(
                         dryRun ? "merge.dry-run" : "import.done",
-                        merge.recorded(),
-                        merge.present(),
-                        merge.voided() + differenceCount);
+                        merge.recordedCount(),
+                        merge.alreadyRecordedCount(),
+                        merge.skippedVoidedCount() + differenceCount);
         if (differenceCount > 0 && !skipBad) {
             SalesAction.printLine(command.err(), counts);
             throw SalesException.notDone(SalesException.Kind.LINES_DIFFER, String.valueOf(differenceCount));
         }
         ObjectNode result = SalesAction.newJsonObject();
-        addDetails(result);
+        addJsonFields(result);
         command.print(result, counts);
     }
 
     /** Validates the whole file first, so that nothing is recorded from a damaged file. */
     private void checkFormat() throws IOException {
         if (!Files.isRegularFile(file)) {
-            throw new IOException(command.texts().text("merge.no-file"));
+            throw new IOException(command.texts().formatMessage("merge.no-file"));
         }
         try (ExportedSales sales = new ExportedSales(file)) {
             while (sales.next().isPresent()) {
@@ -86,10 +88,10 @@ final class ImportById {
         } catch (SalesException e) {
             throw new SalesException(
                     SalesException.Kind.IMPORT_STOPPED,
-                    merge.recorded() > 0 ? Outcome.UNKNOWN : e.outcome(),
+                    merge.recordedCount() > 0 ? Outcome.UNKNOWN : e.outcome(),
                     e.status(),
-                    String.valueOf(merge.recorded()),
-                    command.texts().reason(e));
+                    String.valueOf(merge.recordedCount()),
+                    command.texts().formatReason(e));
         }
     }
 
@@ -98,13 +100,13 @@ final class ImportById {
             differences.add(line);
         }
         String why = line.value() + ": " + SafeText.of(command.texts().translateProblem(line.reason(), line.detail()));
-        SalesAction.printLine(command.err(), command.texts().text("import.line", line.line(), why));
+        SalesAction.printLine(command.err(), command.texts().formatMessage("import.line", line.line(), why));
     }
 
     /** Adds the counts and the conflicting lines to a JSON result, with the same field names as an ordinary import. */
-    void addDetails(ObjectNode result) {
-        result.put("recorded", merge == null ? 0 : merge.recorded());
-        result.put("repeated", merge == null ? 0 : merge.present());
+    void addJsonFields(ObjectNode result) {
+        result.put("recorded", merge == null ? 0 : merge.recordedCount());
+        result.put("repeated", merge == null ? 0 : merge.alreadyRecordedCount());
         ArrayNode lines = result.putArray("bad");
         differences.forEach(line -> lines.addObject()
                 .put("line", line.line())

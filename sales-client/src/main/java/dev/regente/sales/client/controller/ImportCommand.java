@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.client.model.Importer;
+import dev.regente.sales.client.model.RemoteRecordedSales;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.client.model.ServerSales;
 import dev.regente.sales.client.view.ImportView;
 import dev.regente.sales.client.view.ProgressBar;
 import dev.regente.sales.client.view.QuestionView;
@@ -146,7 +146,7 @@ public final class ImportCommand extends SalesAction.Change {
     protected void run() throws SalesException {
         Answers given = parseAnswerOptions();
         if (repeated.byId) {
-            boolean answered = !given.texts().isEmpty() || answerOptions.savesLayout || answerOptions.forgetsLayout;
+            boolean answered = !given.toTexts().isEmpty() || answerOptions.savesLayout || answerOptions.forgetsLayout;
             if (answered
                     || expectedTotal != null
                     || rejects != null
@@ -161,40 +161,45 @@ public final class ImportCommand extends SalesAction.Change {
             return;
         }
         SalesClient client = options().createLoggedInClient();
-        Catalog catalog = Catalog.of(client.stores(), client.session().isManager() ? client.sellers() : List.of());
+        Catalog catalog =
+                Catalog.of(client.fetchStores(), client.session().isManager() ? client.fetchSellers() : List.of());
         SalesFile sales = checkFile(
                 client,
                 catalog,
-                new ImportLayout(this)
+                new ImportLayoutManager(this)
                         .applySavedLayout(
                                 file,
-                                new ImportOptions(sheet, encoding, null, store, seller).with(given),
+                                new ImportOptions(sheet, encoding, null, store, seller).withAnswers(given),
                                 catalog,
                                 answerOptions.forgetsLayout));
-        showBadLines(summary.bad(), summary.badCount());
-        if (dryRun || !hasBadLines()) {
+        showBadLines(summary.badLines(), summary.badLineCount());
+        if (dryRun || !isBlockedByBadLines()) {
             showSummary(catalog, sales);
         }
-        if (hasBadLines()) {
+        if (isBlockedByBadLines()) {
             showQuestions(sales.questions());
-            throw SalesException.notDone(SalesException.Kind.LINES_BAD, String.valueOf(summary.badCount()));
+            throw SalesException.notDone(SalesException.Kind.LINES_BAD, String.valueOf(summary.badLineCount()));
         }
         if (dryRun) {
             return;
         }
         confirmDuplicates(client, sales);
         send(client, sales);
-        showBadLines(importer.rejected(), importer.rejectedCount());
-        if (importer.detailsOmitted()) {
-            printLine(err(), texts().text("import.plain"));
+        showBadLines(importer.rejectedLines(), importer.rejectedCount());
+        if (importer.wereDetailsOmitted()) {
+            printLine(err(), texts().formatMessage("import.plain"));
         }
-        int leftOut = summary.badCount() + summary.voidedCount() + summary.skippedCount() + importer.rejectedCount();
-        print(buildJsonResult(), texts().text("import.done", importer.recorded(), importer.repeated(), leftOut));
+        int leftOut =
+                summary.badLineCount() + summary.voidedCount() + summary.skippedCount() + importer.rejectedCount();
+        print(
+                buildJsonResult(),
+                texts().formatMessage(
+                                "import.done", importer.recordedCount(), importer.alreadyRecordedCount(), leftOut));
     }
 
     private Answers parseAnswerOptions() {
         try {
-            return answerOptions.toAnswers().and(order.toAnswers());
+            return answerOptions.toAnswers().withAdded(order.toAnswers());
         } catch (IllegalArgumentException e) {
             throw usageError(e.getMessage());
         }
@@ -206,8 +211,8 @@ public final class ImportCommand extends SalesAction.Change {
                 question -> new QuestionView(texts()).formatQuestion(question).forEach(line -> printLine(err(), line)));
     }
 
-    private boolean hasBadLines() {
-        return summary.badCount() > 0 && !skipBad;
+    private boolean isBlockedByBadLines() {
+        return summary.badLineCount() > 0 && !skipBad;
     }
 
     /** Checks the file and compares it with the recorded sales. Asks the user about anything that remains ambiguous. */
@@ -231,11 +236,13 @@ public final class ImportCommand extends SalesAction.Change {
                 }
                 sales.requireTotal(expected);
                 if (answerOptions.savesLayout) {
-                    new ImportLayout(this).save(sales, options.answers());
+                    new ImportLayoutManager(this).save(sales, options.answers());
                 }
-                if (dryRun || !hasBadLines()) {
-                    ServerSales recorded = new ServerSales(client, bar::advance);
-                    summary.duplicates().compare(recorded, sales, fileName(), summary.stores(), repeated.again);
+                if (dryRun || !isBlockedByBadLines()) {
+                    RemoteRecordedSales recorded = new RemoteRecordedSales(client, bar::advance);
+                    summary.duplicateFinder()
+                            .compareWithRecordedSales(
+                                    recorded, sales, fileName(), summary.totalsByStore(), repeated.again);
                 }
                 return sales;
             } catch (UnusableFile e) {
@@ -262,29 +269,30 @@ public final class ImportCommand extends SalesAction.Change {
             case SalesFile.DAYS_UNCLEAR -> {
                 Optional<Boolean> dayFirst = askYesOrNo("import.ask-days", values);
                 if (dayFirst.isPresent()) {
-                    return options.with(options.answers().and(List.of(dayFirst.get() ? "day-first" : "month-first")));
+                    return options.withAnswers(
+                            options.answers().withAdded(List.of(dayFirst.get() ? "day-first" : "month-first")));
                 }
             }
             case SalesFile.IDS_REPEATED -> {
                 if (repeated.again
                         || repeated.all
                         || askYesOrNo("import.ask-ids", values).orElse(false)) {
-                    return options.ignoring(e.arguments().get(0));
+                    return options.withIgnoredColumn(e.arguments().get(0));
                 }
             }
             case SalesFile.IDS_USED -> {
                 repeated.all |= askYesOrNo("import.ask-ids", values).orElse(false);
                 if (repeated.all) {
-                    return options.ignoring(e.arguments().get(0));
+                    return options.withIgnoredColumn(e.arguments().get(0));
                 }
             }
             case SalesFile.NEEDS_ANSWERS -> {
-                showBadLines(summary.bad(), summary.badCount());
+                showBadLines(summary.badLines(), summary.badLineCount());
                 summary = null; // its totals are unreliable until the questions are answered
             }
             case SalesFile.TOTAL_MISMATCH -> {
-                showBadLines(summary.bad(), summary.badCount());
-                if (!options().json()) {
+                showBadLines(summary.badLines(), summary.badLineCount());
+                if (!options().isJsonOutput()) {
                     printLine(err(), new ImportView(texts()).formatSummary(fileName(), summary, catalog, List.of()));
                 }
             }
@@ -305,23 +313,26 @@ public final class ImportCommand extends SalesAction.Change {
                 .formatSummary(file.getFileName().toString(), summary, catalog, sales.breakdowns());
         if (dryRun) {
             print(buildJsonResult(), text);
-        } else if (!options().json()) {
+        } else if (!options().isJsonOutput()) {
             printLine(err(), text);
         }
     }
 
     private void confirmDuplicates(SalesClient client, SalesFile sales) throws SalesException {
-        int similar = summary.duplicates().similarCount();
-        int voided = summary.duplicates().voidedCount();
+        int similar = summary.duplicateFinder().similarCount();
+        int voided = summary.duplicateFinder().voidedCount();
         if (repeated.again || repeated.all || similar + voided == 0) {
             return;
         }
-        int rest = summary.all().count() - similar - summary.duplicates().sameCount() - voided;
+        int rest = summary.overallTotals().count()
+                - similar
+                - summary.duplicateFinder().sameCount()
+                - voided;
         SalesException failure = SalesException.notDone(
                 similar > 0 ? SalesException.Kind.LOOKS_RECORDED : SalesException.Kind.TAKEN_BACK,
                 String.valueOf(similar > 0 ? similar : voided),
                 String.valueOf(rest));
-        rememberRestorableImport(client, sales.id().toString());
+        rememberRestorableImport(client, sales.importId().toString());
         boolean continues =
                 voided == 0 && rest > 0 && askYesOrNo("import.ask-rest", rest).orElse(false);
         if (!continues) {
@@ -334,7 +345,7 @@ public final class ImportCommand extends SalesAction.Change {
      * message can suggest restoring it.
      */
     private void rememberRestorableImport(SalesClient client, String own) throws SalesException {
-        if (summary.duplicates().voidedCount() == 0 || !client.session().isManager()) {
+        if (summary.duplicateFinder().voidedCount() == 0 || !client.session().isManager()) {
             return;
         }
         for (JsonNode each : client.fetchImports().path("imports")) {
@@ -352,32 +363,32 @@ public final class ImportCommand extends SalesAction.Change {
         boolean unreadable =
                 e.kind() == SalesException.Kind.FILE && e.arguments().get(0).equals(file.toString());
         return unreadable && importer == null && byId == null
-                ? texts().text("import.nothing", e.arguments().toArray())
+                ? texts().formatMessage("import.nothing", e.arguments().toArray())
                 : super.describeFailure(e);
     }
 
     @Override
     String formatHint(SalesException e) {
         boolean known = e.kind() == SalesException.Kind.TAKEN_BACK || e.kind() == SalesException.Kind.LOOKS_RECORDED;
-        return known && restorableImport != null ? "; " + texts().text("hint.restore", restorableImport) : "";
+        return known && restorableImport != null ? "; " + texts().formatMessage("hint.restore", restorableImport) : "";
     }
 
     private void send(SalesClient client, SalesFile sales) throws SalesException {
-        ProgressBar bar = createProgressBar(summary.all().count());
+        ProgressBar bar = createProgressBar(summary.overallTotals().count());
         try (RejectsFile left = new RejectsFile(rejects, sales.table())) {
             importer = new Importer(
                     client,
-                    summary.duplicates().importId(sales),
+                    summary.duplicateFinder().chooseImportId(sales),
                     fileName(),
                     skipBad,
-                    summary.duplicates(),
+                    summary.duplicateFinder(),
                     repeated.all,
                     left::add,
                     bar::advance);
             sales.read(importer);
             importer.flush();
         } catch (SalesException e) {
-            showBadLines(importer.rejected(), importer.rejectedCount());
+            showBadLines(importer.rejectedLines(), importer.rejectedCount());
             throw createImportStoppedError(e);
         } catch (IOException e) {
             throw SalesException.unusableFile(file, e);
@@ -387,14 +398,14 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     private ProgressBar createProgressBar(int total) {
-        boolean visible = !options().json() && SystemTerminal.findConsole() != null;
+        boolean visible = !options().isJsonOutput() && SystemTerminal.findConsole() != null;
         return new ProgressBar(err(), total, visible);
     }
 
     private SalesException createImportStoppedError(SalesException e) {
-        int processed = importer.recorded() + importer.repeated();
+        int processed = importer.recordedCount() + importer.alreadyRecordedCount();
         if (e.faults().isEmpty()) {
-            return e.withKind(SalesException.Kind.IMPORT_STOPPED, String.valueOf(processed), texts().reason(e));
+            return e.withKind(SalesException.Kind.IMPORT_STOPPED, String.valueOf(processed), texts().formatReason(e));
         }
         return processed > 0
                 ? e.withKind(SalesException.Kind.LINES_LEFT, String.valueOf(processed))
@@ -405,24 +416,24 @@ public final class ImportCommand extends SalesAction.Change {
         bad.addAll(lines);
         lines.stream().limit(MAX_SHOWN).forEach(line -> printLine(err(), texts().formatBadLine(line)));
         if (count > MAX_SHOWN) {
-            printLine(err(), texts().text("import.more", count - MAX_SHOWN));
+            printLine(err(), texts().formatMessage("import.more", count - MAX_SHOWN));
         }
     }
 
     private ObjectNode buildJsonResult() {
         ObjectNode result = newJsonObject();
-        addDetails(result);
+        addJsonFields(result);
         return result;
     }
 
     @Override
-    void addDetails(ObjectNode problem) {
+    void addJsonFields(ObjectNode problem) {
         if (byId != null) {
-            byId.addDetails(problem);
+            byId.addJsonFields(problem);
             return;
         }
-        problem.put("recorded", importer == null ? 0 : importer.recorded());
-        problem.put("repeated", importer == null ? 0 : importer.repeated());
+        problem.put("recorded", importer == null ? 0 : importer.recordedCount());
+        problem.put("repeated", importer == null ? 0 : importer.alreadyRecordedCount());
         if (summary != null) {
             problem.set("file", ImportView.toJson(summary));
         }

@@ -44,7 +44,7 @@ final class LoginScreen {
             logInAs(typed, password);
         } catch (SalesException e) {
             if (!e.reason().equals(SalesException.WRONG_LOGIN)) {
-                dialog.show(dialog.texts().reason(e));
+                dialog.show(dialog.texts().formatReason(e));
                 return;
             }
             dialog.showMessage("login.nobody");
@@ -78,7 +78,7 @@ final class LoginScreen {
             dialog.showMessage("user.done", name);
             logInAs(newcomer, password);
         } catch (SalesException e) {
-            dialog.show(dialog.texts().failure(e));
+            dialog.show(dialog.texts().formatFailure(e));
         }
     }
 

@@ -18,7 +18,7 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
     public boolean show() throws SalesException, Dialog.EndOfInput {
         List<Place> entries = Stream.of(
                         "seller", "best-store", "best-seller", "chain", "store", "network", "void", "user", "close")
-                .map(id -> new Place(id, dialog.texts().text("menu.manager." + id)))
+                .map(id -> new Place(id, dialog.texts().formatMessage("menu.manager." + id)))
                 .toList();
         Optional<Place> chosen = dialog.choose("menu.manager.title", entries);
         if (chosen.isEmpty()) {
@@ -38,15 +38,15 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
     private boolean showReport(String id) throws SalesException, Dialog.EndOfInput {
         ReportQuery query =
                 switch (id) {
-                    case "seller" -> askForQuery(Kind.SELLER, choose("seller", client.sellers()));
-                    case "store" -> askForQuery(Kind.STORE, choose("store", client.stores()));
+                    case "seller" -> askForQuery(Kind.SELLER, choose("seller", client.fetchSellers()));
+                    case "store" -> askForQuery(Kind.STORE, choose("store", client.fetchStores()));
                     case "chain" -> askForQuery(Kind.CHAIN, choose("chain", client.fetchChains()));
                     case "network" -> askForPeriodQuery(Kind.NETWORK, null);
                     case "best-store" -> ReportQuery.of(Kind.BEST_STORE);
                     default -> ReportQuery.of(Kind.BEST_SELLER);
                 };
         if (query != null) {
-            dialog.show(new ReportView(dialog.texts()).report(query.kind(), client.report(query)));
+            dialog.show(new ReportView(dialog.texts()).formatReport(query.kind(), client.fetchReport(query)));
         }
         return query != null;
     }
@@ -104,7 +104,7 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
     }
 
     private boolean closeUser() throws SalesException, Dialog.EndOfInput {
-        Optional<Place> seller = choose("seller", client.sellers());
+        Optional<Place> seller = choose("seller", client.fetchSellers());
         if (seller.isEmpty() || !dialog.confirm("prompt.close", seller.get().name())) {
             return false;
         }

@@ -68,9 +68,9 @@ public final class Menu {
             } catch (Dialog.BackToMenu e) {
                 // The user cancelled a question, so the loop shows the menu again.
             } catch (SalesException e) {
-                dialog.show(dialog.texts().reason(e));
+                dialog.show(dialog.texts().formatReason(e));
                 if (e.kind() == SalesException.Kind.SESSION_ENDED) {
-                    client.resume(null);
+                    client.resumeSession(null);
                     return true;
                 }
                 boolean refused = e.kind() == SalesException.Kind.REFUSED;

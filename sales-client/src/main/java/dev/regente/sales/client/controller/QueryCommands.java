@@ -88,9 +88,9 @@ public final class QueryCommands {
             rejectIgnoredFilters();
             JsonNode answer = options()
                     .createLoggedInClient()
-                    .report(new ReportQuery(
+                    .fetchReport(new ReportQuery(
                             kind, selection.cpf, selection.store, selection.chain, selection.from, selection.to));
-            print(answer, new ReportView(texts()).report(kind, answer));
+            print(answer, new ReportView(texts()).formatReport(kind, answer));
         }
 
         /**
@@ -111,13 +111,13 @@ public final class QueryCommands {
                         default -> "";
                     };
             if (!needed.isEmpty() && !given.remove(needed)) {
-                throw usageError(kind.word() + " needs " + needed);
+                throw usageError(kind.externalName() + " needs " + needed);
             }
             boolean takesOne = kind.isByPeriod()
-                    || kind.isByName()
+                    || kind.isByPaymentOrCustomer()
                     || (kind == ReportQuery.Kind.BEST_SELLER && selection.cpf == null);
             if (given.size() > (takesOne ? 1 : 0)) {
-                throw usageError(kind.word() + " does not take " + String.join(" with ", given));
+                throw usageError(kind.externalName() + " does not take " + String.join(" with ", given));
             }
         }
     }
@@ -139,7 +139,7 @@ public final class QueryCommands {
 
         @Override
         protected void run() throws SalesException {
-            JsonNode page = options().createLoggedInClient().sales(filter.toQuery(limit, after));
+            JsonNode page = options().createLoggedInClient().fetchSales(filter.toQuery(limit, after));
             print(page, new ReportView(texts()).formatSales(page));
         }
     }
@@ -167,7 +167,7 @@ public final class QueryCommands {
 
         @Override
         protected void run() throws SalesException {
-            List<NodeStatus> views = options().newClient().status();
+            List<NodeStatus> views = options().newClient().fetchStatus();
             if (views.stream().noneMatch(NodeStatus::hasResponded)) {
                 String tried =
                         views.stream().map(view -> view.address().toString()).collect(Collectors.joining(", "));
@@ -179,13 +179,13 @@ public final class QueryCommands {
                 node.set("cluster", view.cluster());
                 node.put("trouble", view.trouble());
             }
-            String text = new ReportView(texts()).status(views);
+            String text = new ReportView(texts()).formatStatus(views);
             List<NodeStatus> answered =
                     views.stream().filter(NodeStatus::hasResponded).toList();
             if (check
                     && answered.stream()
                             .noneMatch(view -> view.cluster().path("serving").asBoolean())) {
-                if (!options().json()) {
+                if (!options().isJsonOutput()) {
                     printLine(out(), text);
                 }
                 throw SalesException.notDone(
@@ -197,7 +197,7 @@ public final class QueryCommands {
         }
 
         @Override
-        void addDetails(ObjectNode problem) {
+        void addJsonFields(ObjectNode problem) {
             if (!nodes.isEmpty()) {
                 problem.set("nodes", nodes);
             }

@@ -46,7 +46,7 @@ public abstract class SalesAction implements Callable<Integer> {
     }
 
     private void reportFailure(SalesException e) {
-        if (options().json()) {
+        if (options().isJsonOutput()) {
             ObjectNode problem = newJsonObject();
             problem.put("outcome", determineOutcome(e).code());
             problem.put("status", e.status());
@@ -54,8 +54,8 @@ public abstract class SalesAction implements Callable<Integer> {
             if (!e.reason().isEmpty()) {
                 problem.put("reason", e.reason());
             }
-            problem.put("detail", texts().reason(e));
-            addDetails(problem);
+            problem.put("detail", texts().formatReason(e));
+            addJsonFields(problem);
             printLine(out(), problem.toString());
         }
         printLine(err(), describeFailure(e) + formatHint(e));
@@ -63,7 +63,7 @@ public abstract class SalesAction implements Callable<Integer> {
 
     /** Returns the human-readable message for a failure. */
     String describeFailure(SalesException e) {
-        return this instanceof Change ? texts().failure(determineOutcome(e), e) : texts().reason(e);
+        return this instanceof Change ? texts().formatFailure(determineOutcome(e), e) : texts().formatReason(e);
     }
 
     /** Creates the error for invalid or contradictory options, which leads to exit status 2. */
@@ -88,11 +88,11 @@ public abstract class SalesAction implements Callable<Integer> {
     }
 
     /** Lets a command add its own fields to the JSON output for a failure. */
-    void addDetails(ObjectNode problem) {}
+    void addJsonFields(ObjectNode problem) {}
 
     /** Prints a result, as JSON with {@code --json} and else as text. */
     final void print(JsonNode forPrograms, String forPeople) {
-        printLine(out(), options().json() ? forPrograms.toString() : forPeople);
+        printLine(out(), options().isJsonOutput() ? forPrograms.toString() : forPeople);
     }
 
     static ObjectNode newJsonObject() {

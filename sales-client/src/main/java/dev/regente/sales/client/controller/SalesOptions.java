@@ -101,7 +101,7 @@ public final class SalesOptions {
         return new Texts(language == null ? Locale.getDefault() : language);
     }
 
-    boolean json() {
+    boolean isJsonOutput() {
         return json;
     }
 
@@ -141,7 +141,7 @@ public final class SalesOptions {
      * last login.
      */
     public SalesClient newClient() {
-        List<NodeAddress> nodes = namedServers();
+        List<NodeAddress> nodes = configuredServers();
         if (nodes.isEmpty()) {
             nodes = readSavedSession().map(SessionFile.Saved::nodes).orElse(List.of(NodeAddress.parse(DEFAULT_SERVER)));
         }
@@ -165,7 +165,7 @@ public final class SalesOptions {
     SalesClient createLoggedInClient() throws SalesException {
         SessionFile.Saved saved =
                 openSessionFile().read().orElseThrow(() -> SalesException.notDone(SalesException.Kind.NO_SESSION));
-        Set<NodeAddress> nodes = new LinkedHashSet<>(namedServers());
+        Set<NodeAddress> nodes = new LinkedHashSet<>(configuredServers());
         if (!nodes.isEmpty() && nodes.stream().noneMatch(saved.nodes()::contains)) {
             List<String> theirs =
                     saved.nodes().stream().map(NodeAddress::toString).toList();
@@ -173,7 +173,7 @@ public final class SalesOptions {
         }
         nodes.addAll(saved.nodes());
         SalesClient client = createClient(List.copyOf(nodes));
-        client.resume(saved.session());
+        client.resumeSession(saved.session());
         return client;
     }
 
@@ -190,16 +190,16 @@ public final class SalesOptions {
         }
     }
 
-    private List<NodeAddress> namedServers() {
+    private List<NodeAddress> configuredServers() {
         return servers == null ? List.of() : servers;
     }
 
     private SalesClient createClient(List<NodeAddress> nodes) {
         return new SalesClient(
                 new NodeList(nodes),
-                RetryPolicy.until(deadline),
+                RetryPolicy.withDeadline(deadline),
                 texts().locale(),
                 insecure,
-                trust == null ? Trust.ofJava() : trust);
+                trust == null ? Trust.ofDefaultTrustStore() : trust);
     }
 }

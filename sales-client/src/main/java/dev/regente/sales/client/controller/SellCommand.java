@@ -71,17 +71,17 @@ public final class SellCommand extends SalesAction.Change {
         }
         Receipt receipt = options()
                 .createLoggedInClient()
-                .sell(new Sale(
+                .recordSale(new Sale(
                         id,
                         store,
-                        Money.parseTyped(amount).orElse(amount),
+                        Money.normalizeUserInput(amount).orElse(amount),
                         date,
                         new SaleDetails(returned, original, payment, customer)));
         ObjectNode result = newJsonObject();
         result.put("id", id.toString()).put("outcome", "done").put("repeated", receipt.repeated());
         result.set("sale", receipt.sale());
         String recorded = texts().formatMoney(receipt.sale().path("amount").asText(amount));
-        print(result, texts().text(receipt.repeated() ? "sell.repeated" : "sell.done", recorded, id));
+        print(result, texts().formatMessage(receipt.repeated() ? "sell.repeated" : "sell.done", recorded, id));
     }
 
     @Override
@@ -92,13 +92,13 @@ public final class SellCommand extends SalesAction.Change {
     @Override
     String formatHint(SalesException e) {
         if (e.outcome() == Outcome.UNKNOWN) {
-            return "; " + texts().text("hint.repeat", id);
+            return "; " + texts().formatMessage("hint.repeat", id);
         }
-        return determineOutcome(e) == Outcome.UNKNOWN ? "; " + texts().text("hint.earlier", id) : "";
+        return determineOutcome(e) == Outcome.UNKNOWN ? "; " + texts().formatMessage("hint.earlier", id) : "";
     }
 
     @Override
-    void addDetails(ObjectNode problem) {
+    void addJsonFields(ObjectNode problem) {
         problem.put("id", id.toString());
     }
 }

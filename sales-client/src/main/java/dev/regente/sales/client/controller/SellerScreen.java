@@ -54,7 +54,7 @@ final class SellerScreen implements Menu.Screen {
         if (pending != null) {
             dialog.showMessage("menu.seller.pending");
         } else {
-            List<Place> stores = client.stores();
+            List<Place> stores = client.fetchStores();
             if (stores.isEmpty()) {
                 dialog.showMessage("menu.none.store");
                 return false;
@@ -70,7 +70,7 @@ final class SellerScreen implements Menu.Screen {
                 dialog.showMessage("menu.seller.dropped");
                 return true;
             }
-            pending = Sale.today(UUID.randomUUID(), store.get().id(), amount);
+            pending = Sale.datedToday(UUID.randomUUID(), store.get().id(), amount);
             mayBeRecorded = false;
         }
         return !sendPendingSale() || !dialog.confirmLeave();
@@ -83,7 +83,7 @@ final class SellerScreen implements Menu.Screen {
     private boolean sendPendingSale() throws SalesException, Dialog.EndOfInput {
         while (true) {
             try {
-                Receipt receipt = client.sell(pending);
+                Receipt receipt = client.recordSale(pending);
                 String amount =
                         dialog.texts().formatMoney(receipt.sale().path("amount").asText(pending.amount()));
                 dialog.showMessage(receipt.repeated() ? "sell.repeated" : "sell.done", amount, pending.id());
@@ -96,10 +96,10 @@ final class SellerScreen implements Menu.Screen {
                 }
                 // Only a rejection of the sale itself proves that no earlier attempt recorded it.
                 boolean decided = e.kind() == SalesException.Kind.REFUSED && e.status() != TOO_MANY_REQUESTS;
-                dialog.show(dialog.texts().failure(mayBeRecorded && !decided ? Outcome.UNKNOWN : e.outcome(), e));
+                dialog.show(dialog.texts().formatFailure(mayBeRecorded && !decided ? Outcome.UNKNOWN : e.outcome(), e));
                 boolean canRepeat =
                         e.outcome() == Outcome.UNKNOWN || RETRIED.contains(e.kind()) || e.status() == TOO_MANY_REQUESTS;
-                if (!canRepeat || !askRepeat()) {
+                if (!canRepeat || !confirmRetry()) {
                     pending = null;
                     return false;
                 }
@@ -107,7 +107,7 @@ final class SellerScreen implements Menu.Screen {
         }
     }
 
-    private boolean askRepeat() throws Dialog.EndOfInput {
+    private boolean confirmRetry() throws Dialog.EndOfInput {
         dialog.showMessage("hint.repeat.menu");
         return dialog.confirm("prompt.repeat");
     }

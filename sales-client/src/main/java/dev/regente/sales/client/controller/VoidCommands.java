@@ -49,12 +49,12 @@ public final class VoidCommands {
         protected void run() throws SalesException {
             SalesClient client = options().createLoggedInClient();
             if (target.importId != null) {
-                int changed = client.changeImport(target.importId, reason, false, false);
+                int changed = client.voidOrRestoreImport(target.importId, reason, false, false);
                 print(
                         newJsonObject().put("import", target.importId).put("voided", changed),
-                        texts().text("void.import", changed, target.importId));
+                        texts().formatMessage("void.import", changed, target.importId));
             } else if (confirmed || askConfirmation(client)) {
-                print(client.voidSale(target.id, reason), texts().text("void.done", target.id));
+                print(client.voidSale(target.id, reason), texts().formatMessage("void.done", target.id));
             }
         }
 
@@ -104,10 +104,10 @@ public final class VoidCommands {
 
         @Override
         protected void run() throws SalesException {
-            int changed = options().createLoggedInClient().changeImport(importId, reason, true, all);
+            int changed = options().createLoggedInClient().voidOrRestoreImport(importId, reason, true, all);
             print(
                     newJsonObject().put("import", importId).put("restored", changed),
-                    texts().text("restore.done", changed, importId));
+                    texts().formatMessage("restore.done", changed, importId));
         }
     }
 }

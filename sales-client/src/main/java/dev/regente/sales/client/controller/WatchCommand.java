@@ -57,7 +57,8 @@ public final class WatchCommand extends SalesAction {
                         case "election" -> formatElectionEvent(data);
                         case "sale" -> formatSale(data);
                         case "skipped" ->
-                            texts().text("watch.skipped", data.path("sales").asLong());
+                            texts().formatMessage(
+                                            "watch.skipped", data.path("sales").asLong());
                         default -> "";
                     };
             if (!text.isEmpty()) {
@@ -68,7 +69,7 @@ public final class WatchCommand extends SalesAction {
 
         private void print(NodeAddress from, String name, JsonNode data, String text) {
             lines++;
-            if (options().json()) {
+            if (options().isJsonOutput()) {
                 ObjectNode line = newJsonObject();
                 line.put("event", name).put("from", from.toString());
                 line.set("data", data);
@@ -89,7 +90,7 @@ public final class WatchCommand extends SalesAction {
             }
             state = now;
             String leader = data.hasNonNull("leader") ? data.path("leader").asText() : "-";
-            return texts().text(
+            return texts().formatMessage(
                             "watch.cluster",
                             data.path("self").asText(),
                             leader,
@@ -111,7 +112,7 @@ public final class WatchCommand extends SalesAction {
         }
 
         private String formatSale(JsonNode data) {
-            return texts().text(
+            return texts().formatMessage(
                             data.path("voided").asBoolean() ? "watch.void" : "watch.sale",
                             texts().formatMoney(data.path("amount").asText()),
                             SafeText.of(data.path("store").asText("")),
@@ -136,7 +137,7 @@ public final class WatchCommand extends SalesAction {
 
         /** Prints a note for people on standard error, because programs read standard output. */
         private void printNotice(String key, Object... arguments) {
-            printLine(err(), texts().text(key, arguments));
+            printLine(err(), texts().formatMessage(key, arguments));
         }
     }
 

@@ -95,7 +95,7 @@ final class ClusterHttp {
         if (token != null && !maySendSecrets(node)) {
             throw new IOException("refusing to send the session token over unencrypted HTTP");
         }
-        HttpResponse<byte[]> response = sendOnce(node, Request.read(path, token), timeout);
+        HttpResponse<byte[]> response = sendOnce(node, Request.forRead(path, token), timeout);
         if (response.statusCode() == 404) {
             throw new FileNotFoundException(path);
         }
@@ -159,7 +159,7 @@ final class ClusterHttp {
         }
         message.method(request.method(), body);
         CompletableFuture<HttpResponse<byte[]>> answer =
-                http.sendAsync(message.build(), info -> new BoundedBody(MAX_REPLY_BYTES));
+                http.sendAsync(message.build(), info -> new BoundedBodySubscriber(MAX_REPLY_BYTES));
         try {
             // The timeout of the HttpRequest covers only the response headers, so this wait also limits the body.
             return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -277,7 +277,7 @@ final class ClusterHttp {
             long wait = status == 429 ? parseRetryAfterNanos(response, reason) : 0;
             if (wait > 0 && wait < endNanos - System.nanoTime()) {
                 lastFailure = new AttemptFailure(target.toString(), reason, message);
-                reportSearching();
+                reportSearchStarted();
                 sleep(wait);
                 return null;
             }
@@ -354,7 +354,7 @@ final class ClusterHttp {
             }
         }
 
-        private void reportSearching() {
+        private void reportSearchStarted() {
             if (searchingSince == 0) {
                 searchingSince = System.nanoTime();
                 listener.onSearchStarted(target);
@@ -362,7 +362,7 @@ final class ClusterHttp {
         }
 
         private void switchToNextNode() throws SalesException {
-            reportSearching();
+            reportSearchStarted();
             target = nodes.nextAfter(target);
             failures++;
             int size = nodes.inPreferredOrder().size();

@@ -71,7 +71,7 @@ public final class Importer implements SaleVisitor<SalesException> {
 
     @Override
     public void onSale(SaleRow row) throws SalesException {
-        Optional<SaleRow> one = duplicates.toRecord(row, includeSimilar);
+        Optional<SaleRow> one = duplicates.selectSaleToRecord(row, includeSimilar);
         if (one.isEmpty()) {
             repeated++;
             progress.accept(1);
@@ -117,7 +117,7 @@ public final class Importer implements SaleVisitor<SalesException> {
         List<SaleRow> remaining = rows;
         while (!remaining.isEmpty()) {
             try {
-                Receipt receipt = client.sellAll(new SaleBatch(remaining), importId, file);
+                Receipt receipt = client.recordBatch(new SaleBatch(remaining), importId, file);
 
                 int already = receipt.countAlreadyRecorded(remaining.size());
                 repeated += already;
@@ -179,7 +179,7 @@ public final class Importer implements SaleVisitor<SalesException> {
                 .filter(fault -> fault.place() >= 0 && fault.place() < rows.size())
                 .map(fault -> {
                     SaleRow row = rows.get(fault.place());
-                    return fault.reason().equals("other-content") && SalesFile.isGenerated(row.id())
+                    return fault.reason().equals("other-content") && SalesFile.isGeneratedId(row.id())
                             ? new BadLine(
                                     row.line(),
                                     "recorded-otherwise",
@@ -194,23 +194,23 @@ public final class Importer implements SaleVisitor<SalesException> {
      * Returns whether payment methods and customers were left out, because a server of an older release does not accept
      * them.
      */
-    public boolean detailsOmitted() {
+    public boolean wereDetailsOmitted() {
         return detailsOmitted;
     }
 
-    public int recorded() {
+    public int recordedCount() {
         return recorded;
     }
 
     /** Returns the number of sales that were recorded before, including similar ones that were left out. */
-    public int repeated() {
+    public int alreadyRecordedCount() {
         return repeated;
     }
 
     /**
      * Returns the lines that the server rejected. No more are added once the list has {@link #MAX_REJECTED} entries.
      */
-    public List<BadLine> rejected() {
+    public List<BadLine> rejectedLines() {
         return List.copyOf(rejected);
     }
 

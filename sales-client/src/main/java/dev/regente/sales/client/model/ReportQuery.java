@@ -24,7 +24,7 @@ public record ReportQuery(Kind kind, String cpf, String store, String chain, Str
         CUSTOMERS;
 
         /** Returns the name of this report in URLs and on the command line. */
-        public String word() {
+        public String externalName() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
@@ -39,13 +39,13 @@ public record ReportQuery(Kind kind, String cpf, String store, String chain, Str
         }
 
         /** Returns whether this report has one total for each payment method or customer. */
-        public boolean isByName() {
+        public boolean isByPaymentOrCustomer() {
             return this == PAYMENTS || this == CUSTOMERS;
         }
 
         @Override
         public String toString() {
-            return word();
+            return externalName();
         }
     }
 
@@ -55,12 +55,12 @@ public record ReportQuery(Kind kind, String cpf, String store, String chain, Str
     }
 
     String toRequestPath() {
-        return new Query("/api/reports/" + kind.word())
-                .with(kind == Kind.SELLER ? "cpf" : "seller", cpf)
-                .with("store", store)
-                .with("chain", chain)
-                .with("from", from)
-                .with("to", to)
+        return new QueryStringBuilder("/api/reports/" + kind.externalName())
+                .addParameter(kind == Kind.SELLER ? "cpf" : "seller", cpf)
+                .addParameter("store", store)
+                .addParameter("chain", chain)
+                .addParameter("from", from)
+                .addParameter("to", to)
                 .toString();
     }
 }

@@ -14,15 +14,15 @@ import com.fasterxml.jackson.databind.JsonNode;
  *     earlier attempt was lost. This holds for sales, because a retry of a recorded sale gets status 200
  */
 record Request(String method, String path, JsonNode body, String token, boolean changes, boolean conflictIsFinal) {
-    static Request read(String path, String token) {
+    static Request forRead(String path, String token) {
         return new Request("GET", path, null, token, false, false);
     }
 
-    static Request write(String path, JsonNode body, String token) {
+    static Request forWrite(String path, JsonNode body, String token) {
         return new Request("POST", path, body, token, true, false);
     }
 
-    static Request recordSales(String path, JsonNode body, String token) {
+    static Request forRecordingSales(String path, JsonNode body, String token) {
         return new Request("POST", path, body, token, true, true);
     }
 

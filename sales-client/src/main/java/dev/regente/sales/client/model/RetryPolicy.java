@@ -17,7 +17,7 @@ public record RetryPolicy(Duration deadline, Duration attempt, Duration firstPau
      * Creates a policy with a timeout of three seconds per attempt (a password check alone may take one second) and
      * pauses from 4 to 250 milliseconds.
      */
-    public static RetryPolicy until(Duration deadline) {
+    public static RetryPolicy withDeadline(Duration deadline) {
         return new RetryPolicy(deadline, Duration.ofSeconds(3), Duration.ofMillis(4), Duration.ofMillis(250));
     }
 

@@ -17,7 +17,7 @@ public record Sale(UUID id, String store, String amount, String date, SaleDetail
     }
 
     /** Creates a sale without a date, to which the server assigns its current date. */
-    public static Sale today(UUID id, String store, String amount) {
+    public static Sale datedToday(UUID id, String store, String amount) {
         return new Sale(id, store, amount, null);
     }
 }

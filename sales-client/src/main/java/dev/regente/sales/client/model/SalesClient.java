@@ -34,7 +34,7 @@ public final class SalesClient {
 
     /** Creates a client that uses the JVM's default trust store. */
     public SalesClient(NodeList nodes, RetryPolicy retries, Locale language, boolean plainHttpAllowed) {
-        this(nodes, retries, language, plainHttpAllowed, Trust.ofJava());
+        this(nodes, retries, language, plainHttpAllowed, Trust.ofDefaultTrustStore());
     }
 
     /**
@@ -58,7 +58,7 @@ public final class SalesClient {
     }
 
     /** Continues with a session that was opened earlier. Passing null clears the session. */
-    public void resume(Session earlier) {
+    public void resumeSession(Session earlier) {
         session = earlier;
     }
 
@@ -110,7 +110,7 @@ public final class SalesClient {
     }
 
     /** Fetches all stores from the server. */
-    public List<Place> stores() throws SalesException {
+    public List<Place> fetchStores() throws SalesException {
         return fetchPlaces("/api/stores", "stores");
     }
 
@@ -119,7 +119,7 @@ public final class SalesClient {
     }
 
     /** Fetches all sellers. Their ids are their CPFs (Brazilian taxpayer numbers). Managers only. */
-    public List<Place> sellers() throws SalesException {
+    public List<Place> fetchSellers() throws SalesException {
         return fetchPlaces("/api/users?role=seller", "users");
     }
 
@@ -137,7 +137,7 @@ public final class SalesClient {
     }
 
     /** Records a sale. If the outcome is unknown, it is safe to call this again with the same sale. */
-    public Receipt sell(Sale sale) throws SalesException {
+    public Receipt recordSale(Sale sale) throws SalesException {
         SaleDetails details = sale.details();
         ObjectNode body = newJsonObject()
                 .put("id", sale.id().toString())
@@ -149,7 +149,7 @@ public final class SalesClient {
                 .put("payment", details.payment())
                 .put("customer", details.customer())
                 .removeNulls();
-        ClusterHttp.Reply reply = http.send(Request.recordSales("/api/sales", body, requireToken()));
+        ClusterHttp.Reply reply = http.send(Request.forRecordingSales("/api/sales", body, requireToken()));
         return new Receipt(reply.status() == 200, reply.body());
     }
 
@@ -161,13 +161,13 @@ public final class SalesClient {
      * @param importId the id of the import that the sales belong to, which can later be voided as a whole, or null
      * @param file the file name to show to users, or null
      */
-    public Receipt sellAll(SaleBatch batch, UUID importId, String file) throws SalesException {
+    public Receipt recordBatch(SaleBatch batch, UUID importId, String file) throws SalesException {
         ObjectNode body = newJsonObject().put("id", batch.id().toString());
         if (importId != null) {
             body.put("import", importId.toString()).put("file", file);
         }
-        body.putPOJO("sales", batch.fields());
-        ClusterHttp.Reply reply = http.send(Request.recordSales("/api/batches", body, requireToken()));
+        body.putPOJO("sales", batch.toRequestFields());
+        ClusterHttp.Reply reply = http.send(Request.forRecordingSales("/api/batches", body, requireToken()));
         // If the response to an earlier attempt was lost, that attempt most likely recorded the batch, so it does not
         // count as repeated.
         return new Receipt(reply.status() == 200 && !reply.lostBefore(), reply.body());
@@ -177,7 +177,7 @@ public final class SalesClient {
      * Returns a page of sales, newest first. Its field {@code next} is the cursor for the next page, or null on the
      * last page.
      */
-    public JsonNode sales(SalesQuery query) throws SalesException {
+    public JsonNode fetchSales(SalesQuery query) throws SalesException {
         return get(query.toRequestPath());
     }
 
@@ -228,7 +228,7 @@ public final class SalesClient {
      * Looks up a resource. Returns empty if it does not exist, and an empty JSON object if it belongs to another user
      * or the servers are too old to have this route.
      */
-    Optional<JsonNode> find(String path) throws SalesException {
+    Optional<JsonNode> findResource(String path) throws SalesException {
         try {
             return Optional.of(get(path));
         } catch (SalesException e) {
@@ -260,7 +260,7 @@ public final class SalesClient {
      * @param alike whether to restore sales even if they have since been imported again
      * @return the number of changed sales
      */
-    public int changeImport(String id, String reason, boolean restore, boolean alike) throws SalesException {
+    public int voidOrRestoreImport(String id, String reason, boolean restore, boolean alike) throws SalesException {
         String path = "/api/imports/" + urlEncode(id) + (restore ? "/restore" : "/void");
         int changed = 0;
         JsonNode answer;
@@ -273,13 +273,13 @@ public final class SalesClient {
     }
 
     /** Fetches a report and returns the response of {@code GET /api/reports/...}. */
-    public JsonNode report(ReportQuery query) throws SalesException {
+    public JsonNode fetchReport(ReportQuery query) throws SalesException {
         return get(query.toRequestPath());
     }
 
     /** Creates an account for a seller; needs no session. */
     public JsonNode signUp(String cpf, String name, int birthYear, String password) throws SalesException {
-        return http.send(Request.write("/api/users", buildUserBody(cpf, name, birthYear, password, "seller"), null))
+        return http.send(Request.forWrite("/api/users", buildUserBody(cpf, name, birthYear, password, "seller"), null))
                 .body();
     }
 
@@ -315,12 +315,12 @@ public final class SalesClient {
      *
      * @throws SalesException only if interrupted; a node that does not respond is part of the result
      */
-    public List<NodeStatus> status() throws SalesException {
+    public List<NodeStatus> fetchStatus() throws SalesException {
         discoverNodes();
         List<NodeStatus> views = new ArrayList<>();
         for (NodeAddress node : nodes.inPreferredOrder()) {
             try {
-                views.add(new NodeStatus(node, clusterAt(node, STATUS_TIMEOUT), null));
+                views.add(new NodeStatus(node, fetchClusterViewFrom(node, STATUS_TIMEOUT), null));
             } catch (IOException e) {
                 views.add(new NodeStatus(
                         node, null, SafeText.of(Objects.requireNonNullElse(e.getMessage(), "no connection"))));
@@ -344,7 +344,7 @@ public final class SalesClient {
      *
      * @throws IOException if the node does not respond within {@code timeout}
      */
-    public JsonNode clusterAt(NodeAddress node, Duration timeout) throws IOException, InterruptedException {
+    public JsonNode fetchClusterViewFrom(NodeAddress node, Duration timeout) throws IOException, InterruptedException {
         return http.get(node, "/api/cluster", null, timeout);
     }
 
@@ -356,7 +356,7 @@ public final class SalesClient {
      * @return empty if the node has no such resource
      * @throws IOException if the node responds with another error, or not within {@code timeout}
      */
-    public Optional<JsonNode> copyAt(NodeAddress node, String path, Duration timeout)
+    public Optional<JsonNode> fetchLocalCopyFrom(NodeAddress node, String path, Duration timeout)
             throws IOException, InterruptedException, SalesException {
         if (!nodes.contains(node)) {
             throw new IllegalArgumentException(node + " is not a known node");
@@ -369,11 +369,11 @@ public final class SalesClient {
     }
 
     private JsonNode get(String path) throws SalesException {
-        return http.send(Request.read(path, requireToken())).body();
+        return http.send(Request.forRead(path, requireToken())).body();
     }
 
     private JsonNode post(String path, JsonNode body) throws SalesException {
-        return http.send(Request.write(path, body, requireToken())).body();
+        return http.send(Request.forWrite(path, body, requireToken())).body();
     }
 
     private String requireToken() throws SalesException {

@@ -9,20 +9,20 @@ package dev.regente.sales.client.model;
 public record SalesQuery(
         String from, String to, String seller, String store, String chain, Boolean voided, int limit, String after) {
     /** Returns the request for the page that begins at {@code next}. */
-    public SalesQuery after(String next) {
+    public SalesQuery withCursor(String next) {
         return new SalesQuery(from, to, seller, store, chain, voided, limit, next);
     }
 
     String toRequestPath() {
-        return new Query("/api/sales")
-                .with("from", from)
-                .with("to", to)
-                .with("seller", seller)
-                .with("store", store)
-                .with("chain", chain)
-                .with("voided", voided)
-                .with("limit", limit)
-                .with("after", after)
+        return new QueryStringBuilder("/api/sales")
+                .addParameter("from", from)
+                .addParameter("to", to)
+                .addParameter("seller", seller)
+                .addParameter("store", store)
+                .addParameter("chain", chain)
+                .addParameter("voided", voided)
+                .addParameter("limit", limit)
+                .addParameter("after", after)
                 .toString();
     }
 }

@@ -52,7 +52,7 @@ public record SavedLayouts(Path directory) {
             JsonNode answers = JSON.readTree(in.readNBytes(MAX_BYTES)).required("answers");
             List<String> texts = new ArrayList<>();
             answers.forEach(answer -> texts.add(answer.asText()));
-            return Optional.of(Answers.NONE.and(texts));
+            return Optional.of(Answers.NONE.withAdded(texts));
         } catch (IOException | IllegalArgumentException e) {
             throw SalesException.notDone(SalesException.Kind.LAYOUT_DAMAGED, file.toString());
         }
@@ -62,7 +62,7 @@ public record SavedLayouts(Path directory) {
     public void save(List<String> headings, Answers answers) throws SalesException {
         ObjectNode layout = JSON.createObjectNode();
         headings.forEach(layout.putArray("headings")::add);
-        answers.texts().forEach(layout.putArray("answers")::add);
+        answers.toTexts().forEach(layout.putArray("answers")::add);
         try {
             Path fresh = Files.createTempFile(Files.createDirectories(directory), ".layout", ".tmp");
             try {

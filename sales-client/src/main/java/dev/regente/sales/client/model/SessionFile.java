@@ -95,7 +95,7 @@ public final class SessionFile {
                     token, saved.path("name").asText(""), saved.path("role").asText(""));
             return Optional.of(new Saved(session, nodes));
         } catch (IOException | IllegalArgumentException e) {
-            throw createUnusableError(e);
+            throw createSessionFileError(e);
         }
     }
 
@@ -116,7 +116,7 @@ public final class SessionFile {
                 Files.deleteIfExists(fresh);
             }
         } catch (IOException e) {
-            throw createUnusableError(e);
+            throw createSessionFileError(e);
         }
     }
 
@@ -125,7 +125,7 @@ public final class SessionFile {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            throw createUnusableError(e);
+            throw createSessionFileError(e);
         }
     }
 
@@ -160,7 +160,7 @@ public final class SessionFile {
         }
     }
 
-    private SalesException createUnusableError(Exception e) {
+    private SalesException createSessionFileError(Exception e) {
         String message = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         boolean damaged = e instanceof JsonProcessingException;
         String reason = damaged ? "the file is damaged: delete it and log in again" : SafeText.of(message);

@@ -32,7 +32,7 @@ public record Trust(SSLContext context) {
     private static final int MAX_BYTES = 256 * 1024;
 
     /** Returns the authorities in the JVM's default trust store. */
-    public static Trust ofJava() {
+    public static Trust ofDefaultTrustStore() {
         try {
             return new Trust(SSLContext.getDefault());
         } catch (NoSuchAlgorithmException e) {

@@ -54,11 +54,13 @@ public abstract class ExportFile implements Closeable {
     public static ExportFile open(Path file, Form form, boolean optional, Texts texts) throws IOException {
         List<String> fields =
                 optional ? Stream.concat(FIELDS.stream(), OPTIONAL.stream()).toList() : FIELDS;
-        List<String> names = List.of(texts.text("export.columns").split(",")).subList(0, fields.size());
+        List<String> names =
+                List.of(texts.formatMessage("export.columns").split(",")).subList(0, fields.size());
         return switch (form) {
             case PROGRAMS -> new CsvFile(Files.newBufferedWriter(file), fields, fields, false);
             case SPREADSHEET -> new CsvFile(Files.newBufferedWriter(file), fields, names, true);
-            case WORKBOOK -> new WorkbookFile(Files.newOutputStream(file), texts.text("export.sheet"), fields, names);
+            case WORKBOOK ->
+                new WorkbookFile(Files.newOutputStream(file), texts.formatMessage("export.sheet"), fields, names);
         };
     }
 
@@ -109,7 +111,7 @@ public abstract class ExportFile implements Closeable {
                     written.add(
                             spreadsheet ? text.replaceFirst("(\\d{3})(\\d{3})(\\d{3})(\\d{2})", "$1.$2.$3-$4") : text);
                 } else {
-                    written.add(spreadsheet ? CsvLine.spreadsheetField(text) : CsvLine.field(text));
+                    written.add(spreadsheet ? CsvLine.formatSpreadsheetField(text) : CsvLine.formatField(text));
                 }
             }
             write(written);

@@ -27,7 +27,7 @@ public record ImportView(Texts texts) {
         switch (e.reason()) {
             case "file-columns", "file-date" ->
                 arguments.subList(1, arguments.size()).replaceAll(QuestionView::formatAsOption);
-            case "file-too-large" -> arguments.set(0, texts.text("import.limit." + arguments.get(0)));
+            case "file-too-large" -> arguments.set(0, texts.formatMessage("import.limit." + arguments.get(0)));
             case SalesFile.TOTAL_MISMATCH -> arguments.replaceAll(texts::formatMoney);
             default -> {}
         }
@@ -40,21 +40,23 @@ public record ImportView(Texts texts) {
      */
     public String formatSummary(String file, FileSummary summary, Catalog catalog, List<ColumnBreakdown> breakdowns) {
         List<String> lines = new ArrayList<>();
-        if (summary.all().count() == 0) {
-            lines.add(texts.text("import.none", SafeText.of(file)));
+        if (summary.overallTotals().count() == 0) {
+            lines.add(texts.formatMessage("import.none", SafeText.of(file)));
         } else {
-            lines.add(formatSum(SafeText.of(file), summary.all()));
-            for (Map.Entry<String, Sum> store : summary.stores().entrySet()) {
+            lines.add(formatSum(SafeText.of(file), summary.overallTotals()));
+            for (Map.Entry<String, Sum> store : summary.totalsByStore().entrySet()) {
                 if (lines.size() > MAX_STORES) {
-                    lines.add("  " + texts.text("import.more", summary.stores().size() - MAX_STORES));
+                    lines.add("  "
+                            + texts.formatMessage(
+                                    "import.more", summary.totalsByStore().size() - MAX_STORES));
                     break;
                 }
                 lines.add("  " + formatSum(catalog.storeName(store.getKey()), store.getValue()));
             }
         }
-        Sum returns = summary.returns();
+        Sum returns = summary.returnTotals();
         if (returns.count() > 0) {
-            lines.add(texts.text(
+            lines.add(texts.formatMessage(
                     "import.returns",
                     returns.count(),
                     texts.formatMoney(returns.total().toPlainString())));
@@ -65,20 +67,20 @@ public record ImportView(Texts texts) {
                     .map(argument ->
                             argument instanceof BigDecimal sum ? texts.formatMoney(sum.toPlainString()) : argument)
                     .toArray();
-            lines.add(texts.text("import.note." + note.word(), shown));
+            lines.add(texts.formatMessage("import.note." + note.word(), shown));
         }
         addCount("import.voided", summary.voidedCount(), lines);
         addCount("import.skipped", summary.skippedCount(), lines);
-        addCount("import.same", summary.duplicates().sameCount(), lines);
-        addCount("import.changed", summary.duplicates().changedCount(), lines);
-        addCount("import.alike", summary.duplicates().similarCount(), lines);
-        addCount("import.taken-back", summary.duplicates().voidedCount(), lines);
+        addCount("import.same", summary.duplicateFinder().sameCount(), lines);
+        addCount("import.changed", summary.duplicateFinder().changedCount(), lines);
+        addCount("import.alike", summary.duplicateFinder().similarCount(), lines);
+        addCount("import.taken-back", summary.duplicateFinder().voidedCount(), lines);
         return String.join(System.lineSeparator(), lines);
     }
 
     private void addCount(String key, int count, List<String> lines) {
         if (count > 0) {
-            lines.add(texts.text(key, count));
+            lines.add(texts.formatMessage(key, count));
         }
     }
 
@@ -91,8 +93,8 @@ public record ImportView(Texts texts) {
                 DateTimeFormatter.ofLocalizedDate(FormatStyle.MEDIUM).withLocale(texts.locale());
         String period = sum.from().equals(sum.to())
                 ? day.format(sum.from())
-                : texts.text("import.period", day.format(sum.from()), day.format(sum.to()));
-        return texts.text(
+                : texts.formatMessage("import.period", day.format(sum.from()), day.format(sum.to()));
+        return texts.formatMessage(
                 "import.sum",
                 name,
                 sum.count(),
@@ -102,18 +104,19 @@ public record ImportView(Texts texts) {
 
     /** Returns the summary as JSON. */
     public static ObjectNode toJson(FileSummary summary) {
-        ObjectNode file = putTotals(JsonNodeFactory.instance.objectNode(), summary.all());
-        file.put("same", summary.duplicates().sameCount())
-                .put("changed", summary.duplicates().changedCount())
-                .put("alike", summary.duplicates().similarCount())
-                .put("voided", summary.duplicates().voidedCount());
+        ObjectNode file = putTotals(JsonNodeFactory.instance.objectNode(), summary.overallTotals());
+        file.put("same", summary.duplicateFinder().sameCount())
+                .put("changed", summary.duplicateFinder().changedCount())
+                .put("alike", summary.duplicateFinder().similarCount())
+                .put("voided", summary.duplicateFinder().voidedCount());
         ArrayNode notes = file.putArray("notes");
         for (FileSummary.Note note : summary.notes()) {
             ArrayNode values = notes.addObject().put("note", note.word()).putArray("values");
             note.arguments().forEach(value -> values.add(String.valueOf(value)));
         }
         ArrayNode stores = file.putArray("stores");
-        summary.stores().forEach((id, sum) -> putTotals(stores.addObject().put("id", id), sum));
+        summary.totalsByStore()
+                .forEach((id, sum) -> putTotals(stores.addObject().put("id", id), sum));
         return file;
     }
 

@@ -37,15 +37,15 @@ public record QuestionView(Texts texts) {
         List<String> lines = new ArrayList<>();
         String kind = question.column().isEmpty()
                 ? "stated-currency"
-                : question.kind().word();
-        lines.add(texts.text("import.doubt." + kind, question.column()));
+                : question.kind().lowerCaseName();
+        lines.add(texts.formatMessage("import.doubt." + kind, question.column()));
         for (ImportQuestion.Choice choice : question.choices()) {
             String name = question.kind() == ImportQuestion.Kind.ORDER
-                    ? texts.text("import.doubt." + choice.text())
+                    ? texts.formatMessage("import.doubt." + choice.text())
                     : formatValueName(choice);
             String options = choice.answers().stream()
                     .map(QuestionView::formatAsOption)
-                    .collect(Collectors.joining(" " + texts.text("import.doubt.or") + " "));
+                    .collect(Collectors.joining(" " + texts.formatMessage("import.doubt.or") + " "));
             lines.add("  " + formatTotal(name, choice));
             if (!options.isEmpty()) {
                 lines.add("      " + options);
@@ -56,7 +56,7 @@ public record QuestionView(Texts texts) {
 
     /** Returns the lines that show the total for each value of a column. */
     List<String> formatBreakdown(ColumnBreakdown column) {
-        List<String> lines = new ArrayList<>(List.of(texts.text("import.by-value", column.column())));
+        List<String> lines = new ArrayList<>(List.of(texts.formatMessage("import.by-value", column.column())));
         for (ImportQuestion.Choice value : column.values()) {
             lines.add("  " + formatTotal(formatValueName(value), value));
         }
@@ -64,11 +64,11 @@ public record QuestionView(Texts texts) {
     }
 
     private String formatValueName(ImportQuestion.Choice value) {
-        return value.text().isEmpty() ? texts.text("import.no-value") : value.text();
+        return value.text().isEmpty() ? texts.formatMessage("import.no-value") : value.text();
     }
 
     private String formatTotal(String name, ImportQuestion.Choice choice) {
-        return texts.text(
+        return texts.formatMessage(
                 "import.lines",
                 name,
                 choice.lines(),
@@ -80,7 +80,7 @@ public record QuestionView(Texts texts) {
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
         for (ImportQuestion question : questions) {
             ArrayNode choices = all.addObject()
-                    .put("kind", question.kind().word())
+                    .put("kind", question.kind().lowerCaseName())
                     .put("column", question.column())
                     .put("stops", question.stops())
                     .putArray("choices");

@@ -14,21 +14,21 @@ import java.util.stream.Stream;
 public record ReportView(Texts texts) {
 
     /** Formats a report: a count and total, or the winners (all of them in a tie) and the ranking. */
-    public String report(ReportQuery.Kind kind, JsonNode answer) {
+    public String formatReport(ReportQuery.Kind kind, JsonNode answer) {
         if (kind.isRanking()) {
             return formatRanking(answer);
         }
         if (kind.isByPeriod()) {
             return joinLines(answer.path(answer.has("months") ? "months" : "days"), this::formatPeriod, "report.empty");
         }
-        if (kind.isByName()) {
-            return joinLines(answer.path(kind.word()), this::formatEntry, "report.empty");
+        if (kind.isByPaymentOrCustomer()) {
+            return joinLines(answer.path(kind.externalName()), this::formatEntry, "report.empty");
         }
         long count = answer.path("count").asLong();
         if (count == 0) {
-            return texts.text("report.empty");
+            return texts.formatMessage("report.empty");
         }
-        String total = texts.text("report.total", count, formatMoney(answer, "total"));
+        String total = texts.formatMessage("report.total", count, formatMoney(answer, "total"));
         String name = readSafeText(answer, "name");
         return name.isEmpty() ? total : name + ": " + total;
     }
@@ -36,14 +36,14 @@ public record ReportView(Texts texts) {
     private String formatRanking(JsonNode answer) {
         JsonNode winners = answer.path("winners");
         if (winners.isEmpty()) {
-            return texts.text("report.empty");
+            return texts.formatMessage("report.empty");
         }
         List<String> lines = new ArrayList<>();
-        lines.add(texts.text(winners.size() > 1 ? "report.tie" : "report.winner"));
+        lines.add(texts.formatMessage(winners.size() > 1 ? "report.tie" : "report.winner"));
         winners.forEach(winner -> lines.add("  * " + formatEntry(winner)));
         JsonNode ranking = answer.path("ranking");
         if (ranking.size() > winners.size()) {
-            lines.add(texts.text("report.ranking"));
+            lines.add(texts.formatMessage("report.ranking"));
             for (int i = 0; i < ranking.size(); i++) {
                 lines.add(String.format("%4d. %s", i + 1, formatEntry(ranking.get(i))));
             }
@@ -56,7 +56,7 @@ public record ReportView(Texts texts) {
     }
 
     private String formatEntry(String name, JsonNode entry) {
-        return texts.text(
+        return texts.formatMessage(
                 "report.ranked",
                 name,
                 formatMoney(entry, "total"),
@@ -79,7 +79,9 @@ public record ReportView(Texts texts) {
 
     /** Formats each element as one line. If there are no elements, returns the message with the key {@code noneKey}. */
     private String joinLines(JsonNode all, Function<JsonNode, String> line, String noneKey) {
-        return all.isEmpty() ? texts.text(noneKey) : joinLines(all.valueStream().map(line));
+        return all.isEmpty()
+                ? texts.formatMessage(noneKey)
+                : joinLines(all.valueStream().map(line));
     }
 
     private static String joinLines(Stream<String> lines) {
@@ -92,14 +94,14 @@ public record ReportView(Texts texts) {
     }
 
     private String formatImportLine(JsonNode one) {
-        return texts.text(
+        return texts.formatMessage(
                 "imports.line",
                 readSafeText(one, "id"),
                 readSafeText(one, "file"),
                 texts.formatDate(readSafeText(one, "at")).replaceFirst("T(..:..).*", " $1 UTC"),
                 one.path("count").asLong(),
                 formatMoney(one, "total"),
-                one.path("voided").asBoolean() ? " " + texts.text("list.void") : "");
+                one.path("voided").asBoolean() ? " " + texts.formatMessage("list.void") : "");
     }
 
     /** Returns one sale with all its details. */
@@ -114,7 +116,7 @@ public record ReportView(Texts texts) {
     public String formatSales(JsonNode page) {
         String sales = joinLines(page.path("sales"), this::formatSaleLine, "report.empty");
         return page.hasNonNull("next")
-                ? sales + System.lineSeparator() + texts.text("list.more", readSafeText(page, "next"))
+                ? sales + System.lineSeparator() + texts.formatMessage("list.more", readSafeText(page, "next"))
                 : sales;
     }
 
@@ -126,7 +128,7 @@ public record ReportView(Texts texts) {
                 readSafeText(sale, "store"),
                 readSafeText(sale, "seller"),
                 readSafeText(sale, "id"),
-                sale.path("voided").asBoolean() ? "  " + texts.text("list.void") : "");
+                sale.path("voided").asBoolean() ? "  " + texts.formatMessage("list.void") : "");
     }
 
     /** Returns one line for each entry of the audit trail. */
@@ -145,11 +147,11 @@ public record ReportView(Texts texts) {
     }
 
     /** Formats the status of the cluster, with one line for each node. */
-    public String status(List<NodeStatus> views) {
+    public String formatStatus(List<NodeStatus> views) {
         return joinLines(views.stream()
                 .map(view -> view.hasResponded()
                         ? formatNode(view)
-                        : texts.text("status.silent", view.address(), view.trouble())));
+                        : texts.formatMessage("status.silent", view.address(), view.trouble())));
     }
 
     private String formatNode(NodeStatus view) {
@@ -158,17 +160,18 @@ public record ReportView(Texts texts) {
         String leader = SafeText.of(cluster.path("leader").asText("null"));
         boolean leads = self.equals(leader);
         String role = leader.equals("null")
-                ? texts.text("status.leaderless")
-                : leads ? texts.text("status.leads") : texts.text("status.follows", leader);
-        String serving = texts.text(cluster.path("serving").asBoolean() ? "status.serving" : "status.not-serving");
-        return texts.text(
+                ? texts.formatMessage("status.leaderless")
+                : leads ? texts.formatMessage("status.leads") : texts.formatMessage("status.follows", leader);
+        String serving =
+                texts.formatMessage(cluster.path("serving").asBoolean() ? "status.serving" : "status.not-serving");
+        return texts.formatMessage(
                         "status.node",
                         view.address(),
                         self,
                         role,
                         cluster.path("term").asLong() > 0
                                 ? String.valueOf(cluster.path("term").asLong())
-                                : texts.text("status.unknown"),
+                                : texts.formatMessage("status.unknown"),
                         leads ? serving : "")
                 + formatHealth(cluster, self);
     }
@@ -181,17 +184,20 @@ public record ReportView(Texts texts) {
         for (JsonNode node : cluster.path("nodes")) {
             if (node.path("id").asText().equals(self) && node.has("lag")) {
                 JsonNode lag = node.path("lag");
-                text.append(lag.isNumber() ? texts.text("status.lag", lag.asText()) : texts.text("status.lag-unknown"));
+                text.append(
+                        lag.isNumber()
+                                ? texts.formatMessage("status.lag", lag.asText())
+                                : texts.formatMessage("status.lag-unknown"));
             }
         }
         JsonNode end = cluster.path("certificateEnd");
         if (end.isTextual()) {
-            text.append(
-                    texts.text("status.certificate", SafeText.of(end.asText().split("T", 2)[0])));
+            text.append(texts.formatMessage(
+                    "status.certificate", SafeText.of(end.asText().split("T", 2)[0])));
         }
         for (String problem : List.of("noVote", "trouble")) {
             if (cluster.path(problem).isTextual()) {
-                text.append(texts.text("status." + problem, readSafeText(cluster, problem)));
+                text.append(texts.formatMessage("status." + problem, readSafeText(cluster, problem)));
             }
         }
         return text.toString();

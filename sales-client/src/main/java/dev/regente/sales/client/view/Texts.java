@@ -35,7 +35,7 @@ public final class Texts {
     }
 
     /** Formats the message with the given key and arguments. */
-    public String text(String key, Object... arguments) {
+    public String formatMessage(String key, Object... arguments) {
         return new MessageFormat(bundle.getString(key), locale).format(arguments);
     }
 
@@ -43,36 +43,36 @@ public final class Texts {
      * Formats a one-line message for the failure of an operation that changes data: whether it may have been carried
      * out, and why it failed.
      */
-    public String failure(SalesException e) {
-        return failure(e.outcome(), e);
+    public String formatFailure(SalesException e) {
+        return formatFailure(e.outcome(), e);
     }
 
     /**
-     * Formats a failure like {@link #failure(SalesException)}, but reports the given outcome instead of the
+     * Formats a failure like {@link #formatFailure(SalesException)}, but reports the given outcome instead of the
      * exception's.
      */
-    public String failure(Outcome outcome, SalesException e) {
-        return text(outcome == Outcome.NOT_DONE ? "outcome.not-done" : "outcome.unknown", reason(e));
+    public String formatFailure(Outcome outcome, SalesException e) {
+        return formatMessage(outcome == Outcome.NOT_DONE ? "outcome.not-done" : "outcome.unknown", formatReason(e));
     }
 
     /**
      * Formats only the reason for a failure, which is enough for operations that change no data. The server's English
      * message is used if there is no translation for the reason.
      */
-    public String reason(SalesException e) {
+    public String formatReason(SalesException e) {
         Object[] arguments = e.arguments().toArray();
         String known = "problem." + e.reason();
         if (!e.reason().isEmpty() && arguments.length > 0 && bundle.containsKey(known)) {
             arguments[arguments.length - 1] = bundle.getString(known);
         }
-        return text("error." + e.kind().name(), arguments);
+        return formatMessage("error." + e.kind().name(), arguments);
     }
 
     /** Returns what is wrong with a line of a file, translated if a translation exists. */
     public String formatBadLine(BadLine bad) {
         boolean translated = !bad.value().isEmpty() && bundle.containsKey("problem." + bad.reason());
         String words = translateProblem(bad.reason(), bad.detail());
-        return text("import.line", bad.line(), translated ? "'" + bad.value() + "': " + words : words);
+        return formatMessage("import.line", bad.line(), translated ? "'" + bad.value() + "': " + words : words);
     }
 
     /**
@@ -84,13 +84,13 @@ public final class Texts {
         if (!bundle.containsKey(known)) {
             return english;
         }
-        return arguments.length == 0 ? bundle.getString(known) : text(known, arguments);
+        return arguments.length == 0 ? bundle.getString(known) : formatMessage(known, arguments);
     }
 
     /** Returns the message for a kind of election event, or the kind itself if it has no message. */
     public String formatElectionEvent(String kind, Object... arguments) {
         String key = "watch." + kind;
-        return bundle.containsKey(key) ? text(key, arguments) : kind;
+        return bundle.containsKey(key) ? formatMessage(key, arguments) : kind;
     }
 
     /** Formats an amount such as {@code 1670.00}; any other text is returned unchanged. */

@@ -78,7 +78,9 @@ public final class SaleIdGenerator {
             addDetails(line.cells());
             regularLines++;
         } else {
-            line.text().lines().forEach(text -> addIrregular((text.strip() + "\0").getBytes(StandardCharsets.UTF_8)));
+            line.text()
+                    .lines()
+                    .forEach(text -> addIrregularLine((text.strip() + "\0").getBytes(StandardCharsets.UTF_8)));
             isIrregular.set(regularLines + irregularLines++);
         }
     }
@@ -92,7 +94,7 @@ public final class SaleIdGenerator {
     }
 
     /** Returns the position of the first sale without an id of its own, or null if there is none. */
-    public String firstPosition() {
+    public String firstPositionWithoutId() {
         return firstPosition;
     }
 
@@ -117,21 +119,21 @@ public final class SaleIdGenerator {
     public void addTitle(String text) {
         content.setLength(0);
         appendDetail(content.append("title"), 0, text);
-        updateDetails();
+        updateDetailsDigest();
     }
 
     private void addDetails(List<String> cells) {
         content.setLength(0);
         for (int i = 0; i < cells.size(); i++) {
-            if (!columns.isPartOfId(i)) {
+            if (!columns.affectsGeneratedId(i)) {
                 int start = content.length();
                 appendDetail(content.append(i), start, cells.get(i));
             }
         }
-        updateDetails();
+        updateDetailsDigest();
     }
 
-    private void updateDetails() {
+    private void updateDetailsDigest() {
         hasDetails |= content.length() > 0;
         details.update(content.toString().getBytes(StandardCharsets.UTF_8));
     }
@@ -162,7 +164,7 @@ public final class SaleIdGenerator {
         }
     }
 
-    private void addIrregular(byte[] text) {
+    private void addIrregularLine(byte[] text) {
         overflowed |= irregular.size() > MAX_IRREGULAR_BYTES;
         if (overflowed) {
             overflowDigest.update(text);

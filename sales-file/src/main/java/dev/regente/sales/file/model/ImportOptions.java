@@ -38,7 +38,7 @@ public record ImportOptions(
     }
 
     /** Returns a copy whose answers are replaced by {@code given}. */
-    public ImportOptions with(Answers given) {
+    public ImportOptions withAnswers(Answers given) {
         return new ImportOptions(sheet, encoding, order, store, seller, zone, renamed, given);
     }
 
@@ -47,7 +47,7 @@ public record ImportOptions(
     }
 
     /** Returns a copy that ignores the column with the given heading. */
-    public ImportOptions ignoring(String heading) {
+    public ImportOptions withIgnoredColumn(String heading) {
         Map<String, String> names = new HashMap<>(renamed);
         names.put(heading, "");
         return new ImportOptions(sheet, encoding, order, store, seller, zone, names, answers);

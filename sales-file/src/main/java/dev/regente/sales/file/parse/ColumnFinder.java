@@ -25,17 +25,18 @@ public final class ColumnFinder {
     public static List<Integer> findOrderNumberColumns(Columns columns) {
         List<Integer> named = new ArrayList<>(columns.indexes(Field.ORDER));
         columns.unknownColumns().stream()
-                .filter(index -> ORDER.matcher(columns.name(index)).matches())
+                .filter(index -> ORDER.matcher(columns.normalizedHeading(index)).matches())
                 .forEach(named::add);
         return named;
     }
 
     /** Returns the column that may contain payment dates, or -1 if there is none. */
     public static int findPaymentDateColumn(Columns columns) {
-        return IntStream.range(0, columns.names().size())
+        return IntStream.range(0, columns.normalizedHeadings().size())
                 .filter(index -> columns.unknownColumns().contains(index)
-                        || columns.field(index).isPresent())
-                .filter(index -> PAYMENT_DATE.matcher(columns.name(index)).matches())
+                        || columns.fieldAt(index).isPresent())
+                .filter(index ->
+                        PAYMENT_DATE.matcher(columns.normalizedHeading(index)).matches())
                 .findFirst()
                 .orElse(columns.has(Field.PAID) ? columns.firstIndex(Field.PAID) : -1);
     }

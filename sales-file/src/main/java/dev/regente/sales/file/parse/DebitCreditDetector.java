@@ -43,7 +43,7 @@ final class DebitCreditDetector {
     /** Adds the cells of one line. A column cannot be an indicator column once it has more than two distinct values. */
     void add(List<String> cells) {
         texts.entrySet().removeIf(column -> {
-            String text = Columns.cell(cells, column.getKey());
+            String text = Columns.cellAt(cells, column.getKey());
             return !text.isEmpty()
                     && column.getValue().add(plain.apply(text))
                     && column.getValue().size() > 2;

@@ -138,7 +138,7 @@ public final class EntryClassifier {
 
     EntryClassifier(Columns columns) {
         this.columns = columns;
-        cards = columns.hasCards();
+        cards = columns.hasCardColumns();
     }
 
     /** Returns whether an entry type or a status is a known word for a return, an exchange or a cancellation. */
@@ -147,7 +147,7 @@ public final class EntryClassifier {
     }
 
     /** Returns whether an entry type is known to be neither a sale nor a return. */
-    static boolean isOtherEntry(String text) {
+    static boolean isNonSaleEntry(String text) {
         return Kind.of(text) == Kind.OTHER_ENTRY;
     }
 
@@ -162,7 +162,7 @@ public final class EntryClassifier {
     }
 
     private Kind entryKind(List<String> cells) {
-        return kinds.apply(columns.text(Field.KIND, cells));
+        return kinds.apply(columns.cellText(Field.KIND, cells));
     }
 
     /**
@@ -172,26 +172,26 @@ public final class EntryClassifier {
      */
     BigDecimal computeSignedAmount(BigDecimal amount, List<String> cells, FileFormat format, Meaning meaning)
             throws InvalidLine {
-        checkStatus(cells);
+        rejectCancelledOrUnpaid(cells);
         BigDecimal remaining = subtractRefund(amount, cells, format);
         if (remaining.compareTo(amount) == 0) {
-            checkVoided(cells);
+            rejectIfVoided(cells);
         }
         int sign = meaning == Meaning.RETURN ? -1 : determineSign(cells, format);
         if (remaining.signum() > 0 && sign >= 0) {
             boolean isRefunded = remaining.compareTo(amount) != 0; // a refund explains texts that mention one
-            checkOtherTexts(cells, sign > 0 || meaning == Meaning.SALE || isRefunded, isRefunded, format);
+            rejectIfTextSuggestsNonSale(cells, sign > 0 || meaning == Meaning.SALE || isRefunded, isRefunded, format);
         }
         return sign < 0 && remaining.signum() > 0 ? remaining.negate() : remaining;
     }
 
-    private void checkStatus(List<String> cells) throws InvalidLine {
-        String text = columns.text(Field.STATUS, cells);
+    private void rejectCancelledOrUnpaid(List<String> cells) throws InvalidLine {
+        String text = columns.cellText(Field.STATUS, cells);
         Status status = statuses.apply(text);
         if (entryKind(cells) == Kind.CANCELLED || (status.reversed() && !status.partly())) {
             throw voidedError();
         }
-        if (status.reversed() && columns.text(Field.REFUNDED, cells).isEmpty()) {
+        if (status.reversed() && columns.cellText(Field.REFUNDED, cells).isEmpty()) {
             throw partlyRefundedError(text);
         }
         if (columns.has(Field.PAID) && normalizeValues(Field.PAID, cells).anyMatch(this::isUnpaid)) {
@@ -199,8 +199,8 @@ public final class EntryClassifier {
         }
     }
 
-    private void checkVoided(List<String> cells) throws InvalidLine {
-        String written = columns.text(Field.VOIDED, cells);
+    private void rejectIfVoided(List<String> cells) throws InvalidLine {
+        String written = columns.cellText(Field.VOIDED, cells);
         if (NO.contains(written)) {
             return;
         }
@@ -219,7 +219,7 @@ public final class EntryClassifier {
 
     /** Returns the normalized values of a field in one line. There are several if the field has several columns. */
     private Stream<String> normalizeValues(Field field, List<String> cells) {
-        String written = columns.text(field, cells);
+        String written = columns.cellText(field, cells);
         return written.isEmpty()
                 ? Stream.empty()
                 : Stream.of(TextNormalizer.normalize(written).split(" / "));
@@ -249,7 +249,7 @@ public final class EntryClassifier {
     }
 
     private BigDecimal subtractRefund(BigDecimal amount, List<String> cells, FileFormat format) throws InvalidLine {
-        String written = columns.text(Field.REFUNDED, cells);
+        String written = columns.cellText(Field.REFUNDED, cells);
         if (isNoOrZero(written) || amount.signum() < 0) {
             return amount;
         }
@@ -282,19 +282,19 @@ public final class EntryClassifier {
         Kind kind = entryKind(cells);
         boolean payments = cards || format.typesArePayments();
         if (kind == Kind.DOUBTFUL || (kind == Kind.DEBIT && !payments)) {
-            throw unclearKindError(columns.text(Field.KIND, cells));
+            throw unclearKindError(columns.cellText(Field.KIND, cells));
         }
         if (kind == Kind.OTHER_ENTRY) {
-            throw new InvalidLine("no-sale", "{} is neither a sale nor a return", columns.text(Field.KIND, cells));
+            throw new InvalidLine("no-sale", "{} is neither a sale nor a return", columns.cellText(Field.KIND, cells));
         }
-        String side = DebitCreditDetector.normalize(columns.text(Field.SIDE, cells));
+        String side = DebitCreditDetector.normalize(columns.cellText(Field.SIDE, cells));
         if (side.isEmpty() || payments) {
             return kind == Kind.RETURN ? -1 : kind == Kind.SALE ? 1 : 0;
         }
         boolean debit = DEBIT.matcher(side).matches();
         boolean contradicts = kind == (debit ? Kind.SALE : Kind.RETURN);
         if (contradicts || !(debit || CREDIT.matcher(side).matches())) {
-            throw unclearKindError(columns.text(Field.SIDE, cells));
+            throw unclearKindError(columns.cellText(Field.SIDE, cells));
         }
         return debit ? -1 : 1;
     }
@@ -303,22 +303,22 @@ public final class EntryClassifier {
      * Rejects a line with a positive amount if its product, its note or an unrecognized column suggests that it is not
      * a sale.
      */
-    private void checkOtherTexts(List<String> cells, boolean isSale, boolean isRefunded, FileFormat format)
+    private void rejectIfTextSuggestsNonSale(List<String> cells, boolean isSale, boolean isRefunded, FileFormat format)
             throws InvalidLine {
         for (Map.Entry<Integer, String> out : format.debitMarkers().entrySet()) {
-            String text = Columns.cell(cells, out.getKey());
+            String text = Columns.cellAt(cells, out.getKey());
             if (DebitCreditDetector.normalize(text).equals(out.getValue())) {
                 throw unclearKindError(text);
             }
         }
         for (Field field : List.of(Field.PRODUCT, Field.NOTE)) {
-            String text = columns.text(field, cells);
+            String text = columns.cellText(field, cells);
             if (!isSale && returnTexts.apply(text)) {
                 throw unclearKindError(text);
             }
         }
         for (int index : columns.unknownColumns()) {
-            String text = Columns.cell(cells, index);
+            String text = Columns.cellAt(cells, index);
             if (columns.hasInstalmentAmounts() && LATER_INSTALMENT.matcher(text).matches()) {
                 throw new InvalidLine(
                         "instalment",

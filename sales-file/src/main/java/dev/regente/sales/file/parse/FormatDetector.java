@@ -39,8 +39,8 @@ public final class FormatDetector {
 
     public FormatDetector(TableFile file) {
         debitMarkers = new DebitCreditDetector(file.columns());
-        cards = file.columns().hasCards();
-        semicolons = file.hasSemicolons();
+        cards = file.columns().hasCardColumns();
+        semicolons = file.isSemicolonSeparated();
         workbook = file.isWorkbook();
     }
 

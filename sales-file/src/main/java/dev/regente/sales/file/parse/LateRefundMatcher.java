@@ -46,7 +46,7 @@ public final class LateRefundMatcher {
     long parseRefundCents(List<String> cells) {
         return columns.hasNetAmounts()
                 ? 0
-                : Math.abs(Money.toCents(Money.parse(columns.text(Field.REFUNDED, cells), decimals)
+                : Math.abs(Money.toCents(Money.parse(columns.cellText(Field.REFUNDED, cells), decimals)
                         .orElse(BigDecimal.ZERO)));
     }
 

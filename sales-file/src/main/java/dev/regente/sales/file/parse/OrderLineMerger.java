@@ -114,13 +114,13 @@ public final class OrderLineMerger {
         this.columns = columns;
         this.format = format;
         this.parser = parser;
-        firstLines = answers.oncePer().isPresent() ? new HashedTextMap() : null;
+        firstLines = answers.orderNumberColumn().isPresent() ? new HashedTextMap() : null;
         laterRefunds = new LateRefundMatcher(columns, format.decimals());
         paymentDateColumn = ColumnFinder.findPaymentDateColumn(columns);
         boolean isOpen = !answers.hasOrderAnswer() && columns.has(Field.ORDER);
         mergesRepeats = isOpen && columns.hasOrderTotals();
         suspectsRepeats = isOpen && !mergesRepeats && columns.mayHaveOrderTotals();
-        column = answers.oncePer()
+        column = answers.orderNumberColumn()
                 .map(label -> ColumnLabels.find(columns.header(), label))
                 .orElseGet(() -> !columns.hasTotals()
                         ? -1
@@ -128,7 +128,8 @@ public final class OrderLineMerger {
                                 .findFirst()
                                 .orElse(
                                         columns.unknownColumns().contains(0)
-                                                        && columns.name(0).equals("name")
+                                                        && columns.normalizedHeading(0)
+                                                                .equals("name")
                                                 ? 0
                                                 : -1));
     }
@@ -139,14 +140,14 @@ public final class OrderLineMerger {
      */
     public Item add(Table.Line line, LocalDate dateAbove) {
         parser.setLine(line);
-        String number = column < 0 ? "" : Columns.cell(line.cells(), column);
+        String number = column < 0 ? "" : Columns.cellAt(line.cells(), column);
         if (number.isEmpty()) {
             firstLineOfOrder = null;
             return null;
         }
         boolean hasNumberAbove =
-                firstLineOfOrder != null && number.equals(Columns.cell(firstLineOfOrder.cells(), column));
-        boolean lacksAmount = parser.text(Field.AMOUNT).isEmpty();
+                firstLineOfOrder != null && number.equals(Columns.cellAt(firstLineOfOrder.cells(), column));
+        boolean lacksAmount = parser.fieldText(Field.AMOUNT).isEmpty();
         Table.Line whole = hasNumberAbove ? inheritCells(line) : line;
         parser.setLine(whole);
         Item item = add(whole, number, parser.buildGroupKey(format, dateAbove), lacksAmount);
@@ -158,12 +159,12 @@ public final class OrderLineMerger {
         List<String> cells = new ArrayList<>(line.cells());
         List<Integer> shared = new ArrayList<>(columns.tillColumns());
         Stream.of(Field.STORE, Field.DATE, Field.AMOUNT)
-                .filter(field -> columns.text(field, cells).isEmpty() && !(field == Field.AMOUNT && hasItemAmounts))
+                .filter(field -> columns.cellText(field, cells).isEmpty() && !(field == Field.AMOUNT && hasItemAmounts))
                 .forEach(field -> shared.addAll(columns.indexes(field)));
         shared.add(paymentDateColumn);
         shared.removeIf(
                 index -> index < 0 || index >= cells.size() || !cells.get(index).isEmpty());
-        shared.forEach(index -> cells.set(index, Columns.cell(firstLineOfOrder.cells(), index)));
+        shared.forEach(index -> cells.set(index, Columns.cellAt(firstLineOfOrder.cells(), index)));
         return new Table.Line(line.number(), cells, line.text(), line.fault());
     }
 
@@ -218,7 +219,7 @@ public final class OrderLineMerger {
      */
     private long encodeLine(Table.Line line) {
         boolean hasStatus = !columns.has(Field.STATUS)
-                || !columns.text(Field.STATUS, line.cells()).isEmpty();
+                || !columns.cellText(Field.STATUS, line.cells()).isEmpty();
         return 2L * line.number() + (hasStatus ? 1 : 0);
     }
 
@@ -252,7 +253,7 @@ public final class OrderLineMerger {
     private boolean isPriceOfItem(Table.Line line, long refund) {
         return columns.unknownColumns().stream()
                 .filter(columns::isPrice)
-                .flatMap(index -> Money.parse(Columns.cell(line.cells(), index), format.decimals()).stream())
+                .flatMap(index -> Money.parse(Columns.cellAt(line.cells(), index), format.decimals()).stream())
                 .anyMatch(price -> Money.toCents(price) == refund);
     }
 

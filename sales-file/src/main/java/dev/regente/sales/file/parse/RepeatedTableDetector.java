@@ -135,14 +135,14 @@ public final class RepeatedTableDetector {
         if (all.sales == 0) {
             firstTitles.add(plain);
         } else {
-            current.other |= !firstTitles.contains(plain) && isOtherTable(title);
+            current.other |= !firstTitles.contains(plain) && isOtherTableTitle(title);
         }
     }
 
     /**
      * Returns whether {@code title} is the title of a table that sums up the sales above it, or lists something else.
      */
-    static boolean isOtherTable(String title) {
+    static boolean isOtherTableTitle(String title) {
         return OTHER_TABLE.matcher(TextNormalizer.normalize(title)).matches();
     }
 

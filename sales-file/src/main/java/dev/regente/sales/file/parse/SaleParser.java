@@ -74,7 +74,7 @@ public final class SaleParser {
 
     private final EntryClassifier kinds;
     private Table.Line line;
-    private final ValueAnswers meanings;
+    private final CellValueRules meanings;
 
     /**
      * The currency that all sales must have. If the user turned off all questions with {@code --guess}, it is empty
@@ -89,8 +89,8 @@ public final class SaleParser {
         this.options = options;
         latestDate = LocalDate.now(options.zone()).plusDays(1);
         kinds = new EntryClassifier(columns);
-        meanings = new ValueAnswers(columns, options.answers());
-        currency = options.answers().isGuessing() ? "" : options.answers().currency();
+        meanings = new CellValueRules(columns, options.answers());
+        currency = options.answers().skipsQuestions() ? "" : options.answers().currency();
         boolean utc = columns.hasTimesInUtc();
         days = new Cache<>(text -> ParsedDate.parseCell(
                 utc ? ParsedDate.appendUtcIfUnzoned(text) : text, file.uses1904Dates(), options.zone()));
@@ -104,16 +104,16 @@ public final class SaleParser {
     }
 
     /** Returns the text of a field, without the apostrophes that an export puts before formulas. */
-    public String text(Field field) {
-        String text = columns.text(field, line.cells());
-        return text.indexOf('\'') < 0 ? text : CsvLine.unescape(text, file.hasSemicolons());
+    public String fieldText(Field field) {
+        String text = columns.cellText(field, line.cells());
+        return text.indexOf('\'') < 0 ? text : CsvLine.unescape(text, file.isSemicolonSeparated());
     }
 
     public EntryClassifier entryClassifier() {
         return kinds;
     }
 
-    public ValueAnswers valueAnswers() {
+    public CellValueRules valueAnswers() {
         return meanings;
     }
 
@@ -136,14 +136,14 @@ public final class SaleParser {
         }
         String store = parseStore();
         BigDecimal amount = remaining == null ? parseLineAmount(format) : resolveOrderAmount(remaining, format);
-        String given = text(Field.ID);
+        String given = fieldText(Field.ID);
         if (!given.isEmpty() && !SaleIdGenerator.VALID_ID.matcher(given).matches()) {
             throw new InvalidLine(
                     "bad-id",
                     "{} is not a valid id: use up to 64 letters, digits, dots, hyphens or underscores",
                     given);
         }
-        String original = text(Field.ORIGINAL);
+        String original = fieldText(Field.ORIGINAL);
         if (original.length() > ID_LIMIT) {
             throw new InvalidLine(
                     "bad-id",
@@ -185,7 +185,7 @@ public final class SaleParser {
         }
         List<String> cells = line.cells();
         int width = columns.header().size();
-        if (isShifted(format)) {
+        if (isAmountShifted(format)) {
             throw new InvalidLine(
                     "line-fields", "a separator inside a text seems to have moved the amount: put the text in quotes");
         }
@@ -202,7 +202,7 @@ public final class SaleParser {
     }
 
     /** Returns whether a separator inside a text seems to have moved the amount to the next column. */
-    private boolean isShifted(FileFormat format) {
+    private boolean isAmountShifted(FileFormat format) {
         String after = columns.textAfter(Field.AMOUNT, line.cells());
         if (file.isWorkbook()
                 || !TextNormalizer.hasDigit(after, '0')
@@ -216,14 +216,14 @@ public final class SaleParser {
         long signs = Stream.of(
                         next.filter(FREE_TEXT_FIELDS::contains).isPresent(),
                         line.cells().size() > fields,
-                        !CENTS.matcher(text(Field.AMOUNT)).matches())
+                        !CENTS.matcher(fieldText(Field.AMOUNT)).matches())
                 .filter(sign -> sign)
                 .count();
         return signs > 1 || next.filter(NON_NUMERIC_FIELDS::contains).isPresent();
     }
 
     private String parseStore() throws InvalidLine {
-        String written = text(Field.STORE);
+        String written = fieldText(Field.STORE);
         if (written.isEmpty() && options.store() != null) {
             written = options.store();
         }
@@ -244,11 +244,11 @@ public final class SaleParser {
 
     /** Returns a key made of the line's store, till and date. Order numbers are unique only within such a group. */
     public String buildGroupKey(FileFormat format, LocalDate dateAbove) {
-        String day = text(Field.DATE);
+        String day = fieldText(Field.DATE);
         List<String> till = columns.tillColumns().stream()
-                .map(index -> Columns.cell(line.cells(), index))
+                .map(index -> Columns.cellAt(line.cells(), index))
                 .toList();
-        return text(Field.STORE)
+        return fieldText(Field.STORE)
                 + till
                 + '\n'
                 + (day.isEmpty()
@@ -286,7 +286,7 @@ public final class SaleParser {
         if (meaning == Meaning.SKIP) {
             throw skippedError();
         }
-        String written = text(Field.AMOUNT);
+        String written = fieldText(Field.AMOUNT);
         Optional<BigDecimal> read = columns.parseAmount(line.cells(), format.decimals());
         BigDecimal amount = read.orElse(BigDecimal.ZERO);
         if (read.isPresent() && amount.signum() == 0) {
@@ -294,7 +294,7 @@ public final class SaleParser {
             // probably a typing error.
             boolean isItem =
                     line.cells().stream().filter(cell -> !cell.isEmpty()).count() > 2
-                            || !text(Field.PRODUCT).isEmpty();
+                            || !fieldText(Field.PRODUCT).isEmpty();
             throw new InvalidLine(
                     isItem ? EntryClassifier.ZERO_AMOUNT : "bad-amount",
                     "{} is not a valid amount: a sale cannot be zero",
@@ -313,10 +313,10 @@ public final class SaleParser {
                             written)
                     : new InvalidLine("bad-amount", "{} is not an amount like 199.90", written);
         }
-        String other = currencies.apply(text(Field.CURRENCY));
+        String other = currencies.apply(fieldText(Field.CURRENCY));
         currency = currency.isEmpty() ? other : currency;
         if (!other.isEmpty() && !other.equals(currency)) {
-            throw new InvalidLine("other-currency", "{} is not the currency of the shop", text(Field.CURRENCY));
+            throw new InvalidLine("other-currency", "{} is not the currency of the shop", fieldText(Field.CURRENCY));
         }
         return kinds.computeSignedAmount(
                 amount, meaning == null ? line.cells() : meanings.withoutAnsweredValues(line.cells()), format, meaning);
@@ -330,7 +330,7 @@ public final class SaleParser {
     }
 
     private String parseSaleDate(FileFormat format, LocalDate dateAbove) throws InvalidLine {
-        String written = text(Field.DATE);
+        String written = fieldText(Field.DATE);
         if (written.isEmpty()) {
             if (dateAbove == null && format.hasDates()) {
                 throw new InvalidLine("no-date", "this line has no date, though other lines have one");
@@ -347,7 +347,7 @@ public final class SaleParser {
     }
 
     private String parseSeller() throws InvalidLine {
-        String written = expandExponent(TextNormalizer.truncate(text(Field.SELLER)));
+        String written = expandExponent(TextNormalizer.truncate(fieldText(Field.SELLER)));
         if (written.isEmpty() && options.seller() != null) {
             written = options.seller();
         }
@@ -359,7 +359,7 @@ public final class SaleParser {
         }
         Optional<String> found = sellers.apply(written);
         String name = found.isPresent() ? written : SafeText.of(written);
-        if (isDamaged(written)) {
+        if (hasSpreadsheetDamage(written)) {
             throw new InvalidLine(
                     "damaged-seller",
                     "a spreadsheet turned the seller's CPF into the rounded number " + name
@@ -397,7 +397,7 @@ public final class SaleParser {
     }
 
     private String readAsSingleLine(Field field) {
-        String text = text(field);
+        String text = fieldText(field);
         return hasControlCharacter(text)
                 ? SPACES.matcher(text)
                         .replaceAll(
@@ -431,11 +431,11 @@ public final class SaleParser {
      * Returns whether the product or note contains a code, such as a barcode, that a spreadsheet converted to a number
      * in scientific notation, losing its last digits.
      */
-    public static boolean isDamaged(SaleRow row) {
-        return isDamaged(row.product()) || isDamaged(row.note());
+    public static boolean hasSpreadsheetDamage(SaleRow row) {
+        return hasSpreadsheetDamage(row.product()) || hasSpreadsheetDamage(row.note());
     }
 
-    private static boolean isDamaged(String text) {
+    private static boolean hasSpreadsheetDamage(String text) {
         return text != null && text.indexOf('+') > 0 && text.matches(DAMAGED_CODE);
     }
 }

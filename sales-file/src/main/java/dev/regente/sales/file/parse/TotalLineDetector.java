@@ -60,7 +60,7 @@ public final class TotalLineDetector {
         sum = sum.add(amount);
         sinceTotal = sinceTotal.add(amount);
         sales++;
-        int others = columns.text(Field.DATE, line.cells()).isEmpty() ? 1 : 2;
+        int others = columns.cellText(Field.DATE, line.cells()).isEmpty() ? 1 : 2;
         hasMoreCells = hasMoreCells
                 || line.cells().stream().filter(cell -> !cell.isEmpty()).count() > others;
     }
@@ -75,7 +75,7 @@ public final class TotalLineDetector {
         }
         BigDecimal amount = columns.parseAmount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO);
         boolean matchesSum = amount.signum() != 0 && (amount.compareTo(sum) == 0 || amount.compareTo(sinceTotal) == 0);
-        if (!matchesSum && stores.apply(columns.text(Field.STORE, line.cells()))) {
+        if (!matchesSum && stores.apply(columns.cellText(Field.STORE, line.cells()))) {
             return Kind.SALE;
         }
         List<String> filled = new ArrayList<>(line.cells());
@@ -93,9 +93,9 @@ public final class TotalLineDetector {
         // A line with a single text cell is a sentence, unless the text is the beginning of a store's name. In that
         // case the line may be a truncated sale.
         if (filled.size() == 1
-                && (filled.get(0).indexOf(' ') > 0 || RepeatedTableDetector.isOtherTable(filled.get(0)))
+                && (filled.get(0).indexOf(' ') > 0 || RepeatedTableDetector.isOtherTableTitle(filled.get(0)))
                 && !catalog.isStorePrefix(filled.get(0))
-                && columns.text(Field.AMOUNT, line.cells()).isEmpty()) {
+                && columns.cellText(Field.AMOUNT, line.cells()).isEmpty()) {
             visitor.onNote("left-out", line.number(), SafeText.of(filled.get(0)));
             return Kind.SENTENCE;
         }
@@ -108,23 +108,23 @@ public final class TotalLineDetector {
      * @param matchesSum whether the amount is the sum of several sales
      */
     private boolean isTotal(List<String> cells, List<String> filled, boolean matchesSum) {
-        if (matchesSum && filled.stream().anyMatch(cell -> isLabel(cell, false))) {
+        if (matchesSum && filled.stream().anyMatch(cell -> isTotalLabel(cell, false))) {
             return true;
         }
-        String store = columns.text(Field.STORE, cells);
-        if (!store.isEmpty() && (stores.apply(store) || !isLabel(store, true))) {
+        String store = columns.cellText(Field.STORE, cells);
+        if (!store.isEmpty() && (stores.apply(store) || !isTotalLabel(store, true))) {
             return false;
         }
-        List<String> sale = Stream.of(store, columns.text(Field.DATE, cells), columns.text(Field.SELLER, cells))
+        List<String> sale = Stream.of(store, columns.cellText(Field.DATE, cells), columns.cellText(Field.SELLER, cells))
                 .filter(cell -> !cell.isEmpty())
                 .toList();
         // A product may have a name such as "Total Flex", so a text that merely starts with "total" needs more
         // evidence.
         boolean mayBeLonger = !sale.isEmpty() || matchesSum;
-        return (sale.isEmpty() ? filled : sale).stream().anyMatch(cell -> isLabel(cell, mayBeLonger));
+        return (sale.isEmpty() ? filled : sale).stream().anyMatch(cell -> isTotalLabel(cell, mayBeLonger));
     }
 
-    private static boolean isLabel(String cell, boolean mayBeLonger) {
+    private static boolean isTotalLabel(String cell, boolean mayBeLonger) {
         String start = TextNormalizer.truncate(cell);
         return TOTAL_ONLY.matcher(start).matches()
                 || (mayBeLonger && TOTAL.matcher(start).matches());

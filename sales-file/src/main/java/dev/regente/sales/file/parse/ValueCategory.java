@@ -72,7 +72,7 @@ public enum ValueCategory {
         if (EntryClassifier.isReversal(text)) {
             return REVERSAL;
         }
-        if (EntryClassifier.isOtherEntry(text)) {
+        if (EntryClassifier.isNonSaleEntry(text)) {
             return OTHER_ENTRY;
         }
         if (EntryClassifier.isPending(text)) {

@@ -3,9 +3,9 @@ package dev.regente.sales.file.question;
 import dev.regente.sales.file.model.ColumnBreakdown;
 import dev.regente.sales.file.model.ImportOptions;
 import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.parse.CellValueRules;
 import dev.regente.sales.file.parse.InvalidLine;
 import dev.regente.sales.file.parse.OrderLineMerger;
-import dev.regente.sales.file.parse.ValueAnswers;
 import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Field;
@@ -68,7 +68,7 @@ public final class AmbiguityDetector {
     private int sales;
     private long cents;
 
-    public AmbiguityDetector(Columns columns, ImportOptions options, ValueAnswers meanings, Money.Decimals decimals) {
+    public AmbiguityDetector(Columns columns, ImportOptions options, CellValueRules meanings, Money.Decimals decimals) {
         this.columns = columns;
         answers = options.answers();
         store = options.store();
@@ -111,14 +111,14 @@ public final class AmbiguityDetector {
     }
 
     /** Adds a line that is not imported, with the reason. */
-    public void addExcluded(Table.Line line, String groupKey, boolean beginsOrder, InvalidLine reason) {
+    public void addExcludedLine(Table.Line line, String groupKey, boolean beginsOrder, InvalidLine reason) {
         Entry entry = new Entry(
                 line.cells(), parseWrittenCents(line.cells()), null, 0, groupKey, beginsOrder ? line.number() : 0);
         values.add(entry, reason, false);
         if (OrderLineMerger.REFUND_REASONS.contains(reason.reason())) {
             orders.add(entry, true);
         }
-        String name = Answers.toDisplayText(columns.text(Field.STORE, line.cells()));
+        String name = Answers.toDisplayText(columns.cellText(Field.STORE, line.cells()));
         if (reason.reason().equals("unknown-store") || reason.reason().equals("ambiguous-store")) {
             addUnknownStore(name, Money.fromCents(entry.written()));
         }
@@ -184,7 +184,7 @@ public final class AmbiguityDetector {
                     .ifPresent(found::add);
         }
         if (!answers.hasOrderAnswer()) {
-            orders.findQuestion(amounts.hasOtherColumns(), preview).ifPresent(found::add);
+            orders.findQuestion(amounts.hasOtherMoneyColumns(), preview).ifPresent(found::add);
         }
         findStoreQuestion(preview).ifPresent(found::add);
         return found;

@@ -104,7 +104,9 @@ public final class AmountColumnDetector {
         for (int index : unknown) {
             if (!columns.isQuantity(index)
                     && (columns.hasNetAmounts()
-                            || !NOT_AN_AMOUNT.matcher(columns.name(index)).find())) {
+                            || !NOT_AN_AMOUNT
+                                    .matcher(columns.normalizedHeading(index))
+                                    .find())) {
                 others.add(new ColumnSums(index));
             }
         }
@@ -114,7 +116,7 @@ public final class AmountColumnDetector {
         chosen.add(entry.written(), entry);
         unitPrices.add(entry);
         for (ColumnSums column : others) {
-            String text = Columns.cell(entry.cells(), column.index);
+            String text = Columns.cellAt(entry.cells(), column.index);
             if (text.isEmpty() || text.equals("-") || column.texts > Math.max(MAX_TEXTS, column.lines)) {
                 continue;
             }
@@ -129,14 +131,14 @@ public final class AmountColumnDetector {
     }
 
     private boolean headingMatches(Pattern heading, ColumnSums column) {
-        return heading.matcher(columns.name(column.index)).find();
+        return heading.matcher(columns.normalizedHeading(column.index)).find();
     }
 
     private List<ColumnSums> findMoneyColumns() {
         return others.stream()
                 .filter(column -> column.lines > column.texts)
                 .filter(column -> column.hasCents
-                        || isMoneyHeading(columns.name(column.index))
+                        || isMoneyHeading(columns.normalizedHeading(column.index))
                         || headingMatches(FEE, column)
                         || isDiscount(column))
                 .toList();
@@ -149,10 +151,10 @@ public final class AmountColumnDetector {
     private boolean isDiscount(ColumnSums column) {
         return headingMatches(DISCOUNT, column)
                 && !headingMatches(FINAL, column)
-                && (column.hasCents || !columns.name(column.index).equals("cupom"));
+                && (column.hasCents || !columns.normalizedHeading(column.index).equals("cupom"));
     }
 
-    boolean hasOtherColumns() {
+    boolean hasOtherMoneyColumns() {
         return !findMoneyColumns().isEmpty();
     }
 
@@ -181,7 +183,9 @@ public final class AmountColumnDetector {
         return indexes.distinct()
                 .limit(MAX_SHOWN)
                 .sorted()
-                .flatMap(index -> listCandidates(columns.names(), ColumnLabels.all(columns.header()), index).stream())
+                .flatMap(index ->
+                        listCandidates(columns.normalizedHeadings(), ColumnLabels.createLabels(columns.header()), index)
+                                .stream())
                 .toList();
     }
 
@@ -189,7 +193,8 @@ public final class AmountColumnDetector {
     private Stream<Integer> findColumnsWithAmountHeading() {
         return Stream.concat(
                 Stream.of(chosen.index),
-                columns.unknownColumns().stream().filter(index -> Field.AMOUNT.hasName(columns.name(index))));
+                columns.unknownColumns().stream()
+                        .filter(index -> Field.AMOUNT.hasName(columns.normalizedHeading(index))));
     }
 
     /** Returns the columns that may hold the sale amount. If there are too many, only the most likely ones are kept. */
@@ -235,7 +240,7 @@ public final class AmountColumnDetector {
                 .mapToLong(column -> column.absolute)
                 .sum();
         return findMoneyColumns().stream()
-                .filter(column -> isAlternative(column, discounts))
+                .filter(column -> mayBeSaleAmount(column, discounts))
                 .toList();
     }
 
@@ -243,7 +248,7 @@ public final class AmountColumnDetector {
     Optional<ImportQuestion> findQuestion(OptionPreview preview) throws IOException {
         boolean isNet =
                 columns.hasNetAmounts() && findMoneyColumns().stream().anyMatch(column -> headingMatches(FEE, column));
-        boolean isAmbiguous = !columns.isAnswered(Field.AMOUNT)
+        boolean isAmbiguous = !columns.isAssignedByUser(Field.AMOUNT)
                 && (isNet
                         || unitPrices.hasUnitPrices()
                         || !findAlternativeColumns().isEmpty());
@@ -267,14 +272,14 @@ public final class AmountColumnDetector {
                         || (column.lines > column.texts && headingMatches(Headings.OTHER_SUM, column)))
                 .filter(column -> column.lines != chosen.lines || column.larger + column.smaller > 0)
                 .sorted(Comparator.comparing(
-                        column -> !columns.name(column.index).contains("total")))
+                        column -> !columns.normalizedHeading(column.index).contains("total")))
                 .map(column -> new ImportQuestion.Choice(
                         columns.label(column.index), column.lines, Money.fromCents(column.signed), List.of()))
                 .toList();
     }
 
     /** Returns whether a column may be the real sale amount: the amount before fees, or the amount after discounts. */
-    private boolean isAlternative(ColumnSums column, long discounts) {
+    private boolean mayBeSaleAmount(ColumnSums column, long discounts) {
         if (column.larger > column.smaller) {
             boolean isBeforeDiscounts = discounts > 0 && column.absolute - discounts <= column.chosen;
             return !isBeforeDiscounts && (headingMatches(MONEY, column) || column.slightlyLarger * 2 > column.larger);

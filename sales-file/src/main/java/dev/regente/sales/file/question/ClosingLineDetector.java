@@ -1,6 +1,6 @@
 package dev.regente.sales.file.question;
 
-import dev.regente.sales.file.parse.ValueAnswers;
+import dev.regente.sales.file.parse.CellValueRules;
 import dev.regente.sales.file.parse.ValueCategory;
 import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.Answers.Meaning;
@@ -54,7 +54,7 @@ final class ClosingLineDetector {
     }
 
     private final Columns columns;
-    private final ValueAnswers meanings;
+    private final CellValueRules meanings;
     private final List<Integer> textColumns;
     private final Cache<Boolean> closingWords = new Cache<>(ValueCategory::mentionsClosing);
     private final Map<String, DayTotals> openDays = new LinkedHashMap<>();
@@ -62,7 +62,7 @@ final class ClosingLineDetector {
     private int daysWithSeveralSales;
     private long allSales;
 
-    ClosingLineDetector(Columns columns, List<Integer> unknown, ValueAnswers meanings) {
+    ClosingLineDetector(Columns columns, List<Integer> unknown, CellValueRules meanings) {
         this.columns = columns;
         this.meanings = meanings;
         textColumns = Stream.concat(
@@ -79,7 +79,7 @@ final class ClosingLineDetector {
         boolean isSum = cents == day.salesOfShift || cents == day.sales || cents == allSales;
         boolean isClosing = false;
         for (int column : textColumns) {
-            String text = TextNormalizer.truncate(Columns.cell(entry.cells(), column));
+            String text = TextNormalizer.truncate(Columns.cellAt(entry.cells(), column));
             boolean hasClosingWord = TextNormalizer.beginsWithLetter(text) && closingWords.apply(text);
             Label label = new Label(column, text);
             LabelStats lines = hasClosingWord ? getOrCreateStats(label) : labels.get(label);
@@ -121,7 +121,7 @@ final class ClosingLineDetector {
             return;
         }
         for (int column : textColumns) {
-            String text = TextNormalizer.truncate(Columns.cell(total.cells(), column));
+            String text = TextNormalizer.truncate(Columns.cellAt(total.cells(), column));
             LabelStats lines = text.isEmpty() || TextNormalizer.beginsWithLetter(text)
                     ? getOrCreateStats(new Label(column, text))
                     : null;
@@ -131,7 +131,7 @@ final class ClosingLineDetector {
         }
     }
 
-    private boolean isSuspect(Label label, LabelStats lines) {
+    private boolean mayMarkClosingLines(Label label, LabelStats lines) {
         boolean hasSums = closingWords.apply(label.text())
                 ? lines.runningSums + lines.daySums > 0
                 : lines.daySums > 1 && lines.daySums * 2 > daysWithSeveralSales;
@@ -151,7 +151,7 @@ final class ClosingLineDetector {
             for (Map.Entry<Label, LabelStats> each : labels.entrySet()) {
                 Label label = each.getKey();
                 LabelStats lines = each.getValue();
-                if (label.column() != column || !isSuspect(label, lines)) {
+                if (label.column() != column || !mayMarkClosingLines(label, lines)) {
                     continue;
                 }
                 String value = Answers.toDisplayText(label.text());

@@ -89,14 +89,14 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
                 // "sale" and "return" may just confirm the default. To see whether any line has the cell value that the
                 // answer names, test whether skipping such lines changes the result.
                 Answers other = answer.matches("(?s)(sale|return)=.*")
-                        ? options.answers().and(List.of("skip" + answer.substring(answer.indexOf('='))))
+                        ? options.answers().withAdded(List.of("skip" + answer.substring(answer.indexOf('='))))
                         : options.answers().without(answer);
-                if (hashResult(options.with(other)) == withAll) {
+                if (hashResult(options.withAnswers(other)) == withAll) {
                     found.add(answer);
                 }
             } catch (UnusableFile e) {
                 // The file cannot be read without this answer, so the answer has an effect. Only a timeout is rethrown.
-                content.limits().checkTime();
+                content.limits().checkDeadline();
             }
         }
         return found;
@@ -111,7 +111,7 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
      * that would import nothing are omitted.
      */
     public List<Choice> evaluate(List<Candidate> candidates) throws IOException {
-        return evaluateAll(candidates).stream()
+        return evaluateIncludingEmpty(candidates).stream()
                 .filter(choice -> choice.lines() > 0)
                 .toList();
     }
@@ -120,17 +120,17 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
      * Works like {@link #evaluate}, but keeps answers that would import nothing. Answers that make the file unreadable
      * are still omitted.
      */
-    List<Choice> evaluateAll(List<Candidate> candidates) throws IOException {
+    List<Choice> evaluateIncludingEmpty(List<Candidate> candidates) throws IOException {
         List<Choice> choices = new ArrayList<>();
         for (Candidate candidate :
                 candidates.stream().distinct().limit(MAX_PREVIEWS).toList()) {
             try {
-                ImportOptions answered = options.with(options.answers().and(List.of(candidate.answer())));
+                ImportOptions answered = options.withAnswers(options.answers().withAdded(List.of(candidate.answer())));
                 Total total = reader.read(content, answered, catalog, Total::new);
                 choices.add(candidate.toChoice(total.lines, total.sum));
             } catch (UnusableFile | IllegalArgumentException e) {
                 // The file cannot be read with this answer, so it is not offered. Only a timeout is rethrown.
-                content.limits().checkTime();
+                content.limits().checkDeadline();
             }
         }
         return choices;
@@ -141,7 +141,7 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
      * is empty if no column would yield any sales.
      */
     public List<ImportQuestion> buildAmountColumnQuestion(List<String> headings) throws IOException {
-        List<String> labels = ColumnLabels.all(headings);
+        List<String> labels = ColumnLabels.createLabels(headings);
         List<String> names = headings.stream().map(Headings::normalize).toList();
         List<Candidate> candidates = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {

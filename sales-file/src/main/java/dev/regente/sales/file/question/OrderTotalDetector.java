@@ -100,12 +100,14 @@ final class OrderTotalDetector {
                 .forEach(index -> candidates.add(new CandidateColumn(index, new LateRefundMatcher(columns, decimals))));
         unknown.stream()
                 .filter(index -> !named.contains(index)
-                        && !NOT_AN_ORDER_HEADING.matcher(columns.name(index)).find())
+                        && !NOT_AN_ORDER_HEADING
+                                .matcher(columns.normalizedHeading(index))
+                                .find())
                 .forEach(index -> candidates.add(new CandidateColumn(index, null)));
     }
 
     private boolean isAboutInstalment(int index) {
-        return INSTALMENT.matcher(columns.name(index)).find();
+        return INSTALMENT.matcher(columns.normalizedHeading(index)).find();
     }
 
     /** Returns the import options that the user could give to decide how repeated amounts are counted. */
@@ -134,7 +136,7 @@ final class OrderTotalDetector {
         }
         entries++;
         for (CandidateColumn column : candidates) {
-            String number = Columns.cell(entry.cells(), column.index);
+            String number = Columns.cellAt(entry.cells(), column.index);
             if (column.isRuledOut || !TextNormalizer.hasDigit(number, '1')) {
                 continue;
             }
@@ -165,36 +167,37 @@ final class OrderTotalDetector {
      */
     private long comparePreviousItem(CandidateColumn column, String number, AmbiguityDetector.Entry entry) {
         if (last == null
-                || !number.equals(Columns.cell(last.cells(), column.index))
+                || !number.equals(Columns.cellAt(last.cells(), column.index))
                 || !last.groupKey().equals(entry.groupKey())) {
             return 0;
         }
-        column.isRuledOut = !NUMBER.matcher(number).matches() || !isOtherItem(entry);
+        column.isRuledOut = !NUMBER.matcher(number).matches() || !differsFromPreviousItem(entry);
         return last.written();
     }
 
-    private boolean isOtherItem(AmbiguityDetector.Entry entry) {
+    private boolean differsFromPreviousItem(AmbiguityDetector.Entry entry) {
         if (instalments.stream()
-                .anyMatch(index -> !Columns.cell(entry.cells(), index).equals(Columns.cell(last.cells(), index)))) {
+                .anyMatch(index -> !Columns.cellAt(entry.cells(), index).equals(Columns.cellAt(last.cells(), index)))) {
             return true;
         }
         if (columns.has(Field.PRODUCT)) {
-            return !columns.text(Field.PRODUCT, last.cells()).equals(columns.text(Field.PRODUCT, entry.cells()));
+            return !columns.cellText(Field.PRODUCT, last.cells())
+                    .equals(columns.cellText(Field.PRODUCT, entry.cells()));
         }
         return unknown.stream().anyMatch(index -> {
-            String text = Columns.cell(entry.cells(), index);
-            return TextNormalizer.beginsWithLetter(text) && !text.equals(Columns.cell(last.cells(), index));
+            String text = Columns.cellAt(entry.cells(), index);
+            return TextNormalizer.beginsWithLetter(text) && !text.equals(Columns.cellAt(last.cells(), index));
         });
     }
 
     private String quantity(AmbiguityDetector.Entry entry) {
-        return quantityColumn < 0 ? "1" : Columns.cell(entry.cells(), quantityColumn);
+        return quantityColumn < 0 ? "1" : Columns.cellAt(entry.cells(), quantityColumn);
     }
 
     private boolean isPriceTimesQuantity(AmbiguityDetector.Entry entry) {
         BigDecimal quantity = Money.parse(quantity(entry), decimals).orElse(BigDecimal.ONE);
         return prices.stream()
-                .flatMap(index -> Money.parse(Columns.cell(entry.cells(), index), decimals).stream())
+                .flatMap(index -> Money.parse(Columns.cellAt(entry.cells(), index), decimals).stream())
                 .anyMatch(price -> Money.toCents(price.multiply(quantity)) == entry.written());
     }
 
@@ -204,7 +207,8 @@ final class OrderTotalDetector {
      * @param hasOtherMoney whether the table has monetary columns other than the amount column
      */
     Optional<ImportQuestion> findQuestion(boolean hasOtherMoney, OptionPreview preview) throws IOException {
-        if (columns.isPrice(amountColumn) && !columns.name(amountColumn).contains("total")) {
+        if (columns.isPrice(amountColumn)
+                && !columns.normalizedHeading(amountColumn).contains("total")) {
             return Optional.empty();
         }
         for (CandidateColumn column : candidates) {
@@ -215,7 +219,7 @@ final class OrderTotalDetector {
             boolean hasLaterRefunds = column.refunds != null && column.refunds.hasLateRefunds();
             if (isDetected || hasLaterRefunds || column.refused > 0) {
                 String label = columns.label(column.index);
-                List<ImportQuestion.Choice> choices = preview.evaluateAll(List.of(
+                List<ImportQuestion.Choice> choices = preview.evaluateIncludingEmpty(List.of(
                         new OptionPreview.Candidate("once", "once-per=" + label),
                         new OptionPreview.Candidate("each", Answers.EACH_LINE)));
                 boolean stops = hasLaterRefunds || (isDetected && column.repeats > column.refused);
@@ -237,6 +241,6 @@ final class OrderTotalDetector {
         return column.repeats == 1
                 && !column.hasEqualQuantities
                 && quantityColumn == amountColumn - 1
-                && columns.name(amountColumn).equals("total");
+                && columns.normalizedHeading(amountColumn).equals("total");
     }
 }

@@ -38,12 +38,13 @@ final class UnitPriceDetector {
     UnitPriceDetector(Columns columns, Money.Decimals decimals) {
         this.columns = columns;
         this.decimals = decimals;
-        quantityColumn = columns.hasUnitPrices() ? -1 : Headings.findQuantityColumn(columns.names());
+        quantityColumn = columns.hasUnitPrices() ? -1 : Headings.findQuantityColumn(columns.normalizedHeadings());
         productColumn = columns.has(Field.PRODUCT)
                 ? columns.firstIndex(Field.PRODUCT)
                 : columns.unknownColumns().stream()
                         .filter(index -> index != quantityColumn
-                                && PRODUCT.matcher(columns.name(index)).find())
+                                && PRODUCT.matcher(columns.normalizedHeading(index))
+                                        .find())
                         .findFirst()
                         .orElse(-1);
     }
@@ -53,8 +54,8 @@ final class UnitPriceDetector {
         if (quantityColumn < 0 || productColumn < 0 || entry.counted() < 0) {
             return;
         }
-        String product = Answers.toDisplayText(Columns.cell(entry.cells(), productColumn));
-        BigDecimal quantity = Money.parseQuantity(Columns.cell(entry.cells(), quantityColumn), decimals)
+        String product = Answers.toDisplayText(Columns.cellAt(entry.cells(), productColumn));
+        BigDecimal quantity = Money.parseQuantity(Columns.cellAt(entry.cells(), quantityColumn), decimals)
                 .orElse(BigDecimal.ZERO);
         boolean hasRoom = lastSales.size() < MAX_PRODUCTS || lastSales.containsKey(product);
         if (product.isEmpty() || quantity.signum() <= 0 || !hasRoom) {

@@ -1,9 +1,9 @@
 package dev.regente.sales.file.question;
 
 import dev.regente.sales.file.model.ColumnBreakdown;
+import dev.regente.sales.file.parse.CellValueRules;
 import dev.regente.sales.file.parse.EntryClassifier;
 import dev.regente.sales.file.parse.InvalidLine;
-import dev.regente.sales.file.parse.ValueAnswers;
 import dev.regente.sales.file.parse.ValueCategory;
 import dev.regente.sales.file.text.HashedTextMap;
 import dev.regente.sales.table.Answers;
@@ -112,7 +112,7 @@ final class UnknownValueDetector {
     }
 
     private final Columns columns;
-    private final ValueAnswers meanings;
+    private final CellValueRules meanings;
     private final String currency;
     private final Map<Integer, ColumnStats> tracked = new TreeMap<>();
     /** The values already counted for each order, so that a multi-line order counts once per value. */
@@ -120,7 +120,7 @@ final class UnknownValueDetector {
 
     private int sales;
 
-    UnknownValueDetector(Columns columns, List<Integer> unknown, ValueAnswers meanings, String currency) {
+    UnknownValueDetector(Columns columns, List<Integer> unknown, CellValueRules meanings, String currency) {
         this.columns = columns;
         this.meanings = meanings;
         this.currency = currency;
@@ -139,7 +139,7 @@ final class UnknownValueDetector {
     }
 
     private boolean isAboutRefunds(int index) {
-        String name = columns.name(index);
+        String name = columns.normalizedHeading(index);
         return (REFUND.matcher(name).find() || name.contains("cancel"))
                 && !NOT_A_REFUND.matcher(name).find();
     }
@@ -172,7 +172,7 @@ final class UnknownValueDetector {
             if (!isOfInterest && column.index != cause) {
                 continue;
             }
-            String text = Columns.cell(entry.cells(), column.index);
+            String text = Columns.cellAt(entry.cells(), column.index);
             boolean isAboutOrder =
                     column.topic.isTypeOrStatus() || column.topic == Topic.REFUNDS || column.index == cause;
             boolean isNew = !isAboutOrder
@@ -254,7 +254,7 @@ final class UnknownValueDetector {
         List<ValueStats> values = column.values.values().stream()
                 .filter(lines -> !lines.text.isEmpty())
                 .toList();
-        if (hasCurrencies(column, values)) {
+        if (isCurrencyColumn(column, values)) {
             return findCurrencyQuestion(column, values);
         }
         Predicate<ValueStats> isSuspect = column.topic == Topic.REFUNDS
@@ -288,7 +288,7 @@ final class UnknownValueDetector {
     }
 
     private boolean isUnpaid(ColumnStats column, ValueStats lines) {
-        String heading = columns.name(column.index);
+        String heading = columns.normalizedHeading(column.index);
         boolean isAboutPayment =
                 column.topic.isTypeOrStatus() || PAYING.matcher(heading).find();
         return lines.positive > 0
@@ -364,9 +364,9 @@ final class UnknownValueDetector {
         boolean hasKnown = hasKinds || column.isStatement;
         boolean showsSign = column.topic == Topic.KINDS
                 || (column.topic != Topic.DESCRIPTIONS && !hasPayments && correlatesWithSign(column.values.values()));
-        boolean hasNegativeKind = showsSign && values.stream().anyMatch(lines -> isNegativeKind(lines));
+        boolean hasNegativeKind = showsSign && values.stream().anyMatch(lines -> occursOnlyWithNegativeAmounts(lines));
         return lines -> {
-            boolean isNegative = showsSign && isNegativeKind(lines);
+            boolean isNegative = showsSign && occursOnlyWithNegativeAmounts(lines);
             if (lines.voided == lines.all) {
                 return false;
             }
@@ -390,7 +390,7 @@ final class UnknownValueDetector {
         return values.stream().anyMatch(lines -> List.of(categories).contains(meanings.categorize(lines.text)));
     }
 
-    private boolean isNegativeKind(ValueStats lines) {
+    private boolean occursOnlyWithNegativeAmounts(ValueStats lines) {
         ValueCategory category = meanings.categorize(lines.text);
         return lines.unlabelledReturns > 0
                 && lines.positive == 0
@@ -409,11 +409,11 @@ final class UnknownValueDetector {
                 && values.stream().anyMatch(lines -> lines.positive > 1 && !lines.text.isEmpty());
     }
 
-    private boolean hasCurrencies(ColumnStats column, List<ValueStats> values) {
+    private boolean isCurrencyColumn(ColumnStats column, List<ValueStats> values) {
         if (column.topic != Topic.UNKNOWN || columns.has(Field.CURRENCY) || values.isEmpty()) {
             return column.topic == Topic.CURRENCIES;
         }
-        return CURRENCY_HEADING.matcher(columns.name(column.index)).find()
+        return CURRENCY_HEADING.matcher(columns.normalizedHeading(column.index)).find()
                 || (values.stream().allMatch(lines -> lines.text.length() <= 3)
                         && values.stream().anyMatch(lines -> CURRENCY.matcher(TextNormalizer.normalize(lines.text))
                                 .matches()));

@@ -1,7 +1,7 @@
 package dev.regente.sales.file.question;
 
+import dev.regente.sales.file.parse.CellValueRules;
 import dev.regente.sales.file.parse.ColumnFinder;
-import dev.regente.sales.file.parse.ValueAnswers;
 import dev.regente.sales.file.parse.ValueCategory;
 import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.Answers.Meaning;
@@ -24,7 +24,7 @@ final class UnpaidOrderDetector {
     private static final Pattern OPEN = Pattern.compile("|(em )?abert[oa]|open|nov[oa]|new");
 
     private final Columns columns;
-    private final ValueAnswers meanings;
+    private final CellValueRules meanings;
     private final int column;
     /** The lines without a payment date, grouped by the cell's content, such as an empty text or a dash. */
     private final Map<String, ImportQuestion.Choice> undated = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ final class UnpaidOrderDetector {
     private boolean hasDates;
     private boolean hasUnexplained;
 
-    UnpaidOrderDetector(Columns columns, ValueAnswers meanings) {
+    UnpaidOrderDetector(Columns columns, CellValueRules meanings) {
         this.columns = columns;
         this.meanings = meanings;
         column = ColumnFinder.findPaymentDateColumn(columns);
@@ -43,7 +43,7 @@ final class UnpaidOrderDetector {
         if (column < 0) {
             return;
         }
-        String text = Columns.cell(entry.cells(), column);
+        String text = Columns.cellAt(entry.cells(), column);
         if (TextNormalizer.hasDigit(text, '1')) {
             hasDates |= text.length() > 1;
         } else if (meanings.categorize(text) == ValueCategory.NOTHING && undated.size() < MAX_VALUES) {
@@ -63,10 +63,10 @@ final class UnpaidOrderDetector {
     /** Returns whether another column, or an import option, shows if the order in the given cells was paid. */
     private boolean isPaymentStatusKnown(List<String> cells) {
         boolean saysPaid = !columns.indexes(Field.PAID).contains(column)
-                && !columns.text(Field.PAID, cells).isEmpty();
+                && !columns.cellText(Field.PAID, cells).isEmpty();
         return saysPaid
                 || meanings.findMeaning(cells) != null
-                || !OPEN.matcher(TextNormalizer.normalize(columns.text(Field.STATUS, cells)))
+                || !OPEN.matcher(TextNormalizer.normalize(columns.cellText(Field.STATUS, cells)))
                         .matches();
     }
 

@@ -24,13 +24,13 @@ public final class CsvLine {
     private CsvLine() {}
 
     /** Escapes and quotes a text for use as a field of a comma-separated line. */
-    public static String field(String text) {
+    public static String formatField(String text) {
         String escaped = FORMULA.matcher(text).replaceAll("$1'$2");
         return quoteIfNeeded(escaped, escaped.indexOf(',') >= 0);
     }
 
     /** Escapes and quotes a text for use as a field of a semicolon-separated line. */
-    public static String spreadsheetField(String text) {
+    public static String formatSpreadsheetField(String text) {
         String escaped = ANY_FORMULA.matcher(text).replaceAll("$1'$2");
         return quoteIfNeeded(escaped, escaped.indexOf(';') >= 0 || escaped.indexOf(',') >= 0);
     }

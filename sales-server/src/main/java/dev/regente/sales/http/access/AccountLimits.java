@@ -53,7 +53,7 @@ public final class AccountLimits {
     }
 
     private boolean isManager(Exchange exchange) {
-        return exchange.findSession()
+        return exchange.findSessionTokenHash()
                 .flatMap(services::findSessionUser)
                 .filter(user -> user.role() == Role.MANAGER)
                 .isPresent();
@@ -74,7 +74,7 @@ public final class AccountLimits {
             String client = clients.identify(exchange);
             limit.countAttempt(client, services.clock(), what + " from this address");
             int open = hashing.merge(client, 1, Integer::sum);
-            exchange.whenAnswered().whenComplete((all, failure) -> {
+            exchange.whenResponseSent().whenComplete((all, failure) -> {
                 hashing.computeIfPresent(client, (key, count) -> count == 1 ? null : count - 1);
                 if (!counts.test(exchange.status())) {
                     limit.refund(client);

@@ -24,7 +24,7 @@ public record ClientIdentifier(SalesLog log, List<AddressRange> proxies) {
         String secret = exchange.header(RequestForwarder.SECRET_HEADER);
         return secret != null
                 && secret.matches("[0-9a-f]{16}")
-                && log.isSecretOfNode(HexFormat.fromHexDigitsToLong(secret));
+                && log.isPeerSecret(HexFormat.fromHexDigitsToLong(secret));
     }
 
     /** Returns the key that identifies the client: its IPv4 address, or the /64 network of its IPv6 address. */

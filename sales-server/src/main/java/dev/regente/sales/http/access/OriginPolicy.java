@@ -20,7 +20,7 @@ public record OriginPolicy(RouteContext services) {
     /** Returns the origins of the nodes of this cluster, as far as they are known. */
     public List<String> listKnownOrigins() {
         Stream<URI> reported = services.log().status().nodes().stream().flatMap(node -> node.http().stream());
-        Stream<URI> configured = services.demo().stream().flatMap(demo -> demo.pages().stream());
+        Stream<URI> configured = services.demo().stream().flatMap(demo -> demo.nodeAddresses().stream());
         return Stream.concat(reported, configured)
                 .flatMap(address -> toOrigin(address).stream())
                 .distinct()
@@ -38,7 +38,7 @@ public record OriginPolicy(RouteContext services) {
     }
 
     /** Returns whether the origin is that of a node; {@code localhost} equals {@code 127.0.0.1}. */
-    public boolean isKnown(String origin) {
+    public boolean isClusterOrigin(String origin) {
         return listKnownOrigins().stream()
                 .anyMatch(own -> own.equals(origin) || own.equals(origin.replace("//localhost:", "//127.0.0.1:")));
     }
@@ -49,14 +49,14 @@ public record OriginPolicy(RouteContext services) {
      *
      * @throws Problem with status 403 if the request is refused
      */
-    public void check(Exchange exchange) {
+    public void rejectForeignOrigin(Exchange exchange) {
         if (services.demo().isPresent()) {
             checkIsLocal(extractHostName(exchange.header("Host")));
         }
         String origin = exchange.header("Origin");
         if (origin == null
                 || READ_METHODS.contains(exchange.method())
-                || isKnown(origin)
+                || isClusterOrigin(origin)
                 || isSameOrigin(origin, exchange)) {
             return;
         }

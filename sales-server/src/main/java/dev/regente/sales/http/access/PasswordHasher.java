@@ -73,7 +73,7 @@ public final class PasswordHasher implements AutoCloseable {
     }
 
     public CompletionStage<String> hash(String password) {
-        return run(() -> hashBlocking(cost, password));
+        return runAsync(() -> hashBlocking(cost, password));
     }
 
     /**
@@ -87,10 +87,10 @@ public final class PasswordHasher implements AutoCloseable {
         byte[] bounded = bytes.length > MAX_BYTES ? Arrays.copyOf(bytes, MAX_BYTES) : bytes;
         byte[] expected = (hash == null ? dummyHash : hash).getBytes(StandardCharsets.UTF_8);
         boolean mayMatch = hash != null && bytes.length <= MAX_BYTES;
-        return run(() -> BCrypt.verifyer().verify(bounded, expected).verified && mayMatch);
+        return runAsync(() -> BCrypt.verifyer().verify(bounded, expected).verified && mayMatch);
     }
 
-    private <T> CompletionStage<T> run(Supplier<T> work) {
+    private <T> CompletionStage<T> runAsync(Supplier<T> work) {
         try {
             return CompletableFuture.supplyAsync(work, threads);
         } catch (RejectedExecutionException e) {

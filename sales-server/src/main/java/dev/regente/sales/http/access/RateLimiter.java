@@ -33,7 +33,7 @@ public final class RateLimiter {
      *
      * @throws Problem with status 429 if the client has exceeded a limit
      */
-    public void count(Exchange exchange) {
+    public void enforceLimits(Exchange exchange) {
         String path = exchange.path();
         if (path.startsWith("/health/")) {
             return;
@@ -42,13 +42,13 @@ public final class RateLimiter {
         if (!forwarded && requiresPasswordHashing(exchange.method(), path)) {
             // Requests that hash a password count against the address even if they have a session, because anybody can
             // get a session and hashing costs the same.
-            enforce(logins, clients.identify(exchange), "login", "to log in from this address");
+            enforceLimit(logins, clients.identify(exchange), "login", "to log in from this address");
         }
-        Optional<Value.Bytes> session = exchange.findSession();
+        Optional<Value.Bytes> session = exchange.findSessionTokenHash();
         if (session.isPresent() && sessions.isPresent() && sessions.get().contains(session.get())) {
-            enforce(sessions, session.get(), "session", "with this session");
+            enforceLimit(sessions, session.get(), "session", "with this session");
         } else if (!forwarded && addresses.isPresent()) {
-            enforce(addresses, clients.identify(exchange), "address", "from this address");
+            enforceLimit(addresses, clients.identify(exchange), "address", "from this address");
         }
     }
 
@@ -60,7 +60,7 @@ public final class RateLimiter {
         return method.equals("POST") && (path.startsWith("/api/session") || path.startsWith("/api/users"));
     }
 
-    private <K> void enforce(Optional<TokenBuckets<K>> limit, K caller, String name, String scope) {
+    private <K> void enforceLimit(Optional<TokenBuckets<K>> limit, K caller, String name, String scope) {
         long waitNanos =
                 limit.map(it -> it.tryAcquire(caller, System.nanoTime())).orElse(0L);
         if (waitNanos > 0) {

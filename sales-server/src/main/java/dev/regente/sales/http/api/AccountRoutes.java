@@ -81,7 +81,7 @@ public final class AccountRoutes {
         // This node's data may be too old to have the account, so read again once it is up to date.
         CompletionStage<Optional<User>> account = known.isPresent()
                 ? CompletableFuture.completedFuture(known)
-                : api.readConfirmed(view -> view.findUser(cpf));
+                : api.readLinearizable(view -> view.findUser(cpf));
         return account.thenCompose(user -> checkPassword(cpf, user, password)
                 .thenCompose(matched -> openSession(cpf, user.orElseThrow().passwordHash())));
     }
@@ -139,7 +139,7 @@ public final class AccountRoutes {
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
         long now = api.nowMillis();
         long expires = now + services.sessionTtl().toMillis();
-        Session session = new Session(Caller.hash(token), cpf, expires);
+        Session session = new Session(Caller.hashText(token), cpf, expires);
         return api.submit(new Command.OpenSession(session, now), Decision.SessionOpened.class)
                 .thenCompose(opened -> {
                     if (opened.user().passwordHash().equals(checkedHash)) {
@@ -296,6 +296,6 @@ public final class AccountRoutes {
         return api.readAsManager(
                 exchange,
                 "list the accounts",
-                view -> Reply.ok(Json.createList("users", view.listUsers(role), Json::fromUser)));
+                view -> Reply.ok(Json.createObjectWithList("users", view.listUsers(role), Json::fromUser)));
     }
 }

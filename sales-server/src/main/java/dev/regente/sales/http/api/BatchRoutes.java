@@ -46,14 +46,14 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
      * fields of {@code POST /api/sales}. A manager names the seller of each sale; a seller records only their own.
      * Batches with the same {@code import} can be voided together.
      */
-    public CompletionStage<Reply> record(Exchange exchange) {
+    public CompletionStage<Reply> recordBatch(Exchange exchange) {
         JsonBody body = JsonBody.of(exchange, "id", "sales", "import", "file");
         String id = InputValidation.checkId("id", body.requireText("id"));
         List<JsonBody> sales = body.requireList("sales", Command.RecordBatch.MAX_SALES, FIELDS);
         Optional<Command.Source> source = body.readOptionalText("import")
                 .map(importId -> new Command.Source(
                         InputValidation.checkId("import", importId),
-                        InputValidation.checkOptional(
+                        InputValidation.checkOptionalText(
                                 "file", body.readOptionalText("file").orElse(""), InputValidation.MAX_NAME)));
         return api.authenticate(exchange).thenCompose(caller -> {
             source.ifPresent(known -> checkMayAddTo(known.id(), caller));
@@ -62,7 +62,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
             boolean canBeVoided = source.isPresent()
                     && api.findVoterUnableToRead(CommandCodec.RETURNS).isEmpty();
             Command.RecordBatch batch = parseBatch(id, sales, caller, canBeVoided ? source : Optional.empty());
-            api.checkReadableByAll(batch);
+            api.checkAllVotersCanRead(batch);
             Value.Bytes payload = CommandCodec.encode(batch);
             if (payload.length() > SalesLog.MAX_PAYLOAD_BYTES) {
                 throw Problem.of(
@@ -162,11 +162,11 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
             }
             fields.forEach(field -> text.append(field).append('\n'));
         }
-        return Caller.hash(text.toString());
+        return Caller.hashText(text.toString());
     }
 
     /** {@code GET /api/batches/{id}}: tells the client whether a batch was recorded. */
-    public CompletionStage<Reply> find(Exchange exchange) {
+    public CompletionStage<Reply> findBatch(Exchange exchange) {
         return api.read(exchange, (view, caller) -> view.findBatch(exchange.pathParam("id"))
                 .map(batch -> Reply.ok(toJson(batch.id(), batch.recorded(), batch.repeated())))
                 .orElseThrow(() -> Problem.of(404, "unknown-batch", "there is no such batch")));
@@ -192,7 +192,8 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
         return api.readAsManager(
                 exchange,
                 "list the imports",
-                view -> Reply.ok(Json.createList("imports", view.listImports(MAX_IMPORTS), BatchRoutes::toJson)));
+                view -> Reply.ok(
+                        Json.createObjectWithList("imports", view.listImports(MAX_IMPORTS), BatchRoutes::toJson)));
     }
 
     /** {@code GET /api/imports/{id}}: returns an import and its total. */
@@ -228,7 +229,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
                         view -> !alike
                                 && view.findImport(id)
                                         .flatMap(SalesState.Import::voided)
-                                        .filter(voided -> view.isRecordedAgain(id, voided))
+                                        .filter(voided -> view.wasImportedAgain(id, voided))
                                         .isPresent())
                 .thenCompose(doubled -> {
                     if (doubled) {

@@ -18,13 +18,15 @@ public record CatalogRoutes(SalesGateway api) {
     /** {@code GET /api/chains}: lists all chains. */
     public CompletionStage<Reply> listChains(Exchange exchange) {
         return api.read(
-                exchange, (view, caller) -> Reply.ok(Json.createList("chains", view.listChains(), Json::fromChain)));
+                exchange,
+                (view, caller) -> Reply.ok(Json.createObjectWithList("chains", view.listChains(), Json::fromChain)));
     }
 
     /** {@code GET /api/stores}: lists all stores. */
     public CompletionStage<Reply> listStores(Exchange exchange) {
         return api.read(
-                exchange, (view, caller) -> Reply.ok(Json.createList("stores", view.listStores(), Json::fromStore)));
+                exchange,
+                (view, caller) -> Reply.ok(Json.createObjectWithList("stores", view.listStores(), Json::fromStore)));
     }
 
     /** {@code POST /api/chains {id?, name}}: adds a chain. */

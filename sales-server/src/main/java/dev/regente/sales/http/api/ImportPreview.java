@@ -29,11 +29,11 @@ final class ImportPreview {
 
     private ImportPreview() {}
 
-    static ObjectNode describe(UnusableFile e) {
+    static ObjectNode toJson(UnusableFile e) {
         ObjectNode problem = Json.newObject().put("reason", e.reason()).put("messageKey", e.messageKey());
         e.arguments().forEach(problem.putArray("values")::add);
         e.headings().forEach(problem.putArray("headings")::add);
-        ColumnLabels.all(e.headings()).forEach(problem.putArray("labels")::add);
+        ColumnLabels.createLabels(e.headings()).forEach(problem.putArray("labels")::add);
         ObjectNode answer = Json.newObject().set("unusable", problem);
         addQuestions(answer, e.questions());
         return answer;
@@ -43,7 +43,7 @@ final class ImportPreview {
         ArrayNode all = answer.putArray("doubts");
         for (ImportQuestion question : questions) {
             ObjectNode one = all.addObject()
-                    .put("kind", question.kind().word())
+                    .put("kind", question.kind().lowerCaseName())
                     .put("column", question.column())
                     .put("stops", question.stops());
             addChoices(one, question.choices());
@@ -61,12 +61,12 @@ final class ImportPreview {
         }
     }
 
-    static ObjectNode describe(ParsedFile found, PreviewOptions options) throws IOException {
+    static ObjectNode toJson(ParsedFile found, PreviewOptions options) throws IOException {
         FileSummary summary = found.summary();
-        ObjectNode answer = addSum(Json.newObject(), summary.all());
-        answer.set("returns", addSum(Json.newObject(), summary.returns()));
+        ObjectNode answer = addSum(Json.newObject(), summary.overallTotals());
+        answer.set("returns", addSum(Json.newObject(), summary.returnTotals()));
         ArrayNode stores = answer.putArray("stores");
-        summary.stores()
+        summary.totalsByStore()
                 .forEach((id, total) -> stores.add(addSum(
                         Json.newObject()
                                 .put("id", id)
@@ -80,7 +80,7 @@ final class ImportPreview {
                     .put("label", columns.label(i))
                     .put(
                             "role",
-                            columns.field(i)
+                            columns.fieldAt(i)
                                     .map(field -> field == Field.AMOUNT && columns.hasUnitPrices()
                                             ? "unit-price"
                                             : field.name().toLowerCase(Locale.ROOT))
@@ -97,19 +97,19 @@ final class ImportPreview {
         found.file()
                 .breakdowns()
                 .forEach(column -> addChoices(breakdowns.addObject().put("column", column.column()), column.values()));
-        answer.put("badCount", summary.badCount());
+        answer.put("badCount", summary.badLineCount());
         ArrayNode bad = answer.putArray("bad");
-        summary.bad().stream().limit(MAX_BAD_LINES).forEach(line -> bad.addObject()
+        summary.badLines().stream().limit(MAX_BAD_LINES).forEach(line -> bad.addObject()
                 .put("line", line.line())
                 .put("reason", line.reason())
                 .put("detail", line.detail())
                 .put("value", line.value()));
         answer.put("voided", summary.voidedCount())
                 .put("skipped", summary.skippedCount())
-                .put("changed", summary.duplicates().changedCount())
-                .put("same", summary.duplicates().sameCount())
-                .put("alike", summary.duplicates().similarCount())
-                .put("takenBack", summary.duplicates().voidedCount());
+                .put("changed", summary.duplicateFinder().changedCount())
+                .put("same", summary.duplicateFinder().sameCount())
+                .put("alike", summary.duplicateFinder().similarCount())
+                .put("takenBack", summary.duplicateFinder().voidedCount());
         addBatches(answer, found, options);
         return answer;
     }
@@ -123,7 +123,7 @@ final class ImportPreview {
 
     /** Adds the sales that are not recorded yet, in the form that {@code POST /api/batches} accepts. */
     private static void addBatches(ObjectNode answer, ParsedFile found, PreviewOptions options) throws IOException {
-        DuplicateFinder duplicates = found.summary().duplicates();
+        DuplicateFinder duplicates = found.summary().duplicateFinder();
         List<SaleRow> rows = new ArrayList<>();
         long[] characters = {0};
         found.file().<UnusableFile>read(row -> {
@@ -141,10 +141,12 @@ final class ImportPreview {
             if (characters[0] > ImportRoutes.MAX_FILE_BYTES) {
                 throw new UnusableFile("file-too-large", "unpacked", String.valueOf(ImportRoutes.MAX_FILE_BYTES));
             }
-            duplicates.toRecord(row.withoutText(), options.alsoAlike()).ifPresent(rows::add);
+            duplicates
+                    .selectSaleToRecord(row.withoutText(), options.alsoAlike())
+                    .ifPresent(rows::add);
         });
         long left = rows.stream().filter(row -> !duplicates.isRecorded(row)).count();
-        UUID id = duplicates.importId(found.file());
+        UUID id = duplicates.chooseImportId(found.file());
         ArrayNode batches =
                 answer.put("import", id.toString()).put("left", left).putArray("batches");
         for (int start = 0; start < rows.size(); start += SaleBatch.SIZE) {
@@ -153,7 +155,7 @@ final class ImportPreview {
                     .put("id", batch.id().toString())
                     .put("import", id.toString())
                     .put("file", options.file())
-                    .set("sales", JsonBody.JSON.valueToTree(batch.fields()));
+                    .set("sales", JsonBody.JSON.valueToTree(batch.toRequestFields()));
         }
     }
 }

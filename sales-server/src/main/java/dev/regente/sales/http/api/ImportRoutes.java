@@ -124,7 +124,7 @@ public final class ImportRoutes {
 
     /** Parses the file on a worker thread. Holds a database connection only while it looks for duplicates. */
     private CompletionStage<Reply> preview(Exchange exchange, PreviewOptions options, Uploader uploader) {
-        Limits limits = Limits.ofUpload(DEADLINE);
+        Limits limits = Limits.forUpload(DEADLINE);
         return CompletableFuture.supplyAsync(
                         () -> runUnchecked(() -> parseFile(FileContent.of(exchange.body(), limits), options, uploader)),
                         workers)
@@ -132,10 +132,10 @@ public final class ImportRoutes {
                         exchange,
                         (view, caller) -> runUnchecked(
                                 () -> findDuplicates(found, options, new VisibleSales(view, caller, limits)))))
-                .thenApplyAsync(found -> Reply.ok(runUnchecked(() -> ImportPreview.describe(found, options))), workers)
+                .thenApplyAsync(found -> Reply.ok(runUnchecked(() -> ImportPreview.toJson(found, options))), workers)
                 .exceptionally(failure -> {
                     if (Problem.unwrapCause(failure) instanceof UnusableFile unusable) {
-                        return Reply.ok(ImportPreview.describe(unusable));
+                        return Reply.ok(ImportPreview.toJson(unusable));
                     }
                     throw new CompletionException(Problem.unwrapCause(failure));
                 });
@@ -172,7 +172,7 @@ public final class ImportRoutes {
                     new ImportOptions(
                             query.find("sheet").orElse(null),
                             query.find("encoding").map(Charset::forName).orElse(null),
-                            query.parseEither("order", "day-first", "month-first")
+                            query.parseBinaryChoice("order", "day-first", "month-first")
                                     .map(dayFirst ->
                                             dayFirst ? ParsedDate.Order.DAY_FIRST : ParsedDate.Order.MONTH_FIRST)
                                     .orElse(null),
@@ -183,7 +183,7 @@ public final class ImportRoutes {
                             query.find("zone").map(ZoneId::of).orElse(services.zone()),
                             newNames,
                             answers),
-                    InputValidation.checkOptional("file", query.find("file").orElse(""), InputValidation.MAX_NAME),
+                    InputValidation.checkOptionalText("file", query.find("file").orElse(""), InputValidation.MAX_NAME),
                     query.find("alike").filter("true"::equals).isPresent(),
                     query.find("ids").filter("same"::equals).isPresent(),
                     query.find("total").map(ImportRoutes::parseTotal).orElse(null));
@@ -205,7 +205,7 @@ public final class ImportRoutes {
                 throw new IllegalArgumentException("the value is not an array");
             }
             list.forEach(answer -> texts.add(answer.asText()));
-            return Answers.NONE.and(texts);
+            return Answers.NONE.withAdded(texts);
         } catch (IOException e) {
             throw Problem.of(400, "bad-answers", "the parameter answers is not JSON");
         } catch (IllegalArgumentException e) {
@@ -227,7 +227,9 @@ public final class ImportRoutes {
     private static ParsedFile findDuplicates(ParsedFile found, PreviewOptions options, VisibleSales recorded)
             throws UnusableFile {
         FileSummary summary = found.summary();
-        summary.duplicates().compare(recorded, found.file(), options.file(), summary.stores(), options.sameIds());
+        summary.duplicateFinder()
+                .compareWithRecordedSales(
+                        recorded, found.file(), options.file(), summary.totalsByStore(), options.sameIds());
         return found;
     }
 }

@@ -52,10 +52,10 @@ public final class ListRoutes {
         SaleFilter filter = parseFilter(query);
         int limit = parseLimit(query);
         return api.read(exchange, (view, caller) -> {
-            List<SalesView.ListedSale> page = view.list(restrictToVisible(caller, filter), limit + 1);
+            List<SalesView.ListedSale> page = view.listSales(restrictToVisible(caller, filter), limit + 1);
             boolean more = page.size() > limit;
             List<SalesView.ListedSale> shown = more ? page.subList(0, limit) : page;
-            ObjectNode answer = Json.createList("sales", shown, listed -> Json.fromSale(listed.sale()));
+            ObjectNode answer = Json.createObjectWithList("sales", shown, listed -> Json.fromSale(listed.sale()));
             return Reply.ok(answer.put("next", more ? formatCursor(shown.get(limit - 1)) : null));
         });
     }
@@ -67,13 +67,14 @@ public final class ListRoutes {
     public CompletionStage<Reply> exportCsv(Exchange exchange) {
         QueryParameters query = QueryParameters.of(exchange, "from", "to", "seller", "store", "chain", "voided", "for");
         SaleFilter filter = parseFilter(query);
-        SalesCsv.Form form = query.find("for").map(SalesCsv.Form::parse).orElse(SalesCsv.Form.PROGRAMS);
+        SalesCsvWriter.Form form =
+                query.find("for").map(SalesCsvWriter.Form::parse).orElse(SalesCsvWriter.Form.PROGRAMS);
         CompletionStage<SaleFilter> visible = api.read(exchange, (view, caller) -> restrictToVisible(caller, filter));
         if (!exports.tryAcquire()) {
             throw Problem.retryLater(
                     429, "busy", 5, "two exports are already running; try again when one has finished");
         }
-        return visible.thenCompose(sales -> SalesCsv.write(exchange, database, sales, form, threads))
+        return visible.thenCompose(sales -> SalesCsvWriter.write(exchange, database, sales, form, threads))
                 .whenComplete((any, failure) -> exports.release())
                 .thenApply(written -> null);
     }
@@ -89,7 +90,8 @@ public final class ListRoutes {
         return api.readAsManager(exchange, "read the audit trail", view -> {
             var lines = view.listAudit(before, limit);
             Long next = lines.size() < limit ? null : lines.get(limit - 1).index();
-            return Reply.ok(Json.createList("audit", lines, Json::fromAudit).put("next", next));
+            return Reply.ok(
+                    Json.createObjectWithList("audit", lines, Json::fromAudit).put("next", next));
         });
     }
 
@@ -113,7 +115,7 @@ public final class ListRoutes {
                 query.find("seller").map(Cpf::parse),
                 query.parseId("store"),
                 query.parseId("chain"),
-                query.parseEither("voided", "true", "false"),
+                query.parseBinaryChoice("voided", "true", "false"),
                 query.find("after").map(ListRoutes::parseCursor));
     }
 

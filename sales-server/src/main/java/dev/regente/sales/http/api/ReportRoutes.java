@@ -72,7 +72,7 @@ public record ReportRoutes(SalesGateway api) {
         calls.put("chain", createTotalReport("chain", SalesView.Scope.CHAIN));
         calls.put("network", createReportWithTotal((view, all) -> Json.newObject()));
         calls.put("best-seller", createReportWithTotal(ReportRoutes::rankSellers, "store", "chain"));
-        calls.put("best-store", createReportWithTotal((view, all) -> toRankingJson(view.stores(all.period()))));
+        calls.put("best-store", createReportWithTotal((view, all) -> toRankingJson(view.rankStores(all.period()))));
         calls.put("best-chain", createReportWithTotal((view, all) -> toRankingJson(view.rankChains(all.period()))));
         calls.put("by-day", exchange -> reportTotalsOverTime(exchange, "days", "date", false));
         calls.put("by-month", exchange -> reportTotalsOverTime(exchange, "months", "month", true));
@@ -92,7 +92,7 @@ public record ReportRoutes(SalesGateway api) {
             Period period = query.parsePeriod();
             return runReport(exchange, view -> {
                 ObjectNode answer = Json.newObject().put(parameter, id).put("name", requireName(view, of, id));
-                return Json.addTotal(answer, period, view.total(of, toTotalsKey(of, id), period));
+                return Json.addTotal(answer, period, view.sumSales(of, toTotalsKey(of, id), period));
             });
         };
     }
@@ -106,7 +106,7 @@ public record ReportRoutes(SalesGateway api) {
             Subject asked = Subject.parse(exchange, filters);
             return runReport(exchange, view -> {
                 Subject found = asked.resolveIn(view);
-                SalesView.Total total = view.total(found.of(), found.id(), found.period());
+                SalesView.Total total = view.sumSales(found.of(), found.id(), found.period());
                 return Json.addTotal(details.apply(view, found), found.period(), total);
             });
         };
@@ -117,7 +117,7 @@ public record ReportRoutes(SalesGateway api) {
      * out.
      */
     private CoordinatorRouter.Call createBreakdownReport(String list, SalesView.GroupBy by) {
-        BiFunction<SalesView, Subject, ObjectNode> lines = (view, subject) -> Json.createList(
+        BiFunction<SalesView, Subject, ObjectNode> lines = (view, subject) -> Json.createObjectWithList(
                 list,
                 view.sumBy(by, subject.of(), subject.id(), subject.period(), MAX_LINES),
                 each -> Json.addTotal(Json.newObject().put("name", each.name()), each.total()));
@@ -130,7 +130,7 @@ public record ReportRoutes(SalesGateway api) {
         Period period = byMonth ? extendToWholeMonths(subject.period()) : subject.period();
         return runReport(exchange, view -> {
             List<SalesView.PeriodTotal> found =
-                    view.spans(subject.of(), subject.resolveIn(view).id(), period, byMonth);
+                    view.sumByDayOrMonth(subject.of(), subject.resolveIn(view).id(), period, byMonth);
             if (found.size() > MAX_SPANS) {
                 throw Problem.of(
                         400,
@@ -189,7 +189,7 @@ public record ReportRoutes(SalesGateway api) {
     }
 
     private static ObjectNode rankSellers(SalesView view, Subject subject) {
-        return toRankingJson(view.sellers(subject.of(), subject.id(), subject.period()));
+        return toRankingJson(view.rankSellers(subject.of(), subject.id(), subject.period()));
     }
 
     /** Converts a ranking to JSON, and adds its winners: the first row and all rows with the same total. */
@@ -197,7 +197,7 @@ public record ReportRoutes(SalesGateway api) {
         List<SalesView.RankingRow> winners = ranking.stream()
                 .filter(r -> r.total().cents() == ranking.get(0).total().cents())
                 .toList();
-        return Json.createList("winners", winners, Json::fromRankingRow)
-                .setAll(Json.createList("ranking", ranking, Json::fromRankingRow));
+        return Json.createObjectWithList("winners", winners, Json::fromRankingRow)
+                .setAll(Json.createObjectWithList("ranking", ranking, Json::fromRankingRow));
     }
 }

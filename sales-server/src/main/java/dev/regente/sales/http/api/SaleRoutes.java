@@ -34,7 +34,7 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
      *
      * <p>A sale is acknowledged, with 201, once a majority of the nodes has it on disk.
      */
-    public CompletionStage<Reply> record(Exchange exchange) {
+    public CompletionStage<Reply> recordSale(Exchange exchange) {
         JsonBody body = JsonBody.of(exchange, FIELDS);
         String id = parseSaleId(exchange, body);
         return api.authenticate(exchange)
@@ -80,7 +80,8 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
     }
 
     private static String parseOptionalText(JsonBody body, String field, int max) {
-        return InputValidation.checkOptional(field, body.readOptionalText(field).orElse(""), max);
+        return InputValidation.checkOptionalText(
+                field, body.readOptionalText(field).orElse(""), max);
     }
 
     private static String parseSaleId(Exchange exchange, JsonBody body) {
@@ -93,7 +94,7 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
     }
 
     /** {@code GET /api/sales/{id}}: returns one sale. Sellers see their own sales, managers all. */
-    public CompletionStage<Reply> find(Exchange exchange) {
+    public CompletionStage<Reply> findSale(Exchange exchange) {
         return api.read(exchange, (view, caller) -> {
             Sale sale = view.findSale(exchange.pathParam("id"))
                     .orElseThrow(() -> Problem.of(404, Decision.Reason.UNKNOWN_SALE.code(), "there is no such sale"));

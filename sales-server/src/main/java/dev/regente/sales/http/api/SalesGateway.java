@@ -66,7 +66,7 @@ public final class SalesGateway {
      * looks it up again once this node's data is up to date.
      */
     CompletionStage<Caller> authenticate(Exchange exchange) {
-        Value.Bytes session = exchange.requireSession();
+        Value.Bytes session = exchange.requireSessionTokenHash();
         Optional<SalesData.Login> known = database.findCachedLogin(session);
         if (known.isPresent()) {
             return CompletableFuture.completedFuture(validateSession(session, known));
@@ -74,7 +74,7 @@ public final class SalesGateway {
         return CompletableFuture.supplyAsync(() -> database.findLogin(session), workers)
                 .thenCompose(login -> login.isPresent()
                         ? CompletableFuture.completedFuture(validateSession(session, login))
-                        : readConfirmed(view -> validateSession(session, view.findLogin(session))));
+                        : readLinearizable(view -> validateSession(session, view.findLogin(session))));
     }
 
     /** Authenticates the caller of a write that only managers may make. */
@@ -104,11 +104,11 @@ public final class SalesGateway {
 
     /** Reads one consistent state for a logged-in caller: up to date, unless the caller accepts stale data. */
     public <T> CompletionStage<T> read(Exchange exchange, BiFunction<SalesView, Caller, T> query) {
-        Value.Bytes session = exchange.requireSession();
+        Value.Bytes session = exchange.requireSessionTokenHash();
         Function<SalesView, T> work = view -> query.apply(view, validateSession(session, view.findLogin(session)));
-        return exchange.staleMillis().isPresent()
+        return exchange.staleDataAgeMillis().isPresent()
                 ? CompletableFuture.supplyAsync(() -> database.read(work), workers)
-                : readConfirmed(work);
+                : readLinearizable(work);
     }
 
     /** Reads one consistent state as {@link #read} does, but only for managers. */
@@ -120,7 +120,7 @@ public final class SalesGateway {
     }
 
     /** Reads a state that contains everything that was acknowledged before this call. */
-    <T> CompletionStage<T> readConfirmed(Function<SalesView, T> query) {
+    <T> CompletionStage<T> readLinearizable(Function<SalesView, T> query) {
         return log.confirmRead().thenApplyAsync(any -> database.read(query), workers);
     }
 
@@ -132,7 +132,7 @@ public final class SalesGateway {
      * @param kind the type of the expected decision
      */
     <D extends Decision> CompletionStage<D> submit(Command command, Class<D> kind) {
-        checkReadableByAll(command);
+        checkAllVotersCanRead(command);
         return submit(CommandCodec.encode(command)).thenApply(decision -> {
             if (decision instanceof Decision.Declined declined) {
                 throw Problem.of(declined);
@@ -152,7 +152,7 @@ public final class SalesGateway {
      * it applies the command. The check is skipped if the log already has entries in the command's format, since every
      * running node has then read them.
      */
-    void checkReadableByAll(Command command) {
+    void checkAllVotersCanRead(Command command) {
         findVoterUnableToRead(CommandCodec.requiredLayout(command)).ifPresent(node -> {
             throw Problem.of(
                     409,

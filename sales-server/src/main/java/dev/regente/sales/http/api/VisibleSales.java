@@ -26,7 +26,7 @@ record VisibleSales(SalesView view, Caller caller, Limits limits) implements Rec
     }
 
     @Override
-    public Optional<String> importedFile(UUID id) {
+    public Optional<String> findImportedFileName(UUID id) {
         return view.findImport(id.toString())
                 .map(found -> caller.isManager() || found.by().equals(caller.cpf()) ? found.file() : "");
     }
@@ -36,11 +36,11 @@ record VisibleSales(SalesView view, Caller caller, Limits limits) implements Rec
         Optional<Cpf> seller = caller.isManager() ? Optional.empty() : Optional.of(caller.cpf());
         SaleFilter filter = new SaleFilter(
                 new Period(from, to), seller, Optional.of(store), Optional.empty(), Optional.empty(), Optional.empty());
-        List<SalesView.ListedSale> page = view.list(filter, PAGE);
+        List<SalesView.ListedSale> page = view.listSales(filter, PAGE);
         while (!page.isEmpty()) {
-            limits.checkTime();
+            limits.checkDeadline();
             page.forEach(listed -> each.accept(toRecorded(listed.sale())));
-            page = page.size() < PAGE ? List.of() : view.list(filter.forPageAfter(page.get(PAGE - 1)), PAGE);
+            page = page.size() < PAGE ? List.of() : view.listSales(filter.forPageAfter(page.get(PAGE - 1)), PAGE);
         }
     }
 

@@ -16,7 +16,7 @@ import java.security.NoSuchAlgorithmException;
 public record Caller(User user, Value.Bytes session) {
 
     /** Returns the SHA-256 hash of a token. Tokens are 256 random bits, so a slow hash is not needed. */
-    public static Value.Bytes hash(String token) {
+    public static Value.Bytes hashText(String token) {
         return Value.of(computeSha256(token.getBytes(StandardCharsets.UTF_8)));
     }
 

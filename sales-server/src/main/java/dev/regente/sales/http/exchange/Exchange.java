@@ -72,7 +72,7 @@ public final class Exchange {
      * Returns the path pattern of the route. The number of patterns is small and fixed, so they can be used as labels
      * of metrics.
      */
-    public String pattern() {
+    public String routePattern() {
         return match.pattern();
     }
 
@@ -134,19 +134,20 @@ public final class Exchange {
     }
 
     /** Returns the hash of the session token in the request, if it has one. */
-    public Optional<Value.Bytes> findSession() {
+    public Optional<Value.Bytes> findSessionTokenHash() {
         if (session == null) {
             String header = header("Authorization");
             session = header == null || !header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
                     ? Optional.empty()
-                    : Optional.of(Caller.hash(header.substring(SCHEME.length()).strip()));
+                    : Optional.of(
+                            Caller.hashText(header.substring(SCHEME.length()).strip()));
         }
         return session;
     }
 
     /** Returns the hash of the session token; throws 401 if the request has none. */
-    public Value.Bytes requireSession() {
-        return findSession()
+    public Value.Bytes requireSessionTokenHash() {
+        return findSessionTokenHash()
                 .orElseThrow(() -> Problem.of(
                         401,
                         "no-session",
@@ -154,16 +155,16 @@ public final class Exchange {
     }
 
     /** Returns the age of this node's data in milliseconds if the client accepts stale data; otherwise empty. */
-    public Optional<Long> staleMillis() {
+    public Optional<Long> staleDataAgeMillis() {
         return staleMillis;
     }
 
-    public void setStaleMillis(long age) {
+    public void setStaleDataAgeMillis(long age) {
         staleMillis = Optional.of(age);
     }
 
     /** Returns the connection of a request. */
-    public static EndPoint endPoint(Request request) {
+    public static EndPoint getEndPoint(Request request) {
         return request.getConnectionMetaData().getConnection().getEndPoint();
     }
 
@@ -174,12 +175,12 @@ public final class Exchange {
         return this;
     }
 
-    public void answer(int status, ObjectNode json) {
-        answer(status, Json.TYPE, Json.toBytes(json));
+    public void sendResponse(int status, ObjectNode json) {
+        sendResponse(status, Json.TYPE, Json.toBytes(json));
     }
 
     /** Sends a complete response. */
-    public void answer(int status, String type, byte[] content) {
+    public void sendResponse(int status, String type, byte[] content) {
         byte[] sent = content;
         boolean compressible = type.equals(Json.TYPE) || type.equals(Problem.TYPE) || type.startsWith("text/");
         if (content.length >= MIN_GZIP_BYTES && compressible && acceptsGzip()) {
@@ -234,8 +235,9 @@ public final class Exchange {
             written.completeExceptionally(e);
         }
         // Writes that completed at once need no timeout.
-        Optional<SlowClientGuard.Transfer> transfer =
-                written.isDone() ? Optional.empty() : Optional.of(slowClients.begin(endPoint(request), part.length));
+        Optional<SlowClientGuard.Transfer> transfer = written.isDone()
+                ? Optional.empty()
+                : Optional.of(slowClients.beginTransfer(getEndPoint(request), part.length));
         return written.whenComplete((any, failure) -> {
             transfer.ifPresent(SlowClientGuard.Transfer::end);
             if (failure != null) {
@@ -260,7 +262,7 @@ public final class Exchange {
      * Returns a stage that completes when the whole response has been written, and fails if the response cannot be
      * completed.
      */
-    public CompletionStage<Void> whenAnswered() {
+    public CompletionStage<Void> whenResponseSent() {
         return answered;
     }
 

@@ -36,7 +36,7 @@ public final class Json {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    public static <T> ObjectNode createList(String name, List<T> items, Function<T, ObjectNode> each) {
+    public static <T> ObjectNode createObjectWithList(String name, List<T> items, Function<T, ObjectNode> each) {
         ObjectNode answer = newObject();
         ArrayNode array = answer.putArray(name);
         items.forEach(item -> array.add(each.apply(item)));

@@ -50,7 +50,7 @@ public record QueryParameters(Fields given) {
     }
 
     /** Parses an optional parameter with two allowed values. Returns true for the first and false for the second. */
-    public Optional<Boolean> parseEither(String name, String first, String second) {
+    public Optional<Boolean> parseBinaryChoice(String name, String first, String second) {
         return find(name).map(value -> {
             if (!value.equals(first) && !value.equals(second)) {
                 throw Problem.of(400, "bad-" + name, "the parameter " + name + " must be " + first + " or " + second);

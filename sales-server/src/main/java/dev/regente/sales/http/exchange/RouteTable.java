@@ -75,7 +75,7 @@ public final class RouteTable {
     }
 
     /** Adds a {@code POST} route for a file of up to {@code maxBytes}, which only clients with a session may send. */
-    public RouteTable addFilePost(String path, long maxBytes, Route route) {
+    public RouteTable addUploadPost(String path, long maxBytes, Route route) {
         return add("POST", path, new Endpoint(route, false, maxBytes));
     }
 
@@ -84,12 +84,12 @@ public final class RouteTable {
     }
 
     /** Adds a route that never blocks. It is answered even if all workers are busy. */
-    public RouteTable addQuickGet(String path, QuickRoute route) {
+    public RouteTable addNonBlockingGet(String path, QuickRoute route) {
         return add("GET", path, Endpoint.of(route));
     }
 
-    /** Adds a {@code POST} route that never blocks, as {@link #addQuickGet} does for {@code GET}. */
-    public RouteTable addQuickPost(String path, Route route) {
+    /** Adds a {@code POST} route that never blocks, as {@link #addNonBlockingGet} does for {@code GET}. */
+    public RouteTable addNonBlockingPost(String path, Route route) {
         return add("POST", path, new Endpoint(route, true));
     }
 

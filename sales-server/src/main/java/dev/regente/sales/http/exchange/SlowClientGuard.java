@@ -67,7 +67,7 @@ public final class SlowClientGuard {
     }
 
     /** Starts the timeout of a transfer; {@link Transfer#end} stops it. */
-    public Transfer begin(EndPoint client, long size) {
+    public Transfer beginTransfer(EndPoint client, long size) {
         Transfer transfer = new Transfer(client, size);
         transfer.timeout = scheduler.schedule(
                 () -> transfer.drop("slow"), MIN_TIMEOUT_MILLIS + size / MIN_BYTES_PER_MILLI, TimeUnit.MILLISECONDS);

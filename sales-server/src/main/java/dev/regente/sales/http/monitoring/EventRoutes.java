@@ -70,7 +70,7 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     /** Opens an event stream for a client. The returned stage completes when the stream ends. */
-    public CompletionStage<?> listen(Exchange exchange) {
+    public CompletionStage<?> serveEventStream(Exchange exchange) {
         if (!slots.tryAcquire()) {
             throw Problem.retryLater(
                     429, "too-many-listeners", 5, "this node has reached its limit of event streams; try another node");
@@ -95,7 +95,7 @@ public final class EventRoutes implements AutoCloseable {
         if (exchange.header("Authorization") == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        Value.Bytes session = exchange.requireSession();
+        Value.Bytes session = exchange.requireSessionTokenHash();
         Optional<SalesData.Login> login = services.database().findLogin(session);
         if (login.isEmpty() && !services.log().isServing() && System.nanoTime() - endNanos < 0) {
             return CompletableFuture.runAsync(
@@ -120,17 +120,17 @@ public final class EventRoutes implements AutoCloseable {
             return exchange.write(true, new byte[0]);
         }
         EventSubscriber listener = new EventSubscriber(exchange, manager, from);
-        listener.done().thenRun(() -> listeners.remove(listener));
+        listener.whenClosed().thenRun(() -> listeners.remove(listener));
         listener.send("retry: 1000\n\n");
         // Send an id at once, so that a client that reconnects before the first sale does not miss that sale.
         listener.send("id: " + from + "\n"
-                + formatEvent("cluster", NodeRoutes.describe(services.log().status())));
+                + formatEvent("cluster", NodeRoutes.toStatusJson(services.log().status())));
         sendElectionEvents(listener, 20);
         listeners.add(listener);
-        if (listener.done().isDone()) {
+        if (listener.whenClosed().isDone()) {
             listeners.remove(listener);
         }
-        return listener.done();
+        return listener.whenClosed();
     }
 
     /** Returns the position from which the client continues; by default the end of the log. */
@@ -166,7 +166,8 @@ public final class EventRoutes implements AutoCloseable {
         String leadership = status.leader() + " " + status.term() + " " + status.serving();
         boolean changed = !leadership.equals(lastLeadership);
         lastLeadership = leadership;
-        String cluster = changed || ticks % LAG_TICKS == 0 ? formatEvent("cluster", NodeRoutes.describe(status)) : "";
+        String cluster =
+                changed || ticks % LAG_TICKS == 0 ? formatEvent("cluster", NodeRoutes.toStatusJson(status)) : "";
         for (EventSubscriber listener : listeners) {
             if (ticks % HEARTBEAT_TICKS == 0) {
                 listener.send(": heartbeat\n\n");
@@ -175,7 +176,7 @@ public final class EventRoutes implements AutoCloseable {
                 listener.send(cluster);
             }
             sendElectionEvents(listener, 50);
-            if (listener.managerSession.isPresent() && !isValid(listener.managerSession.get())) {
+            if (listener.managerSession.isPresent() && !isSessionValid(listener.managerSession.get())) {
                 // When the client reconnects, it gets an error that explains that its session has ended.
                 listener.close();
             } else if (listener.managerSession.isPresent() && listener.hasRoom()) {
@@ -192,7 +193,7 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     /** Returns whether the session is still valid. A stream must end when its session does. */
-    private boolean isValid(Value.Bytes session) {
+    private boolean isSessionValid(Value.Bytes session) {
         return services.findSessionUser(session).isPresent();
     }
 

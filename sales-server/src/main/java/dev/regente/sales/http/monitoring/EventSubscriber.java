@@ -33,7 +33,7 @@ public final class EventSubscriber {
     }
 
     /** Returns a future that completes when the stream has ended. */
-    public CompletableFuture<Void> done() {
+    public CompletableFuture<Void> whenClosed() {
         return done;
     }
 
@@ -48,7 +48,7 @@ public final class EventSubscriber {
             close();
         } else if (!done.isDone()) {
             queue.writeBytes(text.getBytes(StandardCharsets.UTF_8));
-            write();
+            flushQueue();
         }
     }
 
@@ -56,7 +56,7 @@ public final class EventSubscriber {
      * Writes the queued bytes to the client. If a write is already in progress, this method does nothing, and is called
      * again when that write completes.
      */
-    private synchronized void write() {
+    private synchronized void flushQueue() {
         boolean last = done.isDone();
         if (writing || (queue.size() == 0 && !last)) {
             return;
@@ -72,7 +72,7 @@ public final class EventSubscriber {
                 writing = false;
             }
             if (failure == null) {
-                write();
+                flushQueue();
             } else {
                 close();
             }
@@ -82,7 +82,7 @@ public final class EventSubscriber {
     /** Ends the stream. The client may reconnect. */
     public void close() {
         if (done.complete(null)) {
-            write();
+            flushQueue();
         }
     }
 }

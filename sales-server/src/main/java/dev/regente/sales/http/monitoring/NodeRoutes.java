@@ -67,7 +67,7 @@ public final class NodeRoutes {
     }
 
     public void serveClusterStatus(Exchange exchange) {
-        ObjectNode answer = describe(log.status());
+        ObjectNode answer = toStatusJson(log.status());
         answer.put("noVote", health.nonVotingReason().orElse(null));
         answer.put(
                 "certificateEnd",
@@ -79,10 +79,10 @@ public final class NodeRoutes {
                         .orElse(null));
         ArrayNode explanations = answer.putArray("explanations");
         recentEvents.listAfter(0, EXPLANATIONS).forEach(line -> explanations.add(toEventJson(line)));
-        exchange.answer(200, answer);
+        exchange.sendResponse(200, answer);
     }
 
-    static ObjectNode describe(ClusterStatus status) {
+    static ObjectNode toStatusJson(ClusterStatus status) {
         ObjectNode answer = Json.newObject().put("self", status.self().number());
         status.leader()
                 .ifPresentOrElse(leader -> answer.put("leader", leader.number()), () -> answer.putNull("leader"));
@@ -139,15 +139,15 @@ public final class NodeRoutes {
             known = known.withServers(urls);
             description = known;
         }
-        exchange.answer(200, Json.TYPE, known.json());
+        exchange.sendResponse(200, Json.TYPE, known.json());
     }
 
     public void serveLiveness(Exchange exchange) {
         Optional<String> trouble = health.failure();
         if (trouble.isPresent()) {
-            exchange.answer(503, Json.newObject().put("live", false).put("detail", trouble.get()));
+            exchange.sendResponse(503, Json.newObject().put("live", false).put("detail", trouble.get()));
         } else {
-            exchange.answer(200, Json.newObject().put("live", true));
+            exchange.sendResponse(200, Json.newObject().put("live", true));
         }
     }
 
@@ -165,7 +165,7 @@ public final class NodeRoutes {
         if (detail.isEmpty()) {
             detail = status.trouble().orElse("");
         }
-        if (detail.isEmpty() && !status.serving() && status.leaderHttp().isEmpty()) {
+        if (detail.isEmpty() && !status.serving() && status.leaderHttpAddress().isEmpty()) {
             detail = "no coordinator is known"
                     + health.nonVotingReason()
                             .map(why -> ", and this node cannot vote: " + why)
@@ -182,7 +182,7 @@ public final class NodeRoutes {
         if (!detail.isEmpty()) {
             answer.put("detail", detail);
         }
-        exchange.answer(detail.isEmpty() ? 200 : 503, answer);
+        exchange.sendResponse(detail.isEmpty() ? 200 : 503, answer);
     }
 
     private static boolean isObserver(ClusterStatus status) {
@@ -192,7 +192,7 @@ public final class NodeRoutes {
     }
 
     public void serveMetrics(Exchange exchange) {
-        exchange.answer(
+        exchange.sendResponse(
                 200,
                 "text/plain; version=0.0.4; charset=utf-8",
                 metrics.scrape().getBytes(StandardCharsets.UTF_8));

@@ -49,11 +49,11 @@ public final class DemoControls {
         this.pages = List.copyOf(pages);
     }
 
-    public Optional<URI> address() {
+    public Optional<URI> supervisorAddress() {
         return address;
     }
 
-    public List<URI> pages() {
+    public List<URI> nodeAddresses() {
         return pages;
     }
 

@@ -57,7 +57,7 @@ public final class HttpsCertificate implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
-    public SslContextFactory.Server factory() {
+    public SslContextFactory.Server sslContextFactory() {
         return factory;
     }
 

@@ -86,7 +86,8 @@ public final class Metrics {
             return status.leader().isPresent() ? status.term() : 0;
         });
         registerGauge("regente.log.index", "The last index of this node's log", () -> findOwnIndex(log.status()));
-        registerGauge("regente.applied.index", "The last log entry applied to this node's database", database::applied);
+        registerGauge(
+                "regente.applied.index", "The last log entry applied to this node's database", database::appliedIndex);
         registerGauge(
                 "regente.data.age.seconds",
                 "Seconds since this node's data was last known to be up to date",

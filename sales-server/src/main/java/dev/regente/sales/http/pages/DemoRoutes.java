@@ -48,8 +48,8 @@ public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwa
     }
 
     private static CompletionStage<?> sendAccepted(Exchange exchange) {
-        exchange.answer(202, Json.newObject().put("accepted", true));
-        return exchange.whenAnswered();
+        exchange.sendResponse(202, Json.newObject().put("accepted", true));
+        return exchange.whenResponseSent();
     }
 
     /** Runs the action if it is for this node; otherwise forwards the request. */

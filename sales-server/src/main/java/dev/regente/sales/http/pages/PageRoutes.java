@@ -49,10 +49,10 @@ public final class PageRoutes {
     public PageRoutes(RouteContext services, OriginPolicy origins) {
         this.services = services;
         this.origins = origins;
-        pages.put("/", load("manager.html"));
-        pages.put("/sell", load("sell.html"));
-        pages.put("/cluster", load("cluster.html"));
-        pages.put("/favicon.ico", load("icon.svg"));
+        pages.put("/", loadFile("manager.html"));
+        pages.put("/sell", loadFile("sell.html"));
+        pages.put("/cluster", loadFile("cluster.html"));
+        pages.put("/favicon.ico", loadFile("icon.svg"));
         VIEWER.forEach(name -> files.put(name, loadFromViewer(name)));
     }
 
@@ -62,10 +62,10 @@ public final class PageRoutes {
         if (!isThere) {
             throw RouteTable.createNotFound();
         }
-        return files.computeIfAbsent(name, PageRoutes::load);
+        return files.computeIfAbsent(name, PageRoutes::loadFile);
     }
 
-    private static Page load(String name) {
+    private static Page loadFile(String name) {
         return createPage(
                 readResource(PageRoutes.class, FOLDER + name), TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
     }
@@ -98,15 +98,15 @@ public final class PageRoutes {
     }
 
     public void addTo(RouteTable routes) {
-        pages.forEach((path, page) -> routes.addQuickGet(path, exchange -> serve(exchange, page)));
-        routes.addQuickGet("/web/{name}", exchange -> serve(exchange, findFile(exchange.pathParam("name"))));
+        pages.forEach((path, page) -> routes.addNonBlockingGet(path, exchange -> serve(exchange, page)));
+        routes.addNonBlockingGet("/web/{name}", exchange -> serve(exchange, findFile(exchange.pathParam("name"))));
         ObjectNode demo = Json.newObject().put("controls", services.demo().isPresent());
         demoAddress().ifPresent(address -> demo.put("address", address.toString()));
-        routes.addQuickGet("/api/demo", exchange -> exchange.answer(200, demo));
+        routes.addNonBlockingGet("/api/demo", exchange -> exchange.sendResponse(200, demo));
     }
 
     private Optional<URI> demoAddress() {
-        return services.demo().flatMap(DemoControls::address);
+        return services.demo().flatMap(DemoControls::supervisorAddress);
     }
 
     private void serve(Exchange exchange, Page page) {
@@ -118,9 +118,9 @@ public final class PageRoutes {
                 // This lets the service worker in /web/ serve the seller's page offline.
                 .setHeader("Service-Worker-Allowed", "/sell");
         if (page.tag().equals(exchange.header("If-None-Match"))) {
-            exchange.answer(304, "", new byte[0]);
+            exchange.sendResponse(304, "", new byte[0]);
         } else {
-            exchange.answer(200, page.type(), page.bytes());
+            exchange.sendResponse(200, page.type(), page.bytes());
         }
     }
 
@@ -140,7 +140,7 @@ public final class PageRoutes {
      */
     public boolean handleCors(Exchange exchange) {
         String origin = exchange.header("Origin");
-        if (origin == null || !origins.isKnown(origin)) {
+        if (origin == null || !origins.isClusterOrigin(origin)) {
             return false;
         }
         exchange.setHeader("Access-Control-Allow-Origin", origin)
@@ -151,7 +151,7 @@ public final class PageRoutes {
                 .setHeader("Access-Control-Max-Age", "600");
         boolean preflight = exchange.method().equals("OPTIONS");
         if (preflight) {
-            exchange.answer(204, "", new byte[0]);
+            exchange.sendResponse(204, "", new byte[0]);
         }
         return preflight;
     }

@@ -109,10 +109,10 @@ public final class CoordinatorRouter {
                             "this node cannot tell how old its data is, because it has not caught up"
                                     + " with a coordinator since it started; try again"));
             exchange.setHeader(AGE_HEADER, Long.toString(age));
-            exchange.setStaleMillis(age);
+            exchange.setStaleDataAgeMillis(age);
             return answer(request);
         }
-        Optional<URI> coordinator = status.leaderHttp();
+        Optional<URI> coordinator = status.leaderHttpAddress();
         if (coordinator.isPresent()) {
             return redirectOrForward(request, status, coordinator.get());
         }
@@ -128,8 +128,9 @@ public final class CoordinatorRouter {
                 .answer(exchange)
                 .thenAccept(reply -> {
                     if (reply != null) {
-                        exchange.staleMillis().ifPresent(age -> reply.body().put("ageMillis", age));
-                        exchange.answer(reply.status(), reply.body());
+                        exchange.staleDataAgeMillis()
+                                .ifPresent(age -> reply.body().put("ageMillis", age));
+                        exchange.sendResponse(reply.status(), reply.body());
                     }
                 })
                 .toCompletableFuture();
@@ -165,7 +166,7 @@ public final class CoordinatorRouter {
         }
         String query = exchange.queryString() == null ? "" : "?" + exchange.queryString();
         exchange.setHeader("Location", toBaseUrl(coordinator) + exchange.path() + query)
-                .answer(307, "", new byte[0]);
+                .sendResponse(307, "", new byte[0]);
         return CompletableFuture.completedFuture(null);
     }
 
@@ -176,7 +177,7 @@ public final class CoordinatorRouter {
     private boolean hasCoordinatorChanged(URI coordinator) {
         return log.isServing()
                 || log.status()
-                        .leaderHttp()
+                        .leaderHttpAddress()
                         .filter(known -> !known.equals(coordinator))
                         .isPresent();
     }

@@ -31,7 +31,7 @@ final class HeldRequests {
 
     /** A held request. {@code refused} is true if this node, as the coordinator, has just refused it. */
     private record HeldRequest(CompletableFuture<Void> known, boolean refused, long sinceNanos, long endNanos) {
-        boolean isDone(boolean serving, boolean coordinatorKnown, long now) {
+        boolean shouldResume(boolean serving, boolean coordinatorKnown, long now) {
             return now - endNanos > 0
                     || ((refused && serving) ? now - sinceNanos > RETRY_HERE_NANOS : coordinatorKnown);
         }
@@ -73,10 +73,10 @@ final class HeldRequests {
     private void poll() {
         pollScheduled.set(false);
         boolean serving = log.isServing();
-        boolean coordinatorKnown = serving || log.status().leaderHttp().isPresent();
+        boolean coordinatorKnown = serving || log.status().leaderHttpAddress().isPresent();
         long now = System.nanoTime();
         for (HeldRequest request : waiting.stream()
-                .filter(each -> each.isDone(serving, coordinatorKnown, now))
+                .filter(each -> each.shouldResume(serving, coordinatorKnown, now))
                 .toList()) {
             if (waiting.remove(request)) {
                 count.decrementAndGet();

@@ -102,7 +102,7 @@ public final class RequestForwarder {
      */
     static boolean mayForward(Exchange exchange, ClusterStatus status) {
         int hops = countHops(exchange);
-        return hops == 0 || (hops < MAX_HOPS && status.leaderHttp().equals(status.ownHttp()));
+        return hops == 0 || (hops < MAX_HOPS && status.leaderHttpAddress().equals(status.ownHttpAddress()));
     }
 
     /** Signals that a forwarded request was abandoned because the coordinator has changed. */
@@ -191,7 +191,7 @@ public final class RequestForwarder {
         for (String name : RESPONSE_HEADERS) {
             answer.headers().firstValue(name).ifPresent(value -> exchange.setHeader(name, value));
         }
-        exchange.answer(
+        exchange.sendResponse(
                 answer.statusCode(), answer.headers().firstValue("Content-Type").orElse(""), body);
     }
 

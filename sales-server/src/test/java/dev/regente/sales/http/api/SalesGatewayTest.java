@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SalesGatewayTest {
-    private static final Value.Bytes SEED = CommandCodec.encode(DemoData.seed("hash"));
+    private static final Value.Bytes SEED = CommandCodec.encode(DemoData.createFixedDateSeed("hash"));
 
     @TempDir
     Path dir;

@@ -29,7 +29,7 @@ class ExchangeTest {
     void writeToEndedExchangeFailsItsResultWithoutThrowing() {
         CompletableFuture<Void> written = exchange.write(false, new byte[1]).toCompletableFuture();
         assertThat(written).isCompletedExceptionally();
-        assertThatThrownBy(exchange.whenAnswered().toCompletableFuture()::join)
+        assertThatThrownBy(exchange.whenResponseSent().toCompletableFuture()::join)
                 .hasRootCauseInstanceOf(NullPointerException.class);
     }
 
@@ -37,10 +37,10 @@ class ExchangeTest {
     void listenerOfEndedConnectionCanBeClosed() {
         EventSubscriber listener = new EventSubscriber(exchange, Optional.empty(), new EventId(0, 0));
         listener.send("retry: 1000\n\n");
-        assertThat(listener.done()).isCompleted();
+        assertThat(listener.whenClosed()).isCompleted();
         listener.close();
         EventSubscriber closedFirst = new EventSubscriber(exchange, Optional.empty(), new EventId(0, 0));
         closedFirst.close();
-        assertThat(closedFirst.done()).isCompleted();
+        assertThat(closedFirst.whenClosed()).isCompleted();
     }
 }

@@ -40,9 +40,9 @@ class SlowClientGuardTest {
         ByteArrayEndPoint small = new ByteArrayEndPoint();
         ByteArrayEndPoint large = new ByteArrayEndPoint();
         ByteArrayEndPoint quick = new ByteArrayEndPoint();
-        slowClients.begin(small, 16);
-        slowClients.begin(large, 80_000);
-        slowClients.begin(quick, 16).end();
+        slowClients.beginTransfer(small, 16);
+        slowClients.beginTransfer(large, 80_000);
+        slowClients.beginTransfer(quick, 16).end();
         timers.pass(5_001);
         assertThat(small.isOpen()).isFalse();
         assertThat(large.isOpen()).isTrue();
@@ -57,7 +57,7 @@ class SlowClientGuardTest {
         List<ByteArrayEndPoint> clients = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             clients.add(new ByteArrayEndPoint());
-            slowClients.begin(clients.get(i), 40_000);
+            slowClients.beginTransfer(clients.get(i), 40_000);
         }
         assertThat(clients).extracting(ByteArrayEndPoint::isOpen).containsExactly(false, false, false, true, true);
         assertThat(dropped).containsExactly("memory", "memory", "memory");

@@ -37,7 +37,7 @@ import java.util.function.Function;
  * does not include the election library's own {@code bully} and {@code ring} with a failure detector.
  */
 public final class Algorithms {
-    private static final Map<String, Set<Assumption>> CRASH_STOP = oneLeader(
+    private static final Map<String, Set<Assumption>> CRASH_STOP = oneLeaderClaimAssuming(
             Assumption.NO_LOSS,
             Assumption.SYNCHRONY,
             Assumption.FIFO,
@@ -45,17 +45,18 @@ public final class Algorithms {
             Assumption.OWN_IDENTITY,
             Assumption.CLOCK_BOUND);
     private static final Map<String, Set<Assumption>> NO_FAILURES =
-            oneLeader(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.NO_DUPLICATES);
+            oneLeaderClaimAssuming(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.NO_DUPLICATES);
     private static final Map<String, Set<Assumption>> ORDERED_RING =
-            oneLeader(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.NO_DUPLICATES, Assumption.FIFO);
+            oneLeaderClaimAssuming(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.NO_DUPLICATES, Assumption.FIFO);
 
-    private static final SimulatedAlgorithm BULLY = fullyConnected(
+    private static final SimulatedAlgorithm BULLY = defineFullyConnected(
             "bully", "the textbook Bully election, without a failure detector", CRASH_STOP, TextbookBully::new);
 
     private static final SimulatedAlgorithm LIST_RING = new ClassicRingAlgorithm(
             "list-ring",
             "ring election in which one message collects all node ids (Tanenbaum and van Steen)",
-            oneLeader(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.SYNCHRONY, Assumption.ONE_STARTER),
+            oneLeaderClaimAssuming(
+                    Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.SYNCHRONY, Assumption.ONE_STARTER),
             (settings, initial, nodes) -> new ListRing(settings, initial, Math.max(RingMessage.MOST_IDS, nodes)));
 
     /**
@@ -65,25 +66,25 @@ public final class Algorithms {
      * story.js}.
      */
     private static final List<SimulatedAlgorithm> ALL = List.of(
-            fullyConnected(
+            defineFullyConnected(
                     "bully-1982",
                     "the Bully election as originally published (Garcia-Molina 1982)",
-                    oneLeader(
+                    oneLeaderClaimAssuming(
                             Assumption.NO_LOSS,
                             Assumption.FIFO,
                             Assumption.SYNCHRONY,
                             Assumption.OWN_IDENTITY,
                             Assumption.CLOCK_BOUND),
                     Bully1982::new),
-            fullyConnected(
+            defineFullyConnected(
                     "invitation",
                     "nodes form groups whose coordinators merge them by invitation (Garcia-Molina 1982)",
                     Map.of(),
                     Invitation::new),
-            fullyConnected(
+            defineFullyConnected(
                     "bully-grant",
                     "Bully variant: the initiator appoints the highest node that answers (Kordafshari et al. 2005)",
-                    oneLeader(
+                    oneLeaderClaimAssuming(
                             Assumption.NO_LOSS,
                             Assumption.SYNCHRONY,
                             Assumption.FIFO,
@@ -92,7 +93,7 @@ public final class Algorithms {
                             Assumption.CLOCK_BOUND,
                             Assumption.ONE_STARTER),
                     BullyGrant::new),
-            fullyConnected(
+            defineFullyConnected(
                     "echo-extinction",
                     "candidates flood any connected network with their ids, and the largest id wins (Tel 2000)",
                     NO_FAILURES,
@@ -110,57 +111,57 @@ public final class Algorithms {
                     ORDERED_RING,
                     (settings, initial, nodes) ->
                             new ChangRoberts(settings, ChangRoberts.Variant.STARTERS_COMPETE, initial)),
-            ring(
+            defineRing(
                     "le-lann",
                     "ring election in which every initiator's id travels around the whole ring (Le Lann 1977)",
                     ORDERED_RING,
                     LeLann::new),
-            ring(
+            defineRing(
                     "hirschberg-sinclair",
                     "two-way ring election in which candidates probe twice as far in each phase (Hirschberg and Sinclair 1980)",
                     NO_FAILURES,
                     HirschbergSinclair::new),
-            ring(
+            defineRing(
                     "dkr",
                     "one-way ring election that keeps only locally largest ids in each phase (Dolev, Klawe and Rodeh 1982)",
                     ORDERED_RING,
                     DolevKlaweRodeh::new),
-            ring(
+            defineRing(
                     "peterson",
                     "one-way ring election that keeps only locally largest ids in each phase (Peterson 1982, basic version)",
                     ORDERED_RING,
                     Peterson::new),
-            ring(
+            defineRing(
                     "peterson-alternating",
                     "one-way ring election in which each candidate sends one message per phase (Peterson 1982)",
                     ORDERED_RING,
                     PetersonAlternating::new),
-            ring(
+            defineRing(
                     "franklin",
                     "two-way ring election that keeps only locally largest ids in each phase (Franklin 1982)",
                     ORDERED_RING,
                     Franklin::new),
-            ring(
+            defineRing(
                     "itai-rodeh",
                     "ring election for nodes without ids, which draw random numbers instead (Itai and Rodeh 1990)",
                     ORDERED_RING,
                     ItaiRodeh::new),
-            ring(
+            defineRing(
                     "itai-rodeh-synchronous",
                     "ring election in rounds: each node draws a random number, and the largest unique number wins",
                     ORDERED_RING,
                     setting -> new SynchronousRing(
                             setting, SynchronousRing.Rule.LARGEST_UNIQUE, Math.max(2, setting.size()))),
-            ring(
+            defineRing(
                     "volunteers",
                     "ring election in rounds: candidates volunteer at random until only one remains (Lavault and Louchard 2006)",
                     ORDERED_RING,
                     setting -> new SynchronousRing(setting, SynchronousRing.Rule.VOLUNTEER, 2)),
-            majority(
+            defineMajorityBased(
                     "raft-like",
                     "Raft's election without the log: terms, majority votes and random timeouts (Ongaro 2014)",
                     RaftLike::new),
-            majority(
+            defineMajorityBased(
                     "view-change",
                     "Viewstamped Replication: nodes lead in turn, and a majority confirms each change (Liskov and Cowling 2012)",
                     ViewChange::new));
@@ -177,7 +178,7 @@ public final class Algorithms {
     private Algorithms() {}
 
     /** Defines an algorithm in which a node can send to any other node, or to its neighbours in the topology. */
-    private static SimulatedAlgorithm fullyConnected(
+    private static SimulatedAlgorithm defineFullyConnected(
             String name,
             String description,
             Map<String, Set<Assumption>> claims,
@@ -186,7 +187,7 @@ public final class Algorithms {
     }
 
     /** Defines a ring algorithm. Nodes that are down from the start are left out of the ring. */
-    private static SimulatedAlgorithm ring(
+    private static SimulatedAlgorithm defineRing(
             String name,
             String description,
             Map<String, Set<Assumption>> claims,
@@ -198,7 +199,7 @@ public final class Algorithms {
      * Defines an algorithm in which a majority confirms the leader. Nodes start an election at time 0 only if the
      * scenario says so.
      */
-    private static SimulatedAlgorithm majority(
+    private static SimulatedAlgorithm defineMajorityBased(
             String name, String description, Function<Setting, ? extends Kernel<?>> kernel) {
         Set<Assumption> safe = EnumSet.of(Assumption.HONEST_DISK, Assumption.NO_DISK_LOSS, Assumption.OWN_IDENTITY);
         return new PaperAlgorithm(
@@ -210,7 +211,7 @@ public final class Algorithms {
                 kernel);
     }
 
-    private static SimulatedAlgorithm ownKernel(String algorithm) {
+    private static SimulatedAlgorithm loadUserAlgorithm(String algorithm) {
         // The browser's ServiceLoader has no findFirst(), so this uses the iterator.
         Iterator<KernelClasses> providers = ServiceLoader.load(
                         KernelClasses.class, KernelClasses.class.getClassLoader())
@@ -223,11 +224,11 @@ public final class Algorithms {
         String name = algorithm.substring(algorithm.indexOf(':') + 1).strip();
         KernelClasses kernels = providers.next();
         return algorithm.startsWith(PROCESS_PREFIX)
-                ? fullyConnected(algorithm, "a program of your own", Map.of(), kernels.findProgram(name))
-                : fullyConnected(algorithm, "a class of your own", Map.of(), kernels.find(name));
+                ? defineFullyConnected(algorithm, "a program of your own", Map.of(), kernels.findProgram(name))
+                : defineFullyConnected(algorithm, "a class of your own", Map.of(), kernels.findKernelClass(name));
     }
 
-    private static Map<String, Set<Assumption>> oneLeader(Assumption first, Assumption... more) {
+    private static Map<String, Set<Assumption>> oneLeaderClaimAssuming(Assumption first, Assumption... more) {
         return Map.of("one-leader-at-a-time", EnumSet.of(first, more));
     }
 
@@ -246,7 +247,7 @@ public final class Algorithms {
     }
 
     /** Returns whether the cluster runs a kernel class that the scenario names. */
-    public static boolean namesKernelClass(Scenario.Cluster cluster) {
+    public static boolean usesKernelClass(Scenario.Cluster cluster) {
         return cluster.algorithm().startsWith(CLASS_PREFIX);
     }
 
@@ -261,8 +262,8 @@ public final class Algorithms {
     /**
      * Returns whether the cluster runs a kernel that the user wrote, either as a Java class or as an external program.
      */
-    public static boolean namesOwnKernel(Scenario.Cluster cluster) {
-        return namesKernelClass(cluster) || processName(cluster).isPresent();
+    public static boolean usesUserKernel(Scenario.Cluster cluster) {
+        return usesKernelClass(cluster) || processName(cluster).isPresent();
     }
 
     /**
@@ -274,8 +275,8 @@ public final class Algorithms {
      */
     public static Optional<SimulatedAlgorithm> find(Scenario.Cluster cluster) {
         String name = cluster.algorithm();
-        if (namesOwnKernel(cluster)) {
-            return Optional.of(ownKernel(name));
+        if (usesUserKernel(cluster)) {
+            return Optional.of(loadUserAlgorithm(name));
         }
         if (cluster.heartbeatNanos() == 0 && name.equals("bully")) {
             return Optional.of(BULLY);

@@ -25,7 +25,7 @@ public final class ClassicProgram implements Program {
     @FunctionalInterface
     public interface Maker {
         /** Creates a kernel for {@code node}; {@code first} tells whether the node is starting for the first time. */
-        Kernel<ElectionMessage> make(NodeId node, boolean first);
+        Kernel<ElectionMessage> createKernel(NodeId node, boolean first);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class ClassicProgram implements Program {
 
     @Override
     public List<Part<?>> parts(NodeId node) {
-        Kernel<ElectionMessage> kernel = kernels.make(node, started.add(node));
+        Kernel<ElectionMessage> kernel = kernels.createKernel(node, started.add(node));
         boolean oracle = cluster.detector().oracle();
         return List.of(
                 new Part<>(SimulatedAlgorithm.PART, oracle ? new DetectorKernel(kernel, node, cluster) : kernel));

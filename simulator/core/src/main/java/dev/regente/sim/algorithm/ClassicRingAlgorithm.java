@@ -43,12 +43,12 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
     private static final String SUCCESSOR_LIST = "successor-list";
 
     @Override
-    public boolean takesDetector() {
+    public boolean supportsOracleDetector() {
         return true;
     }
 
     @Override
-    public boolean keepsConnections() {
+    public boolean noticesClosedConnections() {
         return true;
     }
 
@@ -80,13 +80,13 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
     }
 
     @Override
-    public boolean isBullyOrRing() {
+    public boolean supportsTextbookExercises() {
         return true;
     }
 
     /** Creates the program that the simulated nodes run in the given scenario. */
     @Override
-    public Program program(Scenario scenario) {
+    public Program createProgram(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
         boolean oracle = cluster.detector().oracle();
         if (oracle && cluster.heartbeatNanos() == 0) {
@@ -127,7 +127,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
 
     /** Classifies a message as part of the election, of the announcement, or of failure detection. */
     @Override
-    public SystemRun.Purpose purpose(Object message) {
+    public SystemRun.Purpose purposeOf(Object message) {
         ElectionMessage.Body body = ((ElectionMessage) message).body();
         if (body instanceof Heartbeat || body instanceof HopAck) {
             return SystemRun.Purpose.LIVENESS;
@@ -139,7 +139,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
 
     /** Returns how many node ids the message carries, as a measure of its size. */
     @Override
-    public int ids(Object message) {
+    public int countCarriedIds(Object message) {
         if (((ElectionMessage) message).body() instanceof RingMessage ring) {
             return ring.ids().size() + (ring.node() == null ? 0 : 1);
         }

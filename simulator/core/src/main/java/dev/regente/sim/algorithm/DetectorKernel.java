@@ -64,7 +64,8 @@ public final class DetectorKernel implements Kernel<ElectionMessage> {
             suspected.add(down.peer());
         } else if (event instanceof Event.LinkUp<ElectionMessage> link) {
             suspected.remove(link.peer());
-        } else if (event instanceof Event.TimerFired<ElectionMessage> timer && restartIfRunning(timer.timer(), host)) {
+        } else if (event instanceof Event.TimerFired<ElectionMessage> timer
+                && restartTimerIfPeerIsUp(timer.timer(), host)) {
             return;
         } else if (event instanceof Event.Received<ElectionMessage> received && mustIgnore(received)) {
             host.explain(Explanation.of("ignored-from-suspected").with("from", received.from()));
@@ -86,7 +87,7 @@ public final class DetectorKernel implements Kernel<ElectionMessage> {
      * Restarts a suspicion timer if the oracle says that the awaited node is still running. Returns whether the timer
      * was restarted.
      */
-    private boolean restartIfRunning(String timer, Host<ElectionMessage> host) {
+    private boolean restartTimerIfPeerIsUp(String timer, Host<ElectionMessage> host) {
         boolean running =
                 switch (timer) {
                     case LEADER_SILENT -> leader() != null && !isLeader() && !suspected.contains(leader());

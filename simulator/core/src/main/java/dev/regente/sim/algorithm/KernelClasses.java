@@ -17,7 +17,7 @@ public interface KernelClasses {
      * @throws dev.regente.sim.scenario.ScenarioException if there is no such class or it is not a kernel; the message
      *     says what to do
      */
-    Function<Setting, Kernel<?>> find(String className);
+    Function<Setting, Kernel<?>> findKernelClass(String className);
 
     /**
      * Returns a factory of kernels that run in the external program called {@code name}.

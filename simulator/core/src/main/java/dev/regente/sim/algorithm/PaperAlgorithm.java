@@ -49,20 +49,20 @@ public record PaperAlgorithm(
      * nodes are down.
      */
     @Override
-    public boolean takesDetector() {
+    public boolean supportsOracleDetector() {
         return name.equals("bully")
                 || name.startsWith(Algorithms.CLASS_PREFIX)
                 || name.startsWith(Algorithms.PROCESS_PREFIX);
     }
 
     @Override
-    public boolean isBullyOrRing() {
+    public boolean supportsTextbookExercises() {
         return name.equals("bully");
     }
 
     /** Creates the program that the simulated nodes run in the given scenario. */
     @Override
-    public Program program(Scenario scenario) {
+    public Program createProgram(Scenario scenario) {
         return new PaperProgram(scenario);
     }
 
@@ -85,7 +85,7 @@ public record PaperAlgorithm(
                 indexes.put(node, indexes.size());
             }
             started = new boolean[nodes.size()];
-            if (isBullyOrRing() && cluster.hasTextbookRules()) {
+            if (supportsTextbookExercises() && cluster.hasTextbookRules()) {
                 cluster.down().forEach(node -> started[indexes.get(node)] = true);
             }
             initialLeader = findInitialLeader();
@@ -104,7 +104,7 @@ public record PaperAlgorithm(
          */
         private NodeId findInitialLeader() {
             if (cluster.initialLeader() != null
-                    || !isBullyOrRing()
+                    || !supportsTextbookExercises()
                     || !TextbookBully.COULOURIS.equals(cluster.settings().get(TextbookBully.FORM))) {
                 return cluster.initialLeader();
             }
@@ -174,7 +174,7 @@ public record PaperAlgorithm(
 
     /** Classifies a message as part of the election, of the announcement, or of failure detection. */
     @Override
-    public SystemRun.Purpose purpose(Object message) {
+    public SystemRun.Purpose purposeOf(Object message) {
         return message instanceof CountedMessage counted
                 ? SystemRun.Purpose.valueOf(counted.purpose().name())
                 : SystemRun.Purpose.ELECTION;
@@ -182,7 +182,7 @@ public record PaperAlgorithm(
 
     /** Returns how many node ids the message carries, as a measure of its size. */
     @Override
-    public int ids(Object message) {
+    public int countCarriedIds(Object message) {
         return message instanceof CountedMessage counted ? counted.ids() : 0;
     }
 
@@ -191,7 +191,7 @@ public record PaperAlgorithm(
      * through.
      */
     @Override
-    public Map<String, Object> report(World world) {
+    public Map<String, Object> reportMetrics(World world) {
         long phases = -1;
         for (NodeId node : world.nodes()) {
             if (world.isUp(node) && world.kernel(node, PART) instanceof AlgorithmKernel<?> running) {

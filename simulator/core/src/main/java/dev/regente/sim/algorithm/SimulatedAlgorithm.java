@@ -31,16 +31,16 @@ public interface SimulatedAlgorithm {
      * @throws dev.regente.sim.scenario.ScenarioException if the algorithm cannot run the given scenario; the message
      *     says what to change
      */
-    Program program(Scenario scenario);
+    Program createProgram(Scenario scenario);
 
     /** Returns the category under which a message is counted. It is the same for all messages of one type. */
-    SystemRun.Purpose purpose(Object message);
+    SystemRun.Purpose purposeOf(Object message);
 
     /**
      * Returns how many node ids a message carries, which is used to compute the bit complexity. Returns 0 if the
      * algorithm sends no ids.
      */
-    int ids(Object message);
+    int countCarriedIds(Object message);
 
     /**
      * Returns the properties that the algorithm claims to have, each with the assumptions that it needs; see {@code
@@ -56,10 +56,10 @@ public interface SimulatedAlgorithm {
     }
 
     /** Returns whether the kernels use an oracle that reports which nodes are down ({@code cluster.detector}). */
-    boolean takesDetector();
+    boolean supportsOracleDetector();
 
     /** Returns whether the kernels learn that a connection has closed, even without an oracle. */
-    default boolean keepsConnections() {
+    default boolean noticesClosedConnections() {
         return false;
     }
 
@@ -67,12 +67,12 @@ public interface SimulatedAlgorithm {
      * Returns whether the algorithm supports two features of textbook exercises: starting an election on demand (the
      * scenario's {@code elect} action), and numbering nodes from 0. Only the textbook Bully and ring algorithms do.
      */
-    default boolean isBullyOrRing() {
+    default boolean supportsTextbookExercises() {
         return false;
     }
 
     /** Returns the figures that the algorithm adds to the final report of a run, such as {@code phases}. */
-    default Map<String, Object> report(World world) {
+    default Map<String, Object> reportMetrics(World world) {
         return Map.of();
     }
 }

@@ -103,17 +103,17 @@ public final class CausalGraph implements Checker {
     }
 
     /** Returns the last event before {@code event} that changed the same node, or -1 if there is none. */
-    public int before(int event) {
+    public int previousChangeOnNode(int event) {
         return before[event];
     }
 
     /** Returns the event that caused {@code event} through a message, a timer or a write, or -1 if there is none. */
-    public int cause(int event) {
+    public int causeOf(int event) {
         return cause[event];
     }
 
     /** Returns the causal past of the given events, including them. */
-    public BitSet past(List<Integer> events) {
+    public BitSet causalPastOf(List<Integer> events) {
         BitSet past = new BitSet(size);
         int latest = -1;
         for (int event : events) {
@@ -144,7 +144,7 @@ public final class CausalGraph implements Checker {
      *
      * @param node the node on which the violation was found, or null if it concerns no single node
      */
-    public BitSet pastOf(NodeId node, String text) {
+    public BitSet causalPastOfViolation(NodeId node, String text) {
         List<Integer> ends = new ArrayList<>();
         if (node != null) {
             ends.add(last.getOrDefault(node, -1));
@@ -159,6 +159,6 @@ public final class CausalGraph implements Checker {
         if (ends.stream().allMatch(end -> end < 0)) {
             ends.addAll(last.values());
         }
-        return past(ends);
+        return causalPastOf(ends);
     }
 }

@@ -66,7 +66,7 @@ public final class CausalStory implements Checker {
                 o.kind() == Occurrence.Kind.DROPPED ? null : o.node(),
                 EventDescriptions.describe(o),
                 EventDescriptions.describeEffects(o, routineType, routineNotice),
-                isRoutine(o) ? routineKind(o) : null,
+                isRoutine(o) ? describeRoutineKind(o) : null,
                 begins,
                 o.kind() == Occurrence.Kind.DURABLE));
     }
@@ -74,7 +74,7 @@ public final class CausalStory implements Checker {
     private boolean isRoutine(Occurrence o) {
         boolean publishes = !o.notices().stream().allMatch(routineNotice);
         boolean sends = o.sent().stream()
-                .anyMatch(sent -> !routineType.test(sent.type()) && EventDescriptions.arrives(sent.fate()));
+                .anyMatch(sent -> !routineType.test(sent.type()) && EventDescriptions.willArrive(sent.fate()));
         if (publishes || sends || o.failure() != null) {
             return false;
         }
@@ -88,7 +88,7 @@ public final class CausalStory implements Checker {
         };
     }
 
-    private static String routineKind(Occurrence o) {
+    private static String describeRoutineKind(Occurrence o) {
         StringBuilder kind = new StringBuilder(
                 switch (o.kind()) {
                     case RECEIVED -> o.messageType();
@@ -108,8 +108,8 @@ public final class CausalStory implements Checker {
     }
 
     /** Returns the number of steps in the explanation of a violation. Events that are only counted are not steps. */
-    public int steps(NodeId node, String detail) {
-        return (int) lines(causes.pastOf(node, detail)).stream()
+    public int countSteps(NodeId node, String detail) {
+        return (int) buildLines(causes.causalPastOfViolation(node, detail)).stream()
                 .filter(line -> line.event >= 0)
                 .count();
     }
@@ -121,10 +121,10 @@ public final class CausalStory implements Checker {
      * @param text the description of the violation, which becomes the last line
      * @param detail the violation as the checker reported it
      */
-    public List<String> of(NodeId node, String text, String detail) {
+    public List<String> explainViolation(NodeId node, String text, String detail) {
         List<String> story = new ArrayList<>();
         int number = 0;
-        for (Line line : lines(causes.pastOf(node, detail))) {
+        for (Line line : buildLines(causes.causalPastOfViolation(node, detail))) {
             story.add(
                     line.event < 0
                             ? "      (" + line.text + ")"
@@ -136,16 +136,16 @@ public final class CausalStory implements Checker {
         return story;
     }
 
-    private List<Line> lines(BitSet past) {
+    private List<Line> buildLines(BitSet past) {
         List<Line> lines = new ArrayList<>();
         Map<Integer, Line> writes = new HashMap<>(); // the line of each event, to append its completed write
         Map<String, Integer> stepNumbers = new HashMap<>(); // the step number of each sentence so far
         Map<String, Integer> routine = new TreeMap<>();
         int end = past.length() - 1;
-        int first = describeStart(past, lines);
+        int first = addStartSummary(past, lines);
         for (int event = past.nextSetBit(first); event >= 0; event = past.nextSetBit(event + 1)) {
             DescribedEvent each = events.get(event);
-            Line begun = each.durable() ? writes.get(causes.cause(event)) : null;
+            Line begun = each.durable() ? writes.get(causes.causeOf(event)) : null;
             if (each.routine() != null && event != end) {
                 routine.merge(each.routine(), 1, (a, b) -> a + b);
             } else if (begun != null) {
@@ -161,7 +161,7 @@ public final class CausalStory implements Checker {
                 if (number != null && event != end) {
                     routine.merge("repeat of step " + number, 1, (a, b) -> a + b);
                 } else {
-                    addRoutine(routine, lines);
+                    flushRoutineCounts(routine, lines);
                     Line line = new Line(event, sentence);
                     lines.add(line);
                     writes.put(event, line);
@@ -171,7 +171,7 @@ public final class CausalStory implements Checker {
         return lines;
     }
 
-    private static void addRoutine(Map<String, Integer> routine, List<Line> lines) {
+    private static void flushRoutineCounts(Map<String, Integer> routine, List<Line> lines) {
         if (!routine.isEmpty()) {
             lines.add(new Line(-1, "routine events: " + formatCounts(routine)));
             routine.clear();
@@ -182,7 +182,7 @@ public final class CausalStory implements Checker {
      * Adds one line that summarizes the initial events, in which nodes only start. Returns the number of the first
      * event after them.
      */
-    private int describeStart(BitSet past, List<Line> lines) {
+    private int addStartSummary(BitSet past, List<Line> lines) {
         List<String> plain = new ArrayList<>();
         List<String> others = new ArrayList<>();
         int event = past.nextSetBit(0);

@@ -25,7 +25,7 @@ final class EventDescriptions {
     /** The text of a message that is sent to one or more nodes, and the text that says whether it arrives. */
     private record SentMessage(String content, String fate) {}
 
-    static boolean arrives(Occurrence.Fate fate) {
+    static boolean willArrive(Occurrence.Fate fate) {
         return fate != Occurrence.Fate.LOST && fate != Occurrence.Fate.CUT;
     }
 
@@ -65,7 +65,8 @@ final class EventDescriptions {
         for (Occurrence.Sent each : o.sent()) {
             boolean routine = routineType.test(each.type());
             if (!routine
-                    || arrives(each.fate())) { // A routine message is shown only by its type, and only if it arrives.
+                    || willArrive(
+                            each.fate())) { // A routine message is shown only by its type, and only if it arrives.
                 sent.merge(
                         new SentMessage(
                                 routine ? each.type() : describeContent(each.type(), each.message()),

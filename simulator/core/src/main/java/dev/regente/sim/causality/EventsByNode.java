@@ -53,8 +53,8 @@ public final class EventsByNode implements Checker {
                 o.atNanos(),
                 place,
                 describe(o),
-                sent(o),
-                peer(o),
+                describeSentMessages(o),
+                findPeer(o),
                 Trace.line(o).strip(),
                 (int) o.cause());
         all.add(entry);
@@ -68,8 +68,8 @@ public final class EventsByNode implements Checker {
             text.append(o.messageType()).append(" from ").append(o.from());
         } else if (o.event() != null && o.kind() == Occurrence.Kind.TIMER) {
             text.append(o.event());
-        } else if (peer(o) != null) {
-            text.append(peer(o));
+        } else if (findPeer(o) != null) {
+            text.append(findPeer(o));
         }
         o.written().forEach(write -> text.append(" write ").append(write.store()));
         o.notices().forEach(notice -> text.append(" *").append(notice.getClass().getSimpleName()));
@@ -77,13 +77,13 @@ public final class EventsByNode implements Checker {
         return text.toString();
     }
 
-    private static List<String[]> sent(Occurrence o) {
+    private static List<String[]> describeSentMessages(Occurrence o) {
         List<String[]> sent = new ArrayList<>();
         o.sent().forEach(each -> sent.add(new String[] {each.to().toString(), each.type() + " " + each.fate()}));
         return sent;
     }
 
-    private static String peer(Occurrence o) {
+    private static String findPeer(Occurrence o) {
         if (o.from() != null) {
             return o.from().toString();
         } else if (o.event() instanceof Event.LinkUp<?> link) {
@@ -94,16 +94,16 @@ public final class EventsByNode implements Checker {
         return null;
     }
 
-    List<Entry> all() {
+    List<Entry> allEntries() {
         return all;
     }
 
     /** Returns the names of all nodes with events, and {@link #WORLD} if there are network events. */
-    Set<String> places() {
+    Set<String> nodeNames() {
         return byPlace.keySet();
     }
 
-    List<Entry> at(String place) {
+    List<Entry> entriesOf(String place) {
         return byPlace.getOrDefault(place, List.of());
     }
 }

@@ -50,7 +50,10 @@ public final class FailureOutline implements Checker {
             case DROPPED -> {
                 if (applicationMessages.contains(o.messageNumber())) {
                     steps.add(new Step(
-                            o.atNanos(), Kind.MESSAGE, EventDescriptions.describe(o), values(List.of(o.message()))));
+                            o.atNanos(),
+                            Kind.MESSAGE,
+                            EventDescriptions.describe(o),
+                            extractFieldValues(List.of(o.message()))));
                 }
             }
             default -> {
@@ -97,12 +100,12 @@ public final class FailureOutline implements Checker {
             String text = EventDescriptions.describe(o)
                     + EventDescriptions.describeEffects(o, type -> false, notice -> false);
             List<?> content = isResult || o.message() == null ? o.notices() : List.of(o.message());
-            steps.add(new Step(o.atNanos(), isResult ? Kind.RESULT : Kind.MESSAGE, text, values(content)));
+            steps.add(new Step(o.atNanos(), isResult ? Kind.RESULT : Kind.MESSAGE, text, extractFieldValues(content)));
         }
     }
 
     /** Extracts the field values from the {@code toString()} of each record. */
-    private static Set<String> values(List<?> records) {
+    private static Set<String> extractFieldValues(List<?> records) {
         Set<String> values = new TreeSet<>();
         for (Object each : records) {
             String[] parts = each.toString().split("=");
@@ -117,7 +120,7 @@ public final class FailureOutline implements Checker {
      * Returns the steps as numbered lines. If there are too many, it prefers later steps, and steps that mention the
      * same values as the last notice that the application published.
      */
-    public List<String> lines() {
+    public List<String> formatSteps() {
         Set<String> disputed = steps.stream()
                 .filter(step -> step.kind() == Kind.RESULT)
                 .reduce((first, second) -> second)
@@ -125,10 +128,10 @@ public final class FailureOutline implements Checker {
                 .orElse(Set.of());
         List<Integer> kept = IntStream.range(0, steps.size())
                 .boxed()
-                .sorted(Comparator.<Integer>comparingInt(i -> rank(steps.get(i), disputed))
+                .sorted(Comparator.<Integer>comparingInt(i -> rankForOmission(steps.get(i), disputed))
                         .thenComparing(Comparator.reverseOrder()))
                 .limit(MAX_STEPS)
-                .filter(i -> steps.size() <= MAX_STEPS || rank(steps.get(i), disputed) < Integer.MAX_VALUE)
+                .filter(i -> steps.size() <= MAX_STEPS || rankForOmission(steps.get(i), disputed) < Integer.MAX_VALUE)
                 .sorted()
                 .toList();
         List<String> lines = new ArrayList<>();
@@ -144,7 +147,7 @@ public final class FailureOutline implements Checker {
     }
 
     /** Ranks a step. If the outline is too long, the steps with the highest ranks are omitted first. */
-    private static int rank(Step step, Set<String> disputed) {
+    private static int rankForOmission(Step step, Set<String> disputed) {
         boolean isRelated = !disputed.isEmpty() && step.values().containsAll(disputed);
         return switch (step.kind()) {
             case FAULT -> 1;

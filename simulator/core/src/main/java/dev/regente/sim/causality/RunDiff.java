@@ -25,25 +25,27 @@ public final class RunDiff {
     public RunDiff(EventsByNode one, EventsByNode other) {
         this.one = one;
         this.other = other;
-        common.addAll(one.places());
-        common.retainAll(other.places());
+        common.addAll(one.nodeNames());
+        common.retainAll(other.nodeNames());
         common.add(EventsByNode.WORLD);
     }
 
     /** Returns the nodes that only one of the runs has. */
     public List<String> nodesInOnlyOneRun() {
-        Set<String> all = new TreeSet<>(one.places());
-        all.addAll(other.places());
+        Set<String> all = new TreeSet<>(one.nodeNames());
+        all.addAll(other.nodeNames());
         all.removeAll(common);
         return List.copyOf(all);
     }
 
-    private boolean isCommon(Entry entry) {
+    private boolean involvesOnlyCommonNodes(Entry entry) {
         return common.contains(entry.place()) && (entry.peer() == null || common.contains(entry.peer()));
     }
 
-    private List<Entry> at(EventsByNode log, String place) {
-        return log.at(place).stream().filter(this::isCommon).toList();
+    private List<Entry> comparableEntriesOf(EventsByNode log, String place) {
+        return log.entriesOf(place).stream()
+                .filter(this::involvesOnlyCommonNodes)
+                .toList();
     }
 
     /** Describes an event, without messages to nodes that the other run lacks. */
@@ -80,18 +82,18 @@ public final class RunDiff {
     }
 
     /** Returns the first difference that no other difference caused; empty if all events match. */
-    public Optional<Divergence> first() {
+    public Optional<Divergence> findFirstDivergence() {
         matched.clear();
         Map<String, List<Entry>> there = new TreeMap<>();
         Map<String, Integer> next = new TreeMap<>(); // how many events match so far, by place
         Set<String> diverged = new TreeSet<>();
         for (String place : common) {
-            there.put(place, at(other, place));
+            there.put(place, comparableEntriesOf(other, place));
             next.put(place, 0);
         }
         int same = 0;
-        for (Entry entry : one.all()) {
-            if (isCommon(entry) && !diverged.contains(entry.place())) {
+        for (Entry entry : one.allEntries()) {
+            if (involvesOnlyCommonNodes(entry) && !diverged.contains(entry.place())) {
                 List<Entry> others = there.get(entry.place());
                 int at = next.get(entry.place());
                 if (at < others.size() && matches(entry, others.get(at))) {
@@ -105,7 +107,7 @@ public final class RunDiff {
         }
         List<Mismatch> mismatches = new ArrayList<>();
         for (String place : common) {
-            List<Entry> mine = at(one, place);
+            List<Entry> mine = comparableEntriesOf(one, place);
             List<Entry> others = there.get(place);
             int at = next.get(place);
             if (at < mine.size() || at < others.size()) {
@@ -116,15 +118,15 @@ public final class RunDiff {
         int all = same;
         // Prefer the earliest mismatch whose cause still matches, because no other difference led to it.
         return mismatches.stream()
-                .min(Comparator.comparing(this::isConsequence)
+                .min(Comparator.comparing(this::isCausedByEarlierDifference)
                         .thenComparing(Mismatch::atNanos)
                         .thenComparing(Mismatch::place))
                 .map(each -> new Divergence(
                         each.place(),
                         each.here() == null ? -1 : each.here().number(),
                         each.there() == null ? -1 : each.there().number(),
-                        line(each.here()),
-                        line(each.there()),
+                        formatEntry(each.here()),
+                        formatEntry(each.there()),
                         all));
     }
 
@@ -135,7 +137,7 @@ public final class RunDiff {
         return here.cause() < 0 || Integer.valueOf(there.cause()).equals(matched.get(here.cause()));
     }
 
-    private boolean isConsequence(Mismatch mismatch) {
+    private boolean isCausedByEarlierDifference(Mismatch mismatch) {
         boolean here = mismatch.here() != null
                 && mismatch.here().cause() >= 0
                 && !matched.containsKey(mismatch.here().cause());
@@ -145,31 +147,31 @@ public final class RunDiff {
         return here || there;
     }
 
-    private static String line(Entry entry) {
+    private static String formatEntry(Entry entry) {
         return entry == null ? "(nothing more happens here)" : entry.line();
     }
 
     /** Returns the events that only the first run has, in their order. */
-    public List<Single> onlyInFirst() {
-        return only(one, other);
+    public List<Single> eventsOnlyInFirstRun() {
+        return findEventsOnlyIn(one, other);
     }
 
     /** Returns the events that only the second run has, in their order. */
-    public List<Single> onlyInSecond() {
-        return only(other, one);
+    public List<Single> eventsOnlyInSecondRun() {
+        return findEventsOnlyIn(other, one);
     }
 
-    private List<Single> only(EventsByNode mine, EventsByNode theirs) {
+    private List<Single> findEventsOnlyIn(EventsByNode mine, EventsByNode theirs) {
         List<Entry> only = new ArrayList<>();
         for (String place : common) {
-            only.addAll(surplus(at(mine, place), at(theirs, place)));
+            only.addAll(findSurplusEvents(comparableEntriesOf(mine, place), comparableEntriesOf(theirs, place)));
         }
         only.sort(Comparator.comparingInt(Entry::number));
         return only.stream().map(each -> new Single(each.number(), each.line())).toList();
     }
 
     /** Returns the events that occur more often in the first list than in the second. */
-    private List<Entry> surplus(List<Entry> here, List<Entry> there) {
+    private List<Entry> findSurplusEvents(List<Entry> here, List<Entry> there) {
         Map<String, Integer> counts = new TreeMap<>();
         there.forEach(entry -> counts.merge(describe(entry), 1, Integer::sum));
         return here.stream()

@@ -97,7 +97,7 @@ public final class Choices {
     }
 
     /** Creates a stream that is not cached, for a label that is used only once in a run. */
-    Stream unsharedStream(String label) {
+    Stream createUncachedStream(String label) {
         return new Stream(label);
     }
 
@@ -141,11 +141,11 @@ public final class Choices {
         return script == null || divergence != null ? 0 : script.size() - cursor;
     }
 
-    private boolean followsScript() {
+    private boolean isFollowingRecording() {
         return script != null && divergence == null;
     }
 
-    private void diverge(String why) {
+    private void recordDivergence(String why) {
         if (hasLabels) {
             divergence = "at choice " + cursor + ": " + why;
         }
@@ -164,7 +164,7 @@ public final class Choices {
             this.label = label;
             this.state = SplitMix64.mix(seed) ^ StableHash.ofText(label);
             this.recordingLabel = recording == null ? -1 : recording.label(label);
-            this.scriptLabel = script == null ? -1 : script.find(label);
+            this.scriptLabel = script == null ? -1 : script.indexOfLabel(label);
             this.scriptedOffsets = offsetsByLabel == null ? null : offsetsByLabel.get(label);
         }
 
@@ -185,9 +185,9 @@ public final class Choices {
             }
             long offset = takeRecorded(size);
             if (offset < 0) {
-                offset = uniform(size);
+                offset = drawUniform(size);
             }
-            return lo + record(offset);
+            return lo + recordChoice(offset);
         }
 
         /**
@@ -206,7 +206,7 @@ public final class Choices {
             if (which < 0 && zeroAfterScript) {
                 which = 0; // "none"; drawing a zero instead would select the first outcome
             } else if (which < 0) {
-                long drawn = uniform(1_000_000);
+                long drawn = drawUniform(1_000_000);
                 which = 0;
                 for (int i = 0; i < ppm.length && which == 0; i++) {
                     drawn -= ppm[i];
@@ -215,7 +215,7 @@ public final class Choices {
             } else if (which > 0 && ppm[(int) which - 1] == 0) {
                 which = 0; // the recording comes from a run in which this outcome was possible
             }
-            return (int) record(which);
+            return (int) recordChoice(which);
         }
 
         /** Returns a random 64-bit number, recorded in two halves. */
@@ -223,7 +223,7 @@ public final class Choices {
             return between(0, 0xFFFFFFFFL) << 32 | between(0, 0xFFFFFFFFL);
         }
 
-        private long record(long offset) {
+        private long recordChoice(long offset) {
             lastAsked = this;
             if (recording != null) {
                 recording.add(recordingLabel, offset);
@@ -231,7 +231,7 @@ public final class Choices {
             return offset;
         }
 
-        private long uniform(long size) {
+        private long drawUniform(long size) {
             if (zeroAfterScript) {
                 return 0;
             }
@@ -249,11 +249,11 @@ public final class Choices {
                         ? Math.min(scriptedOffsets[nextOffset++], size - 1)
                         : 0;
             }
-            if (!followsScript()) {
+            if (!isFollowingRecording()) {
                 return -1;
             }
             if (cursor >= script.size()) {
-                diverge("the recording ends, but the run needs another choice for " + label);
+                recordDivergence("the recording ends, but the run needs another choice for " + label);
                 return -1;
             }
             long offset = script.offset(cursor);
@@ -262,13 +262,13 @@ public final class Choices {
                 return offset % size;
             }
             if (script.labelAt(cursor) != scriptLabel) {
-                diverge("the recording has a choice for " + script.labels.get(script.labelAt(cursor))
+                recordDivergence("the recording has a choice for " + script.labels.get(script.labelAt(cursor))
                         + ", but the run needs one for " + label);
                 return -1;
             }
             if (offset >= size) {
-                diverge("the recorded value " + offset + " for " + label + " is out of range: there are now only "
-                        + size + " possible values");
+                recordDivergence("the recorded value " + offset + " for " + label
+                        + " is out of range: there are now only " + size + " possible values");
                 return -1;
             }
             cursor++;
@@ -297,7 +297,7 @@ public final class Choices {
         }
 
         /** Returns the index of the given label; -1 if it never occurs. */
-        int find(String label) {
+        int indexOfLabel(String label) {
             return indices.getOrDefault(label, -1);
         }
 

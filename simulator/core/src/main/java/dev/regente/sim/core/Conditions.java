@@ -104,10 +104,10 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
 
         /** Rejects probabilities outside 0 to 100 %. */
         public Network {
-            check("loss", lossPpm);
-            check("duplicate", duplicatePpm);
-            check("straggle", stragglePpm);
-            check("corrupt", corruptPpm);
+            requireProbability("loss", lossPpm);
+            requireProbability("duplicate", duplicatePpm);
+            requireProbability("straggle", stragglePpm);
+            requireProbability("corrupt", corruptPpm);
             if ((long) lossPpm + duplicatePpm + stragglePpm > ALWAYS) {
                 throw new IllegalArgumentException(
                         "the network probabilities loss, duplicate and straggle must not add up to more than 100 %");
@@ -152,11 +152,11 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
         }
 
         /** Returns whether every message arrives once, undamaged and without an extra delay. */
-        boolean lossless() {
+        boolean isFaultFree() {
             return lossPpm == 0 && duplicatePpm == 0 && stragglePpm == 0 && corruptPpm == 0;
         }
 
-        private static void check(String name, int ppm) {
+        private static void requireProbability(String name, int ppm) {
             if (ppm < 0 || ppm > ALWAYS) {
                 throw new IllegalArgumentException(name + " must be between 0 % and 100 %, not " + ppm + " ppm");
             }

@@ -34,7 +34,7 @@ final class Engine {
     final Occurrence occurrence = new Occurrence();
     final List<Checker> checkers = new ArrayList<>();
     final EventQueue queue = new EventQueue();
-    private final Supplier<String> eventDescription = this::eventDescription;
+    private final Supplier<String> eventDescription = this::describeCurrentEvent;
     Traffic traffic = new Traffic();
     Fingerprint.Rolling fingerprint = new Fingerprint.Rolling(Fingerprint.ALL);
     /** Whether the run gets a fingerprint. */
@@ -43,7 +43,7 @@ final class Engine {
     /** See {@link Program#hasTextbookTiming}. */
     final boolean hasTextbookTiming;
 
-    HandlerTwin handlerTwin;
+    HandlerDeterminismCheck handlerTwin;
     HandlerObserver observer = HandlerObserver.NONE;
     /**
      * The current network: the configured one, or a fault-free one while the initial state is set up before time zero.
@@ -108,7 +108,7 @@ final class Engine {
             handle(item);
             boolean planned = item.node == null;
             if (planned && events == before && ++actionsWithoutEvent >= eventLimit) {
-                violation(
+                reportViolation(
                         "event-limit", null, actionsWithoutEvent + " requests in a row that nobody takes, and no end");
             }
         }
@@ -118,7 +118,7 @@ final class Engine {
             String cause = most != null && most.delivered > events / 4
                     ? most.delivered + " of them are " + most.type + " messages"
                     : "is there a timer without delay?";
-            violation("event-limit", null, events + " events and no end: " + cause);
+            reportViolation("event-limit", null, events + " events and no end: " + cause);
         }
         return true;
     }
@@ -129,7 +129,7 @@ final class Engine {
         try {
             boolean due = !item.isObsolete()
                     && (!(item instanceof QueuedEvent.Timeout timeout) || timeout.checkDueOrRequeue(this));
-            if (due && !postpone(item)) {
+            if (due && !postponeIfPausedOrBusy(item)) {
                 item.execute(this);
             }
         } finally {
@@ -138,7 +138,7 @@ final class Engine {
     }
 
     /** Postpones an item if its process is paused, or slow and busy. Returns true if the item was postponed. */
-    private boolean postpone(QueuedEvent item) {
+    private boolean postponeIfPausedOrBusy(QueuedEvent item) {
         SimNode node = item.node;
         if (node == null) {
             return false;
@@ -152,7 +152,10 @@ final class Engine {
             }
             return item.kind.waitsForProcess && node.stalled.add(item);
         }
-        if (item.kind == QueuedEvent.Kind.HINT_DOWN && now < node.busyUntil && !item.served && links.closesInOrder()) {
+        if (item.kind == QueuedEvent.Kind.HINT_DOWN
+                && now < node.busyUntil
+                && !item.served
+                && links.deliversMessagesBeforeClose()) {
             // Messages that arrived before the connection closed are handled first.
             item.served = true;
             queue.add(item, node.busyUntil);
@@ -173,16 +176,16 @@ final class Engine {
         queue.add(new QueuedEvent.Step(kind, node, null, -1, cause -> step.run()), at);
     }
 
-    void violation(String property, NodeId node, String detail) {
+    void reportViolation(String property, NodeId node, String detail) {
         violations.add(new Violation(property, now, node, detail));
     }
 
     /** Delivers a message, or drops it. */
-    void receive(QueuedEvent.Message message) {
+    void deliverOrDrop(QueuedEvent.Message message) {
         SimNode node = message.node;
         NodeId from = message.sender == null ? message.link.from.id : message.sender;
-        boolean hasOwnId = node.runsAsItself(); // a message to a process under another id is dropped
-        PartHost<?> part = node.up && hasOwnId ? node.part(message.part) : null;
+        boolean hasOwnId = node.runsUnderOwnId(); // a message to a process under another id is dropped
+        SimKernelHost<?> part = node.up && hasOwnId ? node.findKernelHost(message.part) : null;
         boolean isCut = !message.arrived && message.link.cuts != 0;
         if (part == null || isCut || message.corrupt || message.lost) {
             message.count.dropped++;
@@ -209,7 +212,7 @@ final class Engine {
     }
 
     /** Records an event, passes it to a kernel, and calls the checkers. */
-    void dispatch(PartHost<?> part, SimNode node, Occurrence.Kind kind, Event<?> event, long hash, long cause) {
+    void dispatch(SimKernelHost<?> part, SimNode node, Occurrence.Kind kind, Event<?> event, long hash, long cause) {
         beginEvent(kind, node, part.name, part.nameHash, cause);
         occurrence.event = event;
         fingerprint.mix(Fingerprint.MESSAGE, hash);
@@ -226,7 +229,7 @@ final class Engine {
     }
 
     void beginEvent(Occurrence.Kind kind, SimNode node, String part, long partHash, long cause) {
-        occurrence.begin(events, now, kind, node == null ? null : node.id, part);
+        occurrence.resetForEvent(events, now, kind, node == null ? null : node.id, part);
         occurrence.cause = cause;
         currentEvent = events;
         fingerprint.mix(Fingerprint.TIME, now);
@@ -234,19 +237,19 @@ final class Engine {
         fingerprint.mix(Fingerprint.NODE, partHash + (node == null ? 0 : node.id.number()));
     }
 
-    private void handle(PartHost<?> part, SimNode node) {
+    private void handle(SimKernelHost<?> part, SimNode node) {
         stateHashes.markChanged(node);
-        HandlerTwin twin = handlerTwin != null && handlerTwin.samples(events) ? handlerTwin : null;
+        HandlerDeterminismCheck twin = handlerTwin != null && handlerTwin.isSampled(events) ? handlerTwin : null;
         if (twin != null) {
             twin.beforeHandler(part);
         }
         try {
             part.handle(occurrence.event);
-            node.sync(part);
+            node.startFsync(part);
             for (int i = 0; i < occurrence.notices.size(); i++) {
                 Notice notice = occurrence.notices.get(i);
                 fingerprint.mixHashOf(Fingerprint.EFFECTS, notice);
-                program.route(node.id, part.name, notice).forEach(node::deliverAsk);
+                program.route(node.id, part.name, notice).forEach(node::deliverRequest);
             }
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             occurrence.failure = e;
@@ -271,16 +274,16 @@ final class Engine {
             checkers.get(i).after(occurrence, world);
         }
         if (failure != null) {
-            processes.onKernelException(nodes.existing(where), failure);
+            processes.onKernelException(nodes.getOrThrow(where), failure);
         }
         stateHashes.afterEvent(events);
     }
 
     /** Describes the current event; called by other threads. */
-    private String eventDescription() {
+    private String describeCurrentEvent() {
         NodeId node = occurrence.node;
         SimNode where = node == null ? null : nodes.find(node);
-        PartHost<?> part = where == null || currentEvent < 0 ? null : where.part(occurrence.part);
+        SimKernelHost<?> part = where == null || currentEvent < 0 ? null : where.findKernelHost(occurrence.part);
         return part == null
                 ? "after event " + events
                 : part.kernel.getClass().getName() + " on " + node + ", event " + currentEvent + " at " + now / 1e9
@@ -288,10 +291,10 @@ final class Engine {
     }
 
     /** Makes the present moment time zero, and resets all counts. */
-    void restartTime() {
+    void resetTimeToZero() {
         long before = now;
-        queue.subtractTime(before);
-        nodes.all.forEach(node -> node.subtractTime(before));
+        queue.shiftTimesBack(before);
+        nodes.all.forEach(node -> node.shiftTimesBack(before));
         stateHashes.clear();
         traffic = new Traffic();
         fingerprint = new Fingerprint.Rolling(hashed ? Fingerprint.ALL : 0);
@@ -304,9 +307,9 @@ final class Engine {
      * Schedules a start event for a process that is already running at time zero, before all other events. The event
      * tells the checkers which notices the process has published.
      */
-    void scheduleRunning(SimNode node, List<Notice> published) {
+    void scheduleAlreadyRunningEvent(SimNode node, List<Notice> published) {
         QueuedEvent item = new QueuedEvent.Step(
-                QueuedEvent.Kind.START, node, null, -1, cause -> processes.reportRunning(node, published));
+                QueuedEvent.Kind.START, node, null, -1, cause -> processes.reportAlreadyRunning(node, published));
         queue.add(item, 0, Long.MIN_VALUE + node.index);
     }
 

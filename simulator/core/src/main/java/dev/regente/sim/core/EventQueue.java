@@ -56,7 +56,7 @@ final class EventQueue {
     }
 
     /** Subtracts {@code nanos} from all times, and clears each item's reference to the event that caused it. */
-    void subtractTime(long nanos) {
+    void shiftTimesBack(long nanos) {
         for (int i = 0; i < size(); i++) {
             times[i] -= nanos;
             items[i].time -= nanos;
@@ -128,7 +128,7 @@ final class EventQueue {
     }
 
     /** Returns all items, in no particular order. */
-    List<QueuedEvent> all() {
+    List<QueuedEvent> allItems() {
         return List.of(Arrays.copyOf(items, size()));
     }
 
@@ -137,7 +137,7 @@ final class EventQueue {
      * it rebuilds the heap.
      */
     QueuedEvent remove(long order) {
-        List<QueuedEvent> others = all();
+        List<QueuedEvent> others = allItems();
         size = 0;
         QueuedEvent removed = null;
         for (QueuedEvent item : others) {

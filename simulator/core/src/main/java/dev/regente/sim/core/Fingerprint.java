@@ -23,7 +23,7 @@ public record Fingerprint(long high, long low) {
     static final int ALL = 63;
 
     /** Converts letters of {@link #INGREDIENTS} to a bit set. */
-    static int parseIngredients(String letters) {
+    static int parseInputKinds(String letters) {
         int set = 0;
         for (int i = 0; i < letters.length(); i++) {
             int at = INGREDIENTS.indexOf(letters.charAt(i));
@@ -95,7 +95,7 @@ public record Fingerprint(long high, long low) {
         }
 
         /** From now on, also computes a separate fingerprint for each kind of input. */
-        void trackIngredientsSeparately() {
+        void trackInputKindsSeparately() {
             separate = new Rolling[INGREDIENTS.length()];
             for (int i = 0; i < separate.length; i++) {
                 separate[i] = new Rolling(1 << i);
@@ -103,7 +103,7 @@ public record Fingerprint(long high, long low) {
         }
 
         /** Returns the separate fingerprint of the kind of input at position {@code index} in {@link #INGREDIENTS}. */
-        Fingerprint valueOf(int index) {
+        Fingerprint valueOfInputKind(int index) {
             return separate[index].value();
         }
 
@@ -117,7 +117,7 @@ public record Fingerprint(long high, long low) {
             return new Fingerprint(SplitMix64.mix(high), SplitMix64.mix(low ^ high));
         }
 
-        boolean sameAs(Rolling other) {
+        boolean hasSameValueAs(Rolling other) {
             return high == other.high && low == other.low;
         }
     }

@@ -52,12 +52,12 @@ public final class Graph implements Topology {
     }
 
     /** Returns whether the two nodes have a link. */
-    boolean linked(int one, int other) {
+    boolean areLinked(int one, int other) {
         return Arrays.binarySearch(neighbours[one], other) >= 0;
     }
 
     /** Returns a node that cannot be reached from node 0; -1 if the graph is connected. */
-    int unreachable() {
+    int findUnreachableNode() {
         boolean[] reached = new boolean[neighbours.length];
         int[] found = new int[neighbours.length];
         reached[0] = true;

@@ -71,7 +71,7 @@ public sealed interface Latency {
 
         @Override
         public long draw(Choices.Stream stream) {
-            return (long) (-ExactMath.log(share(stream)) * meanNanos);
+            return (long) (-ExactMath.log(drawUniformFraction(stream)) * meanNanos);
         }
 
         @Override
@@ -101,7 +101,7 @@ public sealed interface Latency {
         @Override
         public long draw(Choices.Stream stream) {
             double sigma = ExactMath.log((double) p99Nanos / medianNanos) / P99_SIGMAS;
-            return (long) (medianNanos * ExactMath.exp(normal(stream, sigma)));
+            return (long) (medianNanos * ExactMath.exp(drawNormal(stream, sigma)));
         }
 
         @Override
@@ -122,7 +122,7 @@ public sealed interface Latency {
 
         @Override
         public long draw(Choices.Stream stream) {
-            return Math.max(0, (long) (meanNanos + normal(stream, (double) deviationNanos)));
+            return Math.max(0, (long) (meanNanos + drawNormal(stream, (double) deviationNanos)));
         }
 
         @Override
@@ -149,21 +149,21 @@ public sealed interface Latency {
 
         @Override
         public long draw(Choices.Stream stream) {
-            return exceededBy(share(stream));
+            return upperQuantileNanos(drawUniformFraction(stream));
         }
 
         @Override
         public long p99Nanos() {
-            return exceededBy(0.01);
+            return upperQuantileNanos(0.01);
         }
 
         @Override
         public long longestNanos() {
-            return exceededBy(1.0 / SHARES);
+            return upperQuantileNanos(1.0 / SHARES);
         }
 
         /** Returns the duration that the fraction {@code share} of all samples exceeds. */
-        private long exceededBy(double share) {
+        private long upperQuantileNanos(double share) {
             return (long) (leastNanos * ExactMath.exp(-ExactMath.log(share) / shape));
         }
     }
@@ -214,14 +214,14 @@ public sealed interface Latency {
     }
 
     /** Draws a uniform number in (0, 1]; a choice of 0 gives 1. */
-    private static double share(Choices.Stream stream) {
+    private static double drawUniformFraction(Choices.Stream stream) {
         return 1 - (double) stream.between(0, SHARES - 1) / SHARES;
     }
 
     /** Draws from the normal distribution around 0, by the Box-Muller transform; two choices of 0 give 0. */
-    private static double normal(Choices.Stream stream, double deviation) {
-        double radius = StrictMath.sqrt(-2 * ExactMath.log(share(stream)));
-        double angle = 2 * StrictMath.PI * (1 - share(stream));
+    private static double drawNormal(Choices.Stream stream, double deviation) {
+        double radius = StrictMath.sqrt(-2 * ExactMath.log(drawUniformFraction(stream)));
+        double angle = 2 * StrictMath.PI * (1 - drawUniformFraction(stream));
         return deviation * radius * ExactMath.cos(angle);
     }
 

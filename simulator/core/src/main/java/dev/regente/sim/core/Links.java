@@ -37,26 +37,26 @@ final class Links {
         this.graph = simulation.network.topology().among(simulation.conditions.nodes(), 0);
     }
 
-    boolean passes(SimNode from, SimNode to) {
+    boolean canDeliver(SimNode from, SimNode to) {
         SimLink link = from.links.find(to);
         return link == null || link.cuts == 0;
     }
 
-    boolean connected(SimNode a, SimNode b) {
-        return linked(a, b) && passes(a, b) && passes(b, a);
+    boolean areConnected(SimNode a, SimNode b) {
+        return areLinked(a, b) && canDeliver(a, b) && canDeliver(b, a);
     }
 
-    private boolean linked(SimNode from, SimNode to) {
-        return graph == null || graph.linked(from.index, to.index);
+    private boolean areLinked(SimNode from, SimNode to) {
+        return graph == null || graph.areLinked(from.index, to.index);
     }
 
     private boolean canConnect(SimNode a, SimNode b) {
-        return a.up && b.up && (detector.oracle() || connected(a, b));
+        return a.up && b.up && (detector.oracle() || areConnected(a, b));
     }
 
-    void send(SimNode from, PartHost<?> part, NodeId to, Object message) {
+    void send(SimNode from, SimKernelHost<?> part, NodeId to, Object message) {
         SimNode target = simulation.nodes.find(to);
-        if (target == null || (target == from && from.runsAsItself())) {
+        if (target == null || (target == from && from.runsUnderOwnId())) {
             throw new IllegalArgumentException(from.id + " sends " + message + " to " + to
                     + (target == null ? ", which does not exist" : ": a message to self"));
         }
@@ -72,7 +72,7 @@ final class Links {
         // a process under another node's id may address its own node; such messages are lost
         Occurrence.Fate fate = target == from
                 ? Occurrence.Fate.LOST
-                : transmit(from.links.of(from, target), part.name, message, number, count, verdict);
+                : transmit(from.links.getOrCreate(from, target), part.name, message, number, count, verdict);
         simulation.fingerprint.mix(Fingerprint.EFFECTS, lastHash + to.number() + fate.hash);
         simulation.occurrence.sent.add(new Occurrence.Sent(to, message, count.type, fate, number));
         if (fate == Occurrence.Fate.LOST || fate == Occurrence.Fate.CUT) {
@@ -89,7 +89,7 @@ final class Links {
             held.add(new Held(verdict.by(), newMessage(link, part, message, number, count)));
             return Occurrence.Fate.HELD;
         }
-        if (link.cuts != 0 || !linked(link.from, link.to)) {
+        if (link.cuts != 0 || !areLinked(link.from, link.to)) {
             return Occurrence.Fate.CUT;
         }
         Conditions.Network network = simulation.network;
@@ -100,9 +100,9 @@ final class Links {
         if (verdict.action() == Interceptor.Action.CORRUPT) {
             fate = Occurrence.Fate.CORRUPTED;
         }
-        long arrival = simulation.now + latency(link, network);
+        long arrival = simulation.now + drawLatency(link, network);
         if (fate == Occurrence.Fate.STRAGGLES) {
-            arrival += link.transit(choices).between(0, network.stragglerNanos());
+            arrival += link.transitStream(choices).between(0, network.stragglerNanos());
         } else if (verdict.action() == Interceptor.Action.DELAY) {
             arrival += verdict.nanos();
             fate = Occurrence.Fate.DELAYED;
@@ -114,22 +114,24 @@ final class Links {
         sent.corrupt = fate == Occurrence.Fate.CORRUPTED;
         scheduleDelivery(sent, arrival);
         if (verdict.action() == Interceptor.Action.DUPLICATE) {
-            scheduleDelivery(newMessage(link, part, message, number, count), arrival + latency(link, network));
+            scheduleDelivery(newMessage(link, part, message, number, count), arrival + drawLatency(link, network));
             return Occurrence.Fate.DOUBLED;
         }
         if (fate == Occurrence.Fate.DOUBLED) {
-            boolean late = link.transit(choices).choose(2) == 1;
-            long extra = late ? link.transit(choices).between(0, network.stragglerNanos()) : latency(link, network);
+            boolean late = link.transitStream(choices).choose(2) == 1;
+            long extra = late
+                    ? link.transitStream(choices).between(0, network.stragglerNanos())
+                    : drawLatency(link, network);
             scheduleDelivery(newMessage(link, part, message, number, count), arrival + extra);
         }
         return fate;
     }
 
     private Occurrence.Fate drawFate(SimLink link, Conditions.Network network) {
-        if (network.lossless()) {
+        if (network.isFaultFree()) {
             return Occurrence.Fate.ON_ITS_WAY; // skip the draw, so that very large clusters need no stream per link
         }
-        Choices.Stream transit = link.transit(choices);
+        Choices.Stream transit = link.transitStream(choices);
         return switch (transit.rare(network.lossPpm(), network.duplicatePpm(), network.stragglePpm())) {
             case 1 -> Occurrence.Fate.LOST;
             case 2 -> Occurrence.Fate.DOUBLED;
@@ -141,12 +143,12 @@ final class Links {
         };
     }
 
-    private long latency(SimLink link, Conditions.Network network) {
+    private long drawLatency(SimLink link, Conditions.Network network) {
         Latency latency = network.regions().isEmpty() ? network.latency() : link.latency(network);
         if (latency instanceof Latency.Uniform fixed && fixed.loNanos() == fixed.hiNanos()) {
             return fixed.loNanos();
         }
-        return latency.draw(link.transit(choices));
+        return latency.draw(link.transitStream(choices));
     }
 
     /** Creates a copy of the message being sent, not scheduled yet. */
@@ -156,7 +158,7 @@ final class Links {
     }
 
     private void scheduleDelivery(QueuedEvent.Message message, long arrival) {
-        if (!message.link.from.runsAsItself()) {
+        if (!message.link.from.runsUnderOwnId()) {
             message.sender = message.link.from.runsAs;
         }
         simulation.queue.add(message, arrival);
@@ -166,7 +168,7 @@ final class Links {
     private record Held(int by, QueuedEvent.Message message) {}
 
     /** Returns the messages that are held back. They are not in the event queue, so they get negative ids. */
-    List<Waiting> heldList() {
+    List<Waiting> listHeldMessages() {
         List<Waiting> all = new ArrayList<>();
         for (Held each : held) {
             QueuedEvent.Message item = each.message();
@@ -179,13 +181,13 @@ final class Links {
         return all;
     }
 
-    /** Returns the message with the given id in {@link #heldList}; null if there is none. */
-    Object heldContent(long id) {
+    /** Returns the message with the given id in {@link #listHeldMessages}; null if there is none. */
+    Object findHeldMessage(long id) {
         return id < 0 && -1 - id < held.size() ? held.get((int) (-1 - id)).message().content : null;
     }
 
     /** Delivers the messages that were held under the id {@code by}, in the order of sending; returns how many. */
-    int release(int by) {
+    int releaseHeldMessages(int by) {
         List<Held> waiting = new ArrayList<>(held);
         held.clear();
         for (Held each : waiting) {
@@ -200,16 +202,16 @@ final class Links {
 
     /** Cuts one direction of a link. Unless the cut is silent, each end may notice it, which is decided at random. */
     void cut(SimNode from, SimNode to, boolean silent) {
-        from.links.of(from, to).cuts++;
+        from.links.getOrCreate(from, to).cuts++;
         if (!silent) {
-            maybeHintDown(from, to);
-            maybeHintDown(to, from);
+            maybeScheduleHintDown(from, to);
+            maybeScheduleHintDown(to, from);
         }
     }
 
     /** Removes one cut of a direction. */
     void heal(SimNode from, SimNode to) {
-        SimLink link = from.links.of(from, to);
+        SimLink link = from.links.getOrCreate(from, to);
         link.cuts = Math.max(0, link.cuts - 1);
         reconnect(from, to, simulation.events);
     }
@@ -226,12 +228,12 @@ final class Links {
         }
     }
 
-    private void maybeHintDown(SimNode observer, SimNode peer) {
+    private void maybeScheduleHintDown(SimNode observer, SimNode peer) {
         SimLink link = observer.links.find(peer);
         if (!observer.up || link == null || link.connectedTo == 0 || detector.oracle()) {
             return;
         }
-        Choices.Stream hints = link.hints(choices);
+        Choices.Stream hints = link.notificationStream(choices);
         int noticed = hints.choose(3);
         if (noticed > 0) {
             long delay = noticed == 1
@@ -248,30 +250,30 @@ final class Links {
     void reconnect(SimNode a, SimNode b, long cause) {
         if (canConnect(a, b)) {
             long atMost = simulation.hasTextbookTiming && simulation.now > 0 && !detector.oracle() ? 0 : MAX_HINT_NANOS;
-            scheduleHintUp(a.links.of(a, b), atMost, cause);
-            scheduleHintUp(b.links.of(b, a), atMost, cause);
+            scheduleHintUp(a.links.getOrCreate(a, b), atMost, cause);
+            scheduleHintUp(b.links.getOrCreate(b, a), atMost, cause);
         } else if (detector.oracle() && a.up && !b.up) {
-            SimLink link = a.links.of(a, b);
+            SimLink link = a.links.getOrCreate(a, b);
             scheduleHint(
                     QueuedEvent.Kind.HINT_DOWN,
                     link,
                     NEVER_CONNECTED,
-                    link.hints(choices).between(MIN_HINT_NANOS, maxDetectionNanos()),
+                    link.notificationStream(choices).between(MIN_HINT_NANOS, maxDetectionNanos()),
                     cause);
         }
     }
 
     /** Opens a connection if the nodes can connect, without notifying either end. */
-    void connectAtOnce(SimNode a, SimNode b) {
+    void connectWithoutNotifying(SimNode a, SimNode b) {
         if (canConnect(a, b)) {
-            a.links.of(a, b).connectedTo = b.incarnation;
-            b.links.of(b, a).connectedTo = a.incarnation;
+            a.links.getOrCreate(a, b).connectedTo = b.incarnation;
+            b.links.getOrCreate(b, a).connectedTo = a.incarnation;
         }
     }
 
     private void scheduleHintUp(SimLink link, long atMost, long cause) {
         if (link.connectedTo != link.to.incarnation) {
-            long delay = link.hints(choices).between(Math.min(MIN_HINT_NANOS, atMost), atMost);
+            long delay = link.notificationStream(choices).between(Math.min(MIN_HINT_NANOS, atMost), atMost);
             scheduleHint(QueuedEvent.Kind.HINT_UP, link, 0, delay, cause);
         }
     }
@@ -283,12 +285,12 @@ final class Links {
     /**
      * Returns whether a node gets the last messages of a connection before it learns that the connection has closed.
      */
-    boolean closesInOrder() {
+    boolean deliversMessagesBeforeClose() {
         return !detector.oracle() && !simulation.network.closeOvertakes();
     }
 
     /** Returns for how much longer the oracle may suspect running nodes; zero or less once it is accurate. */
-    private long inaccurateNanos() {
+    private long remainingInaccuracyNanos() {
         return detector.oracle() ? detector.accurateFromNanos() - simulation.now : 0;
     }
 
@@ -296,7 +298,7 @@ final class Links {
      * Notifies the peers that a process has stopped, either through the sockets that its operating system closes or
      * through the oracle.
      */
-    void processEnded(SimNode ended, boolean silent) {
+    void onProcessEnded(SimNode ended, boolean silent) {
         for (SimNode peer : ended.peers()) {
             SimLink own = ended.links.find(peer);
             if (own != null) {
@@ -306,10 +308,10 @@ final class Links {
             if (link == null || !peer.up || link.connectedTo != ended.incarnation) {
                 continue;
             }
-            if (detector.oracle() || (!silent && passes(ended, peer))) {
-                long delay = link.hints(choices)
+            if (detector.oracle() || (!silent && canDeliver(ended, peer))) {
+                long delay = link.notificationStream(choices)
                         .between(MIN_HINT_NANOS, detector.oracle() ? maxDetectionNanos() : MAX_HINT_NANOS);
-                if (own != null && closesInOrder()) {
+                if (own != null && deliversMessagesBeforeClose()) {
                     delay = Math.max(delay, own.lastArrival - simulation.now);
                 }
                 scheduleHint(QueuedEvent.Kind.HINT_DOWN, link, ended.incarnation, delay, simulation.events);
@@ -318,47 +320,48 @@ final class Links {
     }
 
     private void scheduleHint(QueuedEvent.Kind kind, SimLink link, int incarnation, long delay, long cause) {
-        LongConsumer hint =
-                kind == QueuedEvent.Kind.HINT_UP ? by -> hintUp(link, by) : by -> hintDown(link, incarnation, by);
+        LongConsumer hint = kind == QueuedEvent.Kind.HINT_UP
+                ? by -> deliverHintUp(link, by)
+                : by -> deliverHintDown(link, incarnation, by);
         simulation.queue.add(new QueuedEvent.Step(kind, link.from, link.to.id, cause, hint), simulation.now + delay);
     }
 
     /** Reports a new connection, unless it is impossible by now or already known. */
-    private void hintUp(SimLink link, long cause) {
+    private void deliverHintUp(SimLink link, long cause) {
         if (!canConnect(link.from, link.to) || link.connectedTo == link.to.incarnation) {
             return;
         }
         if (link.connectedTo != 0) {
             link.connectedTo = 0;
-            simulation.processes.notifyOfLink(link.from, link.to, false, cause);
+            simulation.processes.notifyOfConnectionChange(link.from, link.to, false, cause);
         }
         if (link.from.up) {
             link.connectedTo = link.to.incarnation;
-            if (inaccurateNanos() > 0) {
-                long delay = link.hints(choices).between(MIN_HINT_NANOS, 4 * maxDetectionNanos());
+            if (remainingInaccuracyNanos() > 0) {
+                long delay = link.notificationStream(choices).between(MIN_HINT_NANOS, 4 * maxDetectionNanos());
                 scheduleHint(QueuedEvent.Kind.HINT_DOWN, link, link.connectedTo, delay, cause);
             }
-            simulation.processes.notifyOfLink(link.from, link.to, true, cause);
+            simulation.processes.notifyOfConnectionChange(link.from, link.to, true, cause);
         }
     }
 
     /** Reports a lost connection, unless the node already knows. Schedules a reconnection if one is possible. */
-    private void hintDown(SimLink link, long incarnation, long cause) {
+    private void deliverHintDown(SimLink link, long incarnation, long cause) {
         boolean neverConnected = incarnation == NEVER_CONNECTED && link.connectedTo == 0 && !link.to.up;
         if (!neverConnected && (link.connectedTo == 0 || link.connectedTo != incarnation)) {
             return;
         }
         boolean canConnect = canConnect(link.from, link.to);
         boolean falseSuspicion = detector.oracle() && canConnect && link.to.incarnation == incarnation;
-        if (falseSuspicion && inaccurateNanos() <= 0) {
+        if (falseSuspicion && remainingInaccuracyNanos() <= 0) {
             return; // the false suspicion was scheduled before the oracle became accurate
         }
         link.connectedTo = 0;
-        simulation.processes.notifyOfLink(link.from, link.to, false, cause);
+        simulation.processes.notifyOfConnectionChange(link.from, link.to, false, cause);
         if (canConnect) {
             scheduleHintUp(
                     link,
-                    falseSuspicion ? Math.min(inaccurateNanos(), 4 * maxDetectionNanos()) : MAX_HINT_NANOS,
+                    falseSuspicion ? Math.min(remainingInaccuracyNanos(), 4 * maxDetectionNanos()) : MAX_HINT_NANOS,
                     simulation.events - 1);
         }
     }

@@ -17,26 +17,26 @@ record NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
     }
 
     /** Returns a copy of this clock that is set forward by {@code nanos}, or back if the number is negative. */
-    NodeClock shifted(long nanos) {
+    NodeClock shiftedBy(long nanos) {
         return new NodeClock(offset + nanos, driftPpb, nanosBeforeZero);
     }
 
     /** Returns the equivalent clock after the simulation has redefined the time {@code nanos} as time zero. */
-    NodeClock afterRestart(long nanos) {
-        return driftPpb == 0 ? shifted(nanos) : new NodeClock(offset, driftPpb, nanosBeforeZero + nanos);
+    NodeClock withTimeZeroAt(long nanos) {
+        return driftPpb == 0 ? shiftedBy(nanos) : new NodeClock(offset, driftPpb, nanosBeforeZero + nanos);
     }
 
     /** Returns a clock that shows the same value at {@code trueNanos} and has another drift from then on. */
     NodeClock withDrift(long trueNanos, long otherDriftPpb) {
         NodeClock other = new NodeClock(0, otherDriftPpb);
-        return other.shifted(local(trueNanos) - other.local(trueNanos));
+        return other.shiftedBy(toLocalNanos(trueNanos) - other.toLocalNanos(trueNanos));
     }
 
     /**
      * Returns what the clock shows at the given virtual time. The value never decreases, because the drift is far below
      * 100 %.
      */
-    long local(long trueNanos) {
+    long toLocalNanos(long trueNanos) {
         if (driftPpb == 0) {
             return offset + trueNanos;
         }
@@ -48,7 +48,7 @@ record NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
     }
 
     /** Returns the first virtual time at which the clock shows at least the given value. */
-    long trueAt(long localNanos) {
+    long toVirtualNanos(long localNanos) {
         long wanted = localNanos - offset;
         if (driftPpb == 0) {
             return wanted;

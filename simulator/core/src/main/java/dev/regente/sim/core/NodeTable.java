@@ -45,7 +45,7 @@ final class NodeTable {
     }
 
     /** Returns the node with the given id, and throws {@link IllegalArgumentException} if there is none. */
-    SimNode existing(NodeId id) {
+    SimNode getOrThrow(NodeId id) {
         SimNode node = find(id);
         if (node == null) {
             List<NodeId> ids =

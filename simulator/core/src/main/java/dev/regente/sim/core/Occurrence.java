@@ -34,7 +34,7 @@ public final class Occurrence {
         DROPPED;
 
         final long hash = StableHash.ofText(name());
-        private final String word = Occurrence.word(this);
+        private final String word = Occurrence.toTraceName(this);
 
         /** Returns the name of this kind in a trace. */
         public String word() {
@@ -57,7 +57,7 @@ public final class Occurrence {
         CORRUPTED;
 
         final long hash = StableHash.ofText(name());
-        private final String word = Occurrence.word(this);
+        private final String word = Occurrence.toTraceName(this);
 
         /** Returns the name of this outcome in a trace. */
         public String word() {
@@ -65,7 +65,7 @@ public final class Occurrence {
         }
     }
 
-    private static String word(Enum<?> constant) {
+    private static String toTraceName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -100,7 +100,7 @@ public final class Occurrence {
 
     Occurrence() {}
 
-    void begin(long eventIndex, long now, Kind what, NodeId where, String whichPart) {
+    void resetForEvent(long eventIndex, long now, Kind what, NodeId where, String whichPart) {
         index = eventIndex;
         atNanos = now;
         kind = what;

@@ -30,14 +30,14 @@ final class Processes {
             node.start(runsAs);
         } catch (RuntimeException e) {
             node.up = false;
-            engine.violation("kernel-threw", node.id, "no kernel: " + e);
+            engine.reportViolation("kernel-threw", node.id, "no kernel: " + e);
             return;
         }
         if (engine.handlerTwin != null) {
-            engine.handlerTwin.started(node);
+            engine.handlerTwin.createTwinsFor(node);
         }
         int process = node.incarnation;
-        for (PartHost<?> part : node.parts) {
+        for (SimKernelHost<?> part : node.parts) {
             if (node.up && node.incarnation == process) {
                 Event<?> event = new Event.Started<>(node.disk.restored(part.name), node.disk.identity());
                 engine.dispatch(part, node, Occurrence.Kind.STARTED, event, node.disk.identity(), -1);
@@ -46,7 +46,7 @@ final class Processes {
         boolean startsConnected = engine.now == 0 && process == 1 && engine.program.startsConnected();
         for (SimNode peer : node.peers()) {
             if (startsConnected) {
-                engine.links.connectAtOnce(node, peer);
+                engine.links.connectWithoutNotifying(node, peer);
             } else {
                 engine.links.reconnect(node, peer, engine.events - 1);
             }
@@ -57,9 +57,9 @@ final class Processes {
      * Tells the run's checkers about a process that is already running at time zero, and about the notices that the
      * process has published. The process's kernels (its state machines) receive no event.
      */
-    void reportRunning(SimNode node, List<Notice> published) {
+    void reportAlreadyRunning(SimNode node, List<Notice> published) {
         for (int i = 0; i < node.parts.size(); i++) {
-            PartHost<?> part = node.parts.get(i);
+            SimKernelHost<?> part = node.parts.get(i);
             engine.beginEvent(Occurrence.Kind.STARTED, node, part.name, part.nameHash, -1);
             engine.occurrence.event = new Event.Started<>(node.disk.restored(part.name), node.disk.identity());
             if (i == 0) {
@@ -71,21 +71,21 @@ final class Processes {
             node.needsHash = true;
             engine.finishEvent();
         }
-        engine.stateHashes.addChanged(node);
+        engine.stateHashes.enqueueMarkedNode(node);
     }
 
     void stop(SimNode node, String why, boolean silent) {
         String torn = node.stop();
-        engine.links.processEnded(node, silent);
+        engine.links.onProcessEnded(node, silent);
         engine.recordEvent(Occurrence.Kind.CRASHED, node, why + torn);
     }
 
     /** Reports an exception from a kernel as a violation and stops the node, as a real host does. */
     void onKernelException(SimNode node, Throwable failure) {
         if (failure instanceof InvariantBroken invariant) {
-            engine.violation(invariant.invariant(), node.id, invariant.getMessage());
+            engine.reportViolation(invariant.invariant(), node.id, invariant.getMessage());
         } else {
-            engine.violation("kernel-threw", node.id, failure + formatFirstFrame(failure));
+            engine.reportViolation("kernel-threw", node.id, failure + formatFirstFrame(failure));
         }
         stop(node, "stopped by " + failure.getClass().getSimpleName(), false);
     }
@@ -121,12 +121,12 @@ final class Processes {
     }
 
     /** Notifies all kernels of a process that its connection to a peer opened or closed. */
-    void notifyOfLink(SimNode observer, SimNode peer, boolean up, long cause) {
+    void notifyOfConnectionChange(SimNode observer, SimNode peer, boolean up, long cause) {
         int process = observer.incarnation;
         if (peer.runsAs.equals(observer.runsAs)) {
             return; // one of the two nodes runs under the id of the other
         }
-        for (PartHost<?> part : observer.parts) {
+        for (SimKernelHost<?> part : observer.parts) {
             if (observer.up && observer.incarnation == process) {
                 Event<?> event = up ? new Event.LinkUp<>(peer.runsAs) : new Event.LinkDown<>(peer.runsAs);
                 Occurrence.Kind kind = up ? Occurrence.Kind.LINK_UP : Occurrence.Kind.LINK_DOWN;

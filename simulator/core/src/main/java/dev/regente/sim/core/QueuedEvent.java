@@ -119,7 +119,7 @@ abstract class QueuedEvent {
 
         @Override
         void execute(Engine engine) {
-            engine.receive(this);
+            engine.deliverOrDrop(this);
         }
 
         @Override
@@ -135,15 +135,15 @@ abstract class QueuedEvent {
 
     /** The expiry of a timer. */
     static final class Timeout extends QueuedEvent {
-        private final PartHost<?> part;
-        final PartHost.Timer timer;
+        private final SimKernelHost<?> part;
+        final SimKernelHost.Timer timer;
         /**
          * Identifies the start of the timer that scheduled this event; the number changes whenever the timer is
          * restarted.
          */
         long order;
 
-        Timeout(SimNode node, PartHost<?> part, PartHost.Timer timer) {
+        Timeout(SimNode node, SimKernelHost<?> part, SimKernelHost.Timer timer) {
             super(Kind.TIMER, node, node.incarnation, -1);
             this.part = part;
             this.timer = timer;

@@ -13,7 +13,7 @@ public interface RecordReader {
      * Returns a function that gives the components of a record of the given class, in order; null if the class is
      * unknown.
      */
-    Function<Object, Object[]> reader(Class<?> type);
+    Function<Object, Object[]> findComponentReader(Class<?> type);
 
     /**
      * Returns the name under which records of a renamed class are hashed, so that older recordings still replay.
@@ -27,7 +27,7 @@ public interface RecordReader {
      * Returns whether this reader supports every record class. Such a reader uses reflection and is slow, so it is used
      * only as a fallback.
      */
-    default boolean readsAll() {
+    default boolean supportsAllRecords() {
         return false;
     }
 }

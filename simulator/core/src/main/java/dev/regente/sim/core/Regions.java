@@ -75,7 +75,7 @@ public record Regions(List<Region> regions, List<Route> latencies) {
     }
 
     /** Returns the latency from one region to another, or {@code within} if no route connects them. */
-    Latency latency(String start, String end, Latency within) {
+    Latency latencyBetween(String start, String end, Latency within) {
         return latencies.stream()
                 .filter(route -> route.connects(start, end))
                 .findFirst()

@@ -34,13 +34,13 @@ public final class SimDisk {
 
     /** Returns the durable records, which every restart finds, oldest first. */
     public List<Value> durable(String part, String store) {
-        Store found = stores.get(key(part, store));
+        Store found = stores.get(storeKey(part, store));
         return found == null ? List.of() : List.copyOf(found.durable);
     }
 
     /** Returns the writes that are not durable yet, oldest first. */
     public List<Value> unsynced(String part, String store) {
-        Store found = stores.get(key(part, store));
+        Store found = stores.get(storeKey(part, store));
         List<Value> records = new ArrayList<>();
         if (found != null) {
             found.unsynced.forEach(write -> records.add(write.record));
@@ -48,8 +48,8 @@ public final class SimDisk {
         return List.copyOf(records);
     }
 
-    Store open(String part, String name, Program program) {
-        String key = key(part, name);
+    Store getOrCreateStore(String part, String name, Program program) {
+        String key = storeKey(part, name);
         Store store = stores.get(key);
         if (store == null) {
             store = new Store(part, name, program.keepsOnlyLast(part, name));
@@ -59,7 +59,7 @@ public final class SimDisk {
         return store;
     }
 
-    List<Store> ofPart(String part) {
+    List<Store> storesOfKernel(String part) {
         List<Store> found = new ArrayList<>();
         for (Store store : stores.values()) {
             if (store.part.equals(part)) {
@@ -72,7 +72,7 @@ public final class SimDisk {
     /** Returns the durable records of the kernel named {@code part}, as it finds them when it starts. */
     public Restored restored(String part) {
         Map<String, List<Value>> found = new TreeMap<>();
-        ofPart(part).forEach(store -> found.put(store.name, store.durable));
+        storesOfKernel(part).forEach(store -> found.put(store.name, store.durable));
         return new Restored(found, copy);
     }
 
@@ -85,7 +85,7 @@ public final class SimDisk {
     String crash(Conditions.Storage storage, Supplier<Choices.Stream> choices) {
         StringBuilder torn = new StringBuilder();
         for (Store store : stores.values()) {
-            store.makeDurable(store.drawSurvivors(storage.loseUnsynced(), choices));
+            store.makeDurable(store.drawSurvivingWriteCount(storage.loseUnsynced(), choices));
             if (storage.tornWrites()
                     && store.syncing
                     && !store.unsynced.isEmpty()
@@ -110,7 +110,7 @@ public final class SimDisk {
     }
 
     /** Starts to keep a history of the contents, so that an older state can be restored later. */
-    void keepHistory(LongSupplier time) {
+    void startKeepingHistory(LongSupplier time) {
         history = time;
         for (Store store : stores.values()) {
             store.history = time;
@@ -123,18 +123,18 @@ public final class SimDisk {
      *
      * @param number the id by which the node can recognize the backup; 0 if the node cannot detect the restore
      */
-    void returnTo(long nanos, long number) {
+    void restoreStateAt(long nanos, long number) {
         // A backup contains at least the first record, because an empty disk would look like a new one.
         long first = stores.values().stream()
                 .filter(store -> !store.snapshots.isEmpty())
                 .mapToLong(store -> store.snapshots.get(0).nanos())
                 .min()
                 .orElse(nanos);
-        stores.values().forEach(store -> store.returnTo(Math.max(first, nanos)));
+        stores.values().forEach(store -> store.restoreStateAt(Math.max(first, nanos)));
         copy = number == 0 ? copy : number;
     }
 
-    private static String key(String part, String store) {
+    private static String storeKey(String part, String store) {
         return part + "/" + store;
     }
 
@@ -169,7 +169,7 @@ public final class SimDisk {
          * Draws how many unsynced writes reached the disk anyway. None survive after a failed write, because that write
          * left a gap in the file.
          */
-        int drawSurvivors(boolean mayLose, Supplier<Choices.Stream> choices) {
+        int drawSurvivingWriteCount(boolean mayLose, Supplier<Choices.Stream> choices) {
             if (failed) {
                 return 0;
             }
@@ -197,7 +197,7 @@ public final class SimDisk {
             }
         }
 
-        void returnTo(long nanos) {
+        void restoreStateAt(long nanos) {
             while (!snapshots.isEmpty() && snapshots.get(snapshots.size() - 1).nanos() > nanos) {
                 snapshots.remove(snapshots.size() - 1);
             }

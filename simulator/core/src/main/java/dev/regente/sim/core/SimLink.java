@@ -26,9 +26,9 @@ final class SimLink {
     }
 
     /** Returns the source of random choices for the losses and latencies of messages. */
-    Choices.Stream transit(Choices choices) {
+    Choices.Stream transitStream(Choices choices) {
         if (transit == null) {
-            transit = choices.stream(label());
+            transit = choices.stream(streamLabel());
         }
         return transit;
     }
@@ -37,7 +37,7 @@ final class SimLink {
     Latency latency(Conditions.Network network) {
         if (latency == null) {
             Regions regions = network.regions();
-            latency = regions.latency(from.region(regions), to.region(regions), network.latency());
+            latency = regions.latencyBetween(from.region(regions), to.region(regions), network.latency());
         }
         return latency;
     }
@@ -45,14 +45,14 @@ final class SimLink {
     /**
      * Returns the source of random choices for how soon {@code from} notices that the connection has opened or closed.
      */
-    Choices.Stream hints(Choices choices) {
+    Choices.Stream notificationStream(Choices choices) {
         if (hints == null) {
-            hints = choices.stream(label() + "/hint");
+            hints = choices.stream(streamLabel() + "/hint");
         }
         return hints;
     }
 
-    private String label() {
+    private String streamLabel() {
         return "link/" + from.id.number() + ">" + to.id.number();
     }
 
@@ -71,7 +71,7 @@ final class SimLink {
             if (slots == null) {
                 return null;
             }
-            SimLink found = slots[slot(slots, to)];
+            SimLink found = slots[findSlot(slots, to)];
             if (found != null) {
                 recent = found;
             }
@@ -79,7 +79,7 @@ final class SimLink {
         }
 
         /** Returns the link to the node {@code to}, and creates it if necessary. */
-        SimLink of(SimNode from, SimNode to) {
+        SimLink getOrCreate(SimNode from, SimNode to) {
             SimLink link = find(to);
             return link != null ? link : add(new SimLink(from, to));
         }
@@ -91,12 +91,12 @@ final class SimLink {
                 SimLink[] larger = new SimLink[slots.length * 2];
                 for (SimLink old : slots) {
                     if (old != null) {
-                        larger[slot(larger, old.to)] = old;
+                        larger[findSlot(larger, old.to)] = old;
                     }
                 }
                 slots = larger;
             }
-            slots[slot(slots, link.to)] = link;
+            slots[findSlot(slots, link.to)] = link;
             used++;
             recent = link;
             return link;
@@ -106,7 +106,7 @@ final class SimLink {
          * Returns the slot of the link to the node {@code to}, or the free slot where it belongs. The search ends
          * because the table is never full.
          */
-        private static int slot(SimLink[] slots, SimNode to) {
+        private static int findSlot(SimLink[] slots, SimNode to) {
             int mask = slots.length - 1;
             int at = ((to.index * 0x9E3779B9) >>> 7) & mask;
             while (slots[at] != null && slots[at].to != to) {

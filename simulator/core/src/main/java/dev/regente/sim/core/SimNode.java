@@ -19,7 +19,7 @@ final class SimNode {
     final SimDisk disk;
     final SimLink.Table links = new SimLink.Table();
     final List<QueuedEvent> stalled = new ArrayList<>(0);
-    List<PartHost<?>> parts = List.of();
+    List<SimKernelHost<?>> parts = List.of();
     NodeClock clock = NodeClock.PERFECT;
     private Choices.Stream timerStream;
     private Choices.Stream crashStream;
@@ -53,7 +53,8 @@ final class SimNode {
         this.id = id;
         this.runsAs = id;
         this.index = index;
-        disk = new SimDisk(simulation.choices.unsharedStream(label("disk")).bits());
+        disk = new SimDisk(
+                simulation.choices.createUncachedStream(streamLabel("disk")).bits());
     }
 
     /** Returns the name of this node's region, which never changes. */
@@ -64,7 +65,7 @@ final class SimNode {
         return region;
     }
 
-    private String label(String what) {
+    private String streamLabel(String what) {
         return "node/" + id.number() + "/" + what;
     }
 
@@ -74,7 +75,7 @@ final class SimNode {
     /** Returns the source of random choices for the delays of timers. */
     Choices.Stream timerStream() {
         if (timerStream == null) {
-            timerStream = simulation.choices.stream(label("timer"));
+            timerStream = simulation.choices.stream(streamLabel("timer"));
         }
         return timerStream;
     }
@@ -85,21 +86,21 @@ final class SimNode {
      */
     Choices.Stream crashStream() {
         if (crashStream == null) {
-            crashStream = simulation.choices.stream(label("crash"));
+            crashStream = simulation.choices.stream(streamLabel("crash"));
         }
         return crashStream;
     }
 
-    private Choices.Stream askStream() {
+    private Choices.Stream requestStream() {
         if (askStream == null) {
-            askStream = simulation.choices.stream(label("hop"));
+            askStream = simulation.choices.stream(streamLabel("hop"));
         }
         return askStream;
     }
 
     private Choices.Stream syncStream() {
         if (syncStream == null) {
-            syncStream = simulation.choices.stream(label("sync"));
+            syncStream = simulation.choices.stream(streamLabel("sync"));
         }
         return syncStream;
     }
@@ -109,7 +110,7 @@ final class SimNode {
         List<SimNode> peers = new ArrayList<>();
         for (NodeId peer : simulation.program.connections(id, simulation.conditions.nodes())) {
             if (!peer.equals(id)) {
-                peers.add(simulation.nodes.existing(peer));
+                peers.add(simulation.nodes.getOrThrow(peer));
             }
         }
         return peers;
@@ -121,7 +122,7 @@ final class SimNode {
             return NodeClock.PERFECT;
         }
         if (clockStream == null) {
-            clockStream = simulation.choices.stream(label("clock"));
+            clockStream = simulation.choices.stream(streamLabel("clock"));
         }
         long drift = clockStream.between(0, 2 * clocks.driftPpb()) - clocks.driftPpb();
         long skew = clockStream.between(0, 2 * clocks.skewNanos()) - clocks.skewNanos();
@@ -138,17 +139,17 @@ final class SimNode {
         diskFails = false;
         hasNewWrites = false;
         if (incarnation > 1 && !simulation.program.keepsDisk(id)) {
-            wipe();
+            wipeDisk();
         }
-        List<PartHost<?>> started = new ArrayList<>(2);
+        List<SimKernelHost<?>> started = new ArrayList<>(2);
         for (Program.Part<?> part : simulation.program.parts(as)) {
-            started.add(new PartHost<>(simulation, this, part));
+            started.add(new SimKernelHost<>(simulation, this, part));
         }
         parts = List.copyOf(started);
     }
 
     @SuppressWarnings("ReferenceEquality") // called for every message, so it must be fast
-    boolean runsAsItself() {
+    boolean runsUnderOwnId() {
         return runsAs == id;
     }
 
@@ -166,36 +167,43 @@ final class SimNode {
             }
         }
         stalled.clear();
-        parts.forEach(PartHost::discardTimers);
+        parts.forEach(SimKernelHost::discardTimers);
         return torn;
     }
 
-    void wipe() {
-        disk.wipe(simulation.choices.unsharedStream(label("disk/" + ++wipes)).bits());
+    void wipeDisk() {
+        disk.wipe(simulation
+                .choices
+                .createUncachedStream(streamLabel("disk/" + ++wipes))
+                .bits());
     }
 
-    void returnDisk(long nanos, boolean silent) {
-        long number =
-                simulation.choices.unsharedStream(label("copy/" + ++copies)).bits() >>> 1 | 1;
-        disk.returnTo(nanos, silent ? 0 : number);
+    void restoreDiskFromBackup(long nanos, boolean silent) {
+        long number = simulation
+                                .choices
+                                .createUncachedStream(streamLabel("copy/" + ++copies))
+                                .bits()
+                        >>> 1
+                | 1;
+        disk.restoreStateAt(nanos, silent ? 0 : number);
     }
 
     /** Replaces the clock. Running timers keep their due times on the node's clock. */
     void setClock(NodeClock other) {
         clock = other;
-        parts.forEach(PartHost::rescheduleTimers);
+        parts.forEach(SimKernelHost::rescheduleTimers);
     }
 
     /** Subtracts {@code nanos} from all stored times, because the simulation redefines that moment as time zero. */
-    void subtractTime(long nanos) {
-        clock = clock.afterRestart(nanos);
+    void shiftTimesBack(long nanos) {
+        clock = clock.withTimeZeroAt(nanos);
         busyUntil -= nanos;
         needsHash = false;
         links.forEach(link -> link.lastArrival -= nanos);
-        parts.forEach(part -> part.subtractTime(nanos));
+        parts.forEach(part -> part.shiftTimesBack(nanos));
     }
 
-    PartHost<?> part(String name) {
+    SimKernelHost<?> findKernelHost(String name) {
         for (int i = 0; i < parts.size(); i++) {
             if (parts.get(i).name.equals(name)) {
                 return parts.get(i);
@@ -208,12 +216,12 @@ final class SimNode {
      * Delivers a request to one of the node's kernels after a short delay and in order, as a queue between two threads
      * would.
      */
-    void deliverAsk(Program.Routed routed) {
-        deliverAsk(routed, askStream().between(MIN_ASK_NANOS, MAX_ASK_NANOS));
+    void deliverRequest(Program.Routed routed) {
+        deliverRequest(routed, requestStream().between(MIN_ASK_NANOS, MAX_ASK_NANOS));
     }
 
-    void deliverAsk(Program.Routed routed, long delayNanos) {
-        PartHost<?> part = part(routed.part());
+    void deliverRequest(Program.Routed routed, long delayNanos) {
+        SimKernelHost<?> part = findKernelHost(routed.part());
         if (part == null) {
             throw new IllegalArgumentException("no part " + routed.part() + " on " + id + " for " + routed.ask());
         }
@@ -227,27 +235,27 @@ final class SimNode {
                 part.lastAskNanos);
     }
 
-    void write(PartHost<?> part, String name, long ticket, Value record) {
-        disk.open(part.name, name, simulation.program)
+    void addUnsyncedWrite(SimKernelHost<?> part, String name, long ticket, Value record) {
+        disk.getOrCreateStore(part.name, name, simulation.program)
                 .unsynced
                 .add(new SimDisk.Write(ticket, record, simulation.currentEvent));
         hasNewWrites = true;
     }
 
     /** Starts one fsync for everything that the current event wrote. */
-    void sync(PartHost<?> part) {
+    void startFsync(SimKernelHost<?> part) {
         if (!hasNewWrites) {
             return;
         }
         hasNewWrites = false;
-        for (SimDisk.Store store : disk.ofPart(part.name)) {
+        for (SimDisk.Store store : disk.storesOfKernel(part.name)) {
             if (!store.syncing && !store.unsynced.isEmpty()) {
-                sync(part, store);
+                startFsync(part, store);
             }
         }
     }
 
-    private void sync(PartHost<?> part, SimDisk.Store store) {
+    private void startFsync(SimKernelHost<?> part, SimDisk.Store store) {
         store.syncing = true;
         store.batch = store.unsynced.size();
         long latency = simulation.conditions.storage().sync().draw(syncStream());
@@ -255,15 +263,15 @@ final class SimNode {
                 QueuedEvent.Kind.SYNC,
                 this,
                 simulation.now + latency + extraSyncNanos,
-                () -> syncFinished(part, store));
+                () -> onFsyncFinished(part, store));
     }
 
     /** Handles the end of an fsync: reports its writes, and starts the next one if more are waiting. */
-    private void syncFinished(PartHost<?> part, SimDisk.Store store) {
+    private void onFsyncFinished(SimKernelHost<?> part, SimDisk.Store store) {
         store.syncing = false;
         if (diskFails || store.failed) {
             List<SimDisk.Write> refused = List.copyOf(store.unsynced);
-            store.makeDurable(store.drawSurvivors(true, this::crashStream));
+            store.makeDurable(store.drawSurvivingWriteCount(true, this::crashStream));
             store.unsynced.clear();
             store.failed = true;
             refused.forEach(write -> reportWrite(true, part, write));
@@ -271,11 +279,11 @@ final class SimNode {
         }
         store.makeDurable(store.batch).forEach(write -> reportWrite(false, part, write));
         if (!store.unsynced.isEmpty()) {
-            sync(part, store);
+            startFsync(part, store);
         }
     }
 
-    private void reportWrite(boolean failed, PartHost<?> part, SimDisk.Write write) {
+    private void reportWrite(boolean failed, SimKernelHost<?> part, SimDisk.Write write) {
         long ticket = write.ticket();
         QueuedEvent.Kind kind = failed ? QueuedEvent.Kind.PERSIST_FAILED : QueuedEvent.Kind.DURABLE;
         Occurrence.Kind seen = failed ? Occurrence.Kind.PERSIST_FAILED : Occurrence.Kind.DURABLE;

@@ -73,7 +73,7 @@ public final class Simulation implements World {
         if (engine.events > 0) {
             throw new IllegalStateException("ingredients() must be called before the first event of the run");
         }
-        engine.fingerprint = new Fingerprint.Rolling(Fingerprint.parseIngredients(letters));
+        engine.fingerprint = new Fingerprint.Rolling(Fingerprint.parseInputKinds(letters));
         return this;
     }
 
@@ -86,7 +86,7 @@ public final class Simulation implements World {
 
     /** Makes the run also compute a separate fingerprint for each kind of input; see {@link #apart}. */
     public Simulation ingredientsApart() {
-        engine.fingerprint.trackIngredientsSeparately();
+        engine.fingerprint.trackInputKindsSeparately();
         return this;
     }
 
@@ -97,7 +97,7 @@ public final class Simulation implements World {
     public List<Fingerprint> apart() {
         List<Fingerprint> each = new ArrayList<>();
         for (int i = 0; i < Fingerprint.INGREDIENTS.length(); i++) {
-            each.add(engine.fingerprint.valueOf(i));
+            each.add(engine.fingerprint.valueOfInputKind(i));
         }
         return each;
     }
@@ -122,9 +122,9 @@ public final class Simulation implements World {
      * @param again a separate instance of the same program
      */
     public Simulation handlersTwice(int ppm, Program again) {
-        engine.handlerTwin = ppm == 0 ? null : new HandlerTwin(engine, ppm, again);
+        engine.handlerTwin = ppm == 0 ? null : new HandlerDeterminismCheck(engine, ppm, again);
         if (ppm != 0) {
-            engine.nodes.all.stream().filter(node -> node.up).forEach(engine.handlerTwin::started);
+            engine.nodes.all.stream().filter(node -> node.up).forEach(engine.handlerTwin::createTwinsFor);
         }
         return this;
     }
@@ -177,12 +177,12 @@ public final class Simulation implements World {
 
     /** Returns the events that wait to happen, earliest first. This is slow, because it sorts the whole queue. */
     public List<Waiting> waitingList() {
-        return waiting.waiting();
+        return waiting.listWaitingEvents();
     }
 
     /** Returns whether an event of {@link #waitingList} is due by the given moment. */
     public boolean hasEventUntil(long nanos) {
-        return waiting.hasEventUntil(nanos);
+        return waiting.hasEventDueBy(nanos);
     }
 
     /**
@@ -190,7 +190,7 @@ public final class Simulation implements World {
      * holds back.
      */
     public List<Waiting> stalledList() {
-        return waiting.stalled();
+        return waiting.listStalledEvents();
     }
 
     /**
@@ -198,7 +198,7 @@ public final class Simulation implements World {
      * is none.
      */
     public Object waitingContent(long id) {
-        return waiting.content(id);
+        return waiting.findContent(id);
     }
 
     /**
@@ -207,22 +207,22 @@ public final class Simulation implements World {
      * stopped.
      */
     public boolean happen(long id) {
-        return waiting.happen(id);
+        return waiting.executeNow(id);
     }
 
     /** Delays a message in transit by {@code nanos}. Returns false if there is no such message. */
     public boolean delay(long id, long nanos) {
-        return waiting.delay(id, nanos);
+        return waiting.delayMessage(id, nanos);
     }
 
     /** Loses a message in transit. Returns false if there is no such message. */
     public boolean lose(long id) {
-        return waiting.lose(id);
+        return waiting.dropMessage(id);
     }
 
     /** Resumes the node's process. Does nothing if the process is not paused. */
     public void resume(NodeId id) {
-        SimNode node = engine.nodes.existing(id);
+        SimNode node = engine.nodes.getOrThrow(id);
         if (node.up && node.paused) {
             waiting.resume(node);
         }
@@ -240,9 +240,9 @@ public final class Simulation implements World {
      * order. Returns false if the node is down.
      */
     public boolean ask(NodeId id, String part, Ask ask) {
-        SimNode node = engine.nodes.existing(id);
+        SimNode node = engine.nodes.getOrThrow(id);
         if (node.up) {
-            node.deliverAsk(new Program.Routed(part, ask));
+            node.deliverRequest(new Program.Routed(part, ask));
         }
         return node.up;
     }
@@ -252,9 +252,9 @@ public final class Simulation implements World {
      * down.
      */
     public void askNow(NodeId id, String part, Ask ask) {
-        SimNode node = engine.nodes.existing(id);
+        SimNode node = engine.nodes.getOrThrow(id);
         if (node.up) {
-            node.deliverAsk(new Program.Routed(part, ask), 0);
+            node.deliverRequest(new Program.Routed(part, ask), 0);
         }
     }
 
@@ -265,7 +265,7 @@ public final class Simulation implements World {
      *     after
      */
     public void crash(NodeId id, boolean silent) {
-        SimNode node = engine.nodes.existing(id);
+        SimNode node = engine.nodes.getOrThrow(id);
         if (node.up) {
             engine.processes.stop(node, silent ? "crashes silently" : "crashes", silent);
         }
@@ -273,7 +273,7 @@ public final class Simulation implements World {
 
     /** Starts a process on the given node. Does nothing if one is already running. */
     public void restart(NodeId id) {
-        SimNode node = engine.nodes.existing(id);
+        SimNode node = engine.nodes.getOrThrow(id);
         engine.processes.start(node, node.id);
     }
 
@@ -283,21 +283,21 @@ public final class Simulation implements World {
      * already running.
      */
     public void restartAs(NodeId id, NodeId other) {
-        engine.processes.start(engine.nodes.existing(id), engine.nodes.existing(other).id);
+        engine.processes.start(engine.nodes.getOrThrow(id), engine.nodes.getOrThrow(other).id);
     }
 
     /** Replaces the disk of a node that is down by an empty one with a new identity. */
     public void wipe(NodeId id) {
-        SimNode node = engine.nodes.existing(id);
+        SimNode node = engine.nodes.getOrThrow(id);
         if (!node.up) {
-            node.wipe();
+            node.wipeDisk();
             engine.recordEvent(Occurrence.Kind.DISK, node, "loses its disk");
         }
     }
 
     /** Makes all disks keep a history of their contents from now on, for {@link #returnDisk}. */
     public void keepDiskHistory() {
-        engine.nodes.all.forEach(node -> node.disk.keepHistory(this::now));
+        engine.nodes.all.forEach(node -> node.disk.startKeepingHistory(this::now));
     }
 
     /**
@@ -308,9 +308,9 @@ public final class Simulation implements World {
      * @param silent whether the node cannot detect the restore, as after the roll-back of a whole file system
      */
     public void returnDisk(NodeId id, long agoNanos, boolean silent) {
-        SimNode node = engine.nodes.existing(id);
+        SimNode node = engine.nodes.getOrThrow(id);
         if (!node.up) {
-            node.returnDisk(now() - agoNanos, silent);
+            node.restoreDiskFromBackup(now() - agoNanos, silent);
             engine.recordEvent(
                     Occurrence.Kind.DISK,
                     node,
@@ -321,7 +321,7 @@ public final class Simulation implements World {
 
     /** Pauses the process of the given node: its timers fire late and its messages queue. */
     public void pause(NodeId id, long nanos) {
-        SimNode node = engine.nodes.existing(id);
+        SimNode node = engine.nodes.getOrThrow(id);
         if (node.up && !node.paused) {
             node.paused = true;
             engine.schedule(QueuedEvent.Kind.RESUME, node, now() + nanos, () -> engine.processes.resume(node));
@@ -340,13 +340,13 @@ public final class Simulation implements World {
      * Cuts one direction like {@link #cut(NodeId, NodeId)}. A silent cut loses messages without closing the connection.
      */
     public void cut(NodeId from, NodeId to, boolean silent) {
-        engine.links.cut(engine.nodes.existing(from), engine.nodes.existing(to), silent);
+        engine.links.cut(engine.nodes.getOrThrow(from), engine.nodes.getOrThrow(to), silent);
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "cut " + from + "->" + to);
     }
 
     /** Removes one cut of a direction. */
     public void heal(NodeId from, NodeId to) {
-        engine.links.heal(engine.nodes.existing(from), engine.nodes.existing(to));
+        engine.links.heal(engine.nodes.getOrThrow(from), engine.nodes.getOrThrow(to));
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "healed " + from + "->" + to);
     }
 
@@ -357,23 +357,23 @@ public final class Simulation implements World {
 
     /** Cuts like {@link #partition(List)}; a silent partition closes no connection. */
     public void partition(List<List<NodeId>> groups, boolean silent) {
-        betweenGroups(groups, (from, to) -> engine.links.cut(from, to, silent));
+        forEachLinkBetweenGroups(groups, (from, to) -> engine.links.cut(from, to, silent));
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "partition " + groups);
     }
 
     /** Undoes {@link #partition}. */
     public void healPartition(List<List<NodeId>> groups) {
-        betweenGroups(groups, engine.links::heal);
+        forEachLinkBetweenGroups(groups, engine.links::heal);
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "healed partition " + groups);
     }
 
-    private void betweenGroups(List<List<NodeId>> groups, BiConsumer<SimNode, SimNode> what) {
+    private void forEachLinkBetweenGroups(List<List<NodeId>> groups, BiConsumer<SimNode, SimNode> what) {
         List<NodeId> grouped = groups.stream().flatMap(List::stream).distinct().toList();
         for (NodeId a : grouped) {
             for (NodeId b : grouped) {
                 boolean together = groups.stream().anyMatch(group -> group.contains(a) && group.contains(b));
                 if (!together) {
-                    what.accept(engine.nodes.existing(a), engine.nodes.existing(b));
+                    what.accept(engine.nodes.getOrThrow(a), engine.nodes.getOrThrow(b));
                 }
             }
         }
@@ -394,7 +394,7 @@ public final class Simulation implements World {
      * Delivers the messages that the interceptor held back under the id {@code by}, now and in the order of sending.
      */
     public void release(int by) {
-        int released = engine.links.release(by);
+        int released = engine.links.releaseHeldMessages(by);
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "released " + released + " held");
     }
 
@@ -403,23 +403,23 @@ public final class Simulation implements World {
      * restores the normal speed.
      */
     public void slowNode(NodeId id, long nanos) {
-        engine.nodes.existing(id).serviceNanos = nanos;
+        engine.nodes.getOrThrow(id).serviceNanos = nanos;
         engine.recordEvent(
                 Occurrence.Kind.NODE,
-                engine.nodes.existing(id),
+                engine.nodes.getOrThrow(id),
                 nanos == 0 ? "as fast as usual" : "takes " + Trace.seconds(nanos) + " s for each event");
     }
 
     /** Sets the clock of the given node forward. */
     public void jumpClock(NodeId id, long nanos) {
-        SimNode node = engine.nodes.existing(id);
-        node.setClock(node.clock.shifted(nanos));
+        SimNode node = engine.nodes.getOrThrow(id);
+        node.setClock(node.clock.shiftedBy(nanos));
         engine.recordEvent(Occurrence.Kind.NODE, node, "clock jumps ahead by " + Trace.seconds(nanos) + " s");
     }
 
     /** Changes the rate of the given node's clock from now on, across restarts, even beyond the configured bound. */
     public void driftClock(NodeId id, long driftPpb) {
-        SimNode node = engine.nodes.existing(id);
+        SimNode node = engine.nodes.getOrThrow(id);
         node.faultDriftPpb = driftPpb;
         node.setClock(node.clock.withDrift(now(), driftPpb));
         engine.recordEvent(Occurrence.Kind.NODE, node, "clock runs " + driftPpb / 1_000 + " ppm too fast");
@@ -427,9 +427,9 @@ public final class Simulation implements World {
 
     /** Pauses the process like {@link #pause}, and its clock too, as when a virtual machine is suspended. */
     public void suspend(NodeId id, long nanos) {
-        SimNode node = engine.nodes.existing(id);
+        SimNode node = engine.nodes.getOrThrow(id);
         if (node.up && !node.paused) {
-            node.setClock(node.clock.shifted(-nanos));
+            node.setClock(node.clock.shiftedBy(-nanos));
             pause(id, nanos);
         }
     }
@@ -438,9 +438,9 @@ public final class Simulation implements World {
      * Makes every fsync of the given node take {@code extraNanos} longer from now on. Zero restores the normal speed.
      */
     public void slowDisk(NodeId id, long extraNanos) {
-        engine.nodes.existing(id).extraSyncNanos = extraNanos;
+        engine.nodes.getOrThrow(id).extraSyncNanos = extraNanos;
         String detail = extraNanos == 0 ? "disk as usual" : "disk slower by " + Trace.seconds(extraNanos) + " s";
-        engine.recordEvent(Occurrence.Kind.DISK, engine.nodes.existing(id), detail);
+        engine.recordEvent(Occurrence.Kind.DISK, engine.nodes.getOrThrow(id), detail);
     }
 
     /**
@@ -448,8 +448,8 @@ public final class Simulation implements World {
      * writes reach the disk.
      */
     public void failDisk(NodeId id) {
-        engine.nodes.existing(id).diskFails = true;
-        engine.recordEvent(Occurrence.Kind.DISK, engine.nodes.existing(id), "disk fails");
+        engine.nodes.getOrThrow(id).diskFails = true;
+        engine.recordEvent(Occurrence.Kind.DISK, engine.nodes.getOrThrow(id), "disk fails");
     }
 
     // ---- results
@@ -465,8 +465,8 @@ public final class Simulation implements World {
     }
 
     /** Returns whether another run has the same fingerprint so far. */
-    boolean isLike(Simulation other) {
-        return engine.fingerprint.sameAs(other.engine.fingerprint);
+    boolean hasSameFingerprintAs(Simulation other) {
+        return engine.fingerprint.hasSameValueAs(other.engine.fingerprint);
     }
 
     /** Returns the number of events so far. */
@@ -521,27 +521,27 @@ public final class Simulation implements World {
 
     @Override
     public boolean isUp(NodeId id) {
-        return engine.nodes.existing(id).up;
+        return engine.nodes.getOrThrow(id).up;
     }
 
     @Override
     public boolean isPaused(NodeId id) {
-        return engine.nodes.existing(id).paused;
+        return engine.nodes.getOrThrow(id).paused;
     }
 
     @Override
     public int incarnation(NodeId id) {
-        return engine.nodes.existing(id).incarnation;
+        return engine.nodes.getOrThrow(id).incarnation;
     }
 
     @Override
     public boolean passes(NodeId from, NodeId to) {
-        return engine.links.passes(engine.nodes.existing(from), engine.nodes.existing(to));
+        return engine.links.canDeliver(engine.nodes.getOrThrow(from), engine.nodes.getOrThrow(to));
     }
 
     @Override
     public boolean connected(NodeId one, NodeId other) {
-        return engine.links.connected(engine.nodes.existing(one), engine.nodes.existing(other));
+        return engine.links.areConnected(engine.nodes.getOrThrow(one), engine.nodes.getOrThrow(other));
     }
 
     /**
@@ -549,12 +549,12 @@ public final class Simulation implements World {
      * virtual time at which it is due.
      */
     public SortedMap<String, Long> timers(NodeId id, String part) {
-        return engine.nodes.existing(id).part(part).runningTimers();
+        return engine.nodes.getOrThrow(id).findKernelHost(part).runningTimers();
     }
 
     @Override
     public Kernel<?> kernel(NodeId id, String part) {
-        PartHost<?> found = engine.nodes.existing(id).part(part);
+        SimKernelHost<?> found = engine.nodes.getOrThrow(id).findKernelHost(part);
         if (found == null) {
             throw new IllegalArgumentException("node " + id + " has no kernel named \"" + part + "\"");
         }
@@ -563,22 +563,22 @@ public final class Simulation implements World {
 
     @Override
     public SimDisk disk(NodeId id) {
-        return engine.nodes.existing(id).disk;
+        return engine.nodes.getOrThrow(id).disk;
     }
 
     @Override
     public long localNanos(NodeId id, long trueNanos) {
-        return engine.nodes.existing(id).clock.local(trueNanos);
+        return engine.nodes.getOrThrow(id).clock.toLocalNanos(trueNanos);
     }
 
     @Override
     public long trueNanos(NodeId id, long localNanos) {
-        return engine.nodes.existing(id).clock.trueAt(localNanos);
+        return engine.nodes.getOrThrow(id).clock.toVirtualNanos(localNanos);
     }
 
     @Override
     public void violation(String property, NodeId id, String detail) {
-        engine.violation(property, id, detail);
+        engine.reportViolation(property, id, detail);
     }
 
     @Override

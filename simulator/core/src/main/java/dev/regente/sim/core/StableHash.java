@@ -46,7 +46,7 @@ public final class StableHash {
         }
         if (value instanceof Record) {
             Shape shape = shapes.get(value.getClass());
-            return (shape == null ? shapeOf(value.getClass()) : shape).hash(value);
+            return (shape == null ? computeAndCacheShape(value.getClass()) : shape).hash(value);
         }
         if (value instanceof Value.Bytes bytes) {
             return of(bytes.toArray());
@@ -121,12 +121,12 @@ public final class StableHash {
         return readers;
     }
 
-    private static Shape shapeOf(Class<?> type) {
+    private static Shape computeAndCacheShape(Class<?> type) {
         Function<Object, Object[]> reader = null;
         String name = type.getSimpleName();
         for (RecordReader each : readers()) {
-            Function<Object, Object[]> found = each.reader(type);
-            reader = found != null && (reader == null || !each.readsAll()) ? found : reader;
+            Function<Object, Object[]> found = each.findComponentReader(type);
+            reader = found != null && (reader == null || !each.supportsAllRecords()) ? found : reader;
             name = Objects.requireNonNullElse(each.formerName(type), name);
         }
         if (reader == null) {

@@ -40,7 +40,7 @@ final class StateHashes {
     }
 
     /** Queues a node for hashing. The caller must already have set the node's {@code needsHash} flag. */
-    void addChanged(SimNode node) {
+    void enqueueMarkedNode(SimNode node) {
         changedNodes.add(node);
     }
 
@@ -68,11 +68,11 @@ final class StateHashes {
         if (!node.up || !engine.fingerprint.includes(Fingerprint.STATE)) {
             return;
         }
-        for (PartHost<?> part : node.parts) {
+        for (SimKernelHost<?> part : node.parts) {
             try {
-                engine.fingerprint.mixHashOf(Fingerprint.STATE, removeLaterFields(part.kernel.save()));
+                engine.fingerprint.mixHashOf(Fingerprint.STATE, removeFieldsAddedSinceRelease(part.kernel.save()));
             } catch (RuntimeException e) {
-                engine.violation("kernel-threw", node.id, "save() of " + part.name + ": " + e);
+                engine.reportViolation("kernel-threw", node.id, "save() of " + part.name + ": " + e);
             }
         }
     }
@@ -81,7 +81,7 @@ final class StateHashes {
      * Removes the fields that earlier releases did not have, so that their recorded fingerprints still match. Nothing
      * is lost, because these fields are determined by the events, which are hashed anyway.
      */
-    private static Value removeLaterFields(Value state) {
+    private static Value removeFieldsAddedSinceRelease(Value state) {
         if (!(state instanceof Value.Rec rec) || !LATER_FIELDS.containsKey(rec.name())) {
             return state;
         }

@@ -41,7 +41,7 @@ final class SteadyStateSetup implements Checker {
                 }
                 engine.now = Math.max(engine.now, now);
                 if (condition.test(engine.world)) {
-                    engine.restartTime();
+                    engine.resetTimeToZero();
                     engine.nodes.all.forEach(settling::repeatNotices);
                     return true;
                 }
@@ -68,7 +68,7 @@ final class SteadyStateSetup implements Checker {
     private void repeatNotices(SimNode node) {
         if (node.up) {
             List<Notice> last = new ArrayList<>(published.get(node.id).values());
-            engine.scheduleRunning(node, last);
+            engine.scheduleAlreadyRunningEvent(node, last);
         }
     }
 }

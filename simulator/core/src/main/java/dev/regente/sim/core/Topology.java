@@ -129,11 +129,11 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
             nodes.forEach(node -> places.put(node, places.size()));
             int[] ends = new int[2 * links.size()];
             for (int i = 0; i < links.size(); i++) {
-                ends[2 * i] = place(links.get(i).one(), places);
-                ends[2 * i + 1] = place(links.get(i).other(), places);
+                ends[2 * i] = indexOfNode(links.get(i).one(), places);
+                ends[2 * i + 1] = indexOfNode(links.get(i).other(), places);
             }
             Graph graph = new Graph(nodes.size(), ends);
-            int apart = graph.unreachable();
+            int apart = graph.findUnreachableNode();
             if (apart >= 0) {
                 throw new IllegalArgumentException("the topology is not connected: no path leads from node "
                         + nodes.get(0).number() + " to node " + nodes.get(apart).number()
@@ -142,7 +142,7 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
             return graph;
         }
 
-        private static int place(NodeId node, Map<NodeId, Integer> places) {
+        private static int indexOfNode(NodeId node, Map<NodeId, Integer> places) {
             Integer place = places.get(node);
             if (place == null) {
                 throw new IllegalArgumentException("a link names node " + node.number() + ", which is not among the "

@@ -27,16 +27,16 @@ public final class Trace implements Checker {
     public static String line(Occurrence o) {
         StringBuilder line = new StringBuilder(160);
         line.append(" ".repeat(Math.max(0, 15 - seconds(o.atNanos()).length())));
-        column(line, 16, seconds(o.atNanos()));
-        column(line, 21, o.node() == null ? "" : o.node().toString());
-        column(line, 31, o.part() == null ? "" : o.part());
-        column(line, 41, word(o.kind()));
+        appendColumn(line, 16, seconds(o.atNanos()));
+        appendColumn(line, 21, o.node() == null ? "" : o.node().toString());
+        appendColumn(line, 31, o.part() == null ? "" : o.part());
+        appendColumn(line, 41, formatConstant(o.kind()));
         line.append(describe(o));
         StringBuilder effects = new StringBuilder();
         for (Occurrence.Sent sent : o.sent()) {
             effects.append("  ->").append(sent.to()).append(' ').append(content(sent.type(), sent.message()));
             if (sent.fate() != Occurrence.Fate.ON_ITS_WAY) {
-                effects.append(" (").append(word(sent.fate())).append(')');
+                effects.append(" (").append(formatConstant(sent.fate())).append(')');
             }
         }
         o.written().forEach(write -> effects.append("  write ")
@@ -89,7 +89,7 @@ public final class Trace implements Checker {
         return message instanceof Record ? type + text.substring(Math.max(0, text.indexOf('['))) : type + " " + text;
     }
 
-    private static String word(Enum<?> constant) {
+    private static String formatConstant(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
@@ -109,7 +109,7 @@ public final class Trace implements Checker {
     }
 
     /** Appends the text and a space, and then pads the line with spaces to the length {@code end}. */
-    private static void column(StringBuilder line, int end, String text) {
+    private static void appendColumn(StringBuilder line, int end, String text) {
         line.append(text).append(' ');
         while (line.length() < end) {
             line.append(' ');

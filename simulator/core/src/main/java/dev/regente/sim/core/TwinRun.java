@@ -45,7 +45,7 @@ public final class TwinRun {
         while (true) {
             boolean more = one.step(untilNanos);
             boolean otherMore = other.step(untilNanos);
-            if (more != otherMore || !one.isLike(other)) {
+            if (more != otherMore || !one.hasSameFingerprintAs(other)) {
                 String here = more ? last(one) : "(ended)";
                 String there = otherMore ? last(other) : "(ended)";
                 if (here.equals(there)) {

@@ -18,41 +18,41 @@ final class WaitingEvents {
     }
 
     /** Returns the events that can happen, earliest first. */
-    List<Waiting> waiting() {
-        List<QueuedEvent> items = new ArrayList<>(queue.all());
+    List<Waiting> listWaitingEvents() {
+        List<QueuedEvent> items = new ArrayList<>(queue.allItems());
         items.removeIf(item -> !isWaiting(item));
         items.sort(Comparator.comparingLong(QueuedEvent::dueTime).thenComparingLong(item -> item.sequence));
         return items.stream().map(QueuedEvent::describe).toList();
     }
 
     /** Returns whether an event is due by the given moment. */
-    boolean hasEventUntil(long nanos) {
+    boolean hasEventDueBy(long nanos) {
         return queue.anyMatch(nanos, item -> isWaiting(item) && item.dueTime() <= nanos);
     }
 
     /** Returns the events that wait for a paused process, and the messages that a fault holds back. */
-    List<Waiting> stalled() {
+    List<Waiting> listStalledEvents() {
         List<Waiting> all = new ArrayList<>();
         engine.nodes.all.forEach(node ->
                 node.stalled.stream().filter(WaitingEvents::isStalled).forEach(item -> all.add(item.describe())));
-        all.addAll(engine.links.heldList());
+        all.addAll(engine.links.listHeldMessages());
         return all;
     }
 
     /** Returns the message or request with the given id; null if there is none. */
-    Object content(long id) {
-        List<QueuedEvent> all = new ArrayList<>(queue.all());
+    Object findContent(long id) {
+        List<QueuedEvent> all = new ArrayList<>(queue.allItems());
         all.removeIf(item -> !isWaiting(item));
         engine.nodes.all.forEach(node -> all.addAll(node.stalled));
         return all.stream()
                 .filter(item -> item.sequence == id)
                 .findFirst()
                 .map(QueuedEvent::content)
-                .orElseGet(() -> engine.links.heldContent(id));
+                .orElseGet(() -> engine.links.findHeldMessage(id));
     }
 
     /** Executes an event now. Returns false if it is not scheduled or the run has been stopped. */
-    boolean happen(long id) {
+    boolean executeNow(long id) {
         QueuedEvent item = engine.violations.shouldEndRun() ? null : queue.remove(id);
         if (item == null) {
             return false;
@@ -66,7 +66,7 @@ final class WaitingEvents {
     }
 
     /** Delays a message in transit. Returns false if there is no such message. */
-    boolean delay(long id, long nanos) {
+    boolean delayMessage(long id, long nanos) {
         QueuedEvent message = removeMessage(id);
         if (message != null) {
             queue.add(message, message.time + nanos, message.sequence);
@@ -75,24 +75,24 @@ final class WaitingEvents {
     }
 
     /** Drops a message in transit. Returns false if there is no such message. */
-    boolean lose(long id) {
+    boolean dropMessage(long id) {
         QueuedEvent.Message message = removeMessage(id);
         if (message != null) {
             message.lost = true;
-            engine.receive(message);
+            engine.deliverOrDrop(message);
         }
         return message != null;
     }
 
     private QueuedEvent.Message removeMessage(long id) {
-        boolean found = queue.all().stream()
+        boolean found = queue.allItems().stream()
                 .anyMatch(item -> item.sequence == id && item instanceof QueuedEvent.Message && !item.cancelled);
         return found ? (QueuedEvent.Message) queue.remove(id) : null;
     }
 
     /** Resumes a paused process. */
     void resume(SimNode node) {
-        queue.all().stream()
+        queue.allItems().stream()
                 .filter(item -> item.kind == QueuedEvent.Kind.RESUME && item.node == node && !item.isObsolete())
                 .forEach(item -> queue.remove(item.sequence));
         engine.processes.resume(node);

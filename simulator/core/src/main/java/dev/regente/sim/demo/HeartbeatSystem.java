@@ -33,7 +33,7 @@ public final class HeartbeatSystem implements SystemUnderTest {
                     "the system \"heartbeats\" cannot run while cluster.heartbeat is off; set it, for example to 100ms");
         }
         NodeId first = scenario.cluster().ids().get(0);
-        Program program = program(first, interval);
+        Program program = createProgram(first, interval);
         return new SystemRun() {
             @Override
             public Program program() {
@@ -53,7 +53,7 @@ public final class HeartbeatSystem implements SystemUnderTest {
     }
 
     /** Returns a program in which all nodes send heartbeats to the node {@code first}. */
-    public static Program program(NodeId first, long intervalNanos) {
+    public static Program createProgram(NodeId first, long intervalNanos) {
         return new Program() {
             @Override
             public List<Part<?>> parts(NodeId node) {

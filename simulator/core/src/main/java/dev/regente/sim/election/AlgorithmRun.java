@@ -52,7 +52,7 @@ public final class AlgorithmRun implements SystemRun, Checker {
     public AlgorithmRun(SimulatedAlgorithm algorithm, Scenario scenario, BiConsumer<Simulation, LeaderView> clients) {
         this.clients = clients;
         this.algorithm = algorithm;
-        this.program = algorithm.program(scenario);
+        this.program = algorithm.createProgram(scenario);
         this.claims = algorithm.claims(scenario);
         this.view = new LeaderView(scenario.cluster().initialLeader());
         this.warmUpNanos = scenario.warmUpNanos();
@@ -69,7 +69,8 @@ public final class AlgorithmRun implements SystemRun, Checker {
         if (warmUpNanos > 0) {
             simulation.at(
                     warmUpNanos,
-                    world -> phasesOfWarmUp = algorithm.report(world).get(PHASES) instanceof Long phases ? phases : 0);
+                    world -> phasesOfWarmUp =
+                            algorithm.reportMetrics(world).get(PHASES) instanceof Long phases ? phases : 0);
         }
     }
 
@@ -85,10 +86,12 @@ public final class AlgorithmRun implements SystemRun, Checker {
             Occurrence.Sent each = sent.get(i);
             Purpose purpose = purposes.get(each.type());
             if (purpose == null) {
-                purpose = algorithm.purpose(each.message());
+                purpose = algorithm.purposeOf(each.message());
                 purposes.put(each.type(), purpose);
             }
-            idsSent += purpose == Purpose.ELECTION && world.now() >= warmUpNanos ? algorithm.ids(each.message()) : 0;
+            idsSent += purpose == Purpose.ELECTION && world.now() >= warmUpNanos
+                    ? algorithm.countCarriedIds(each.message())
+                    : 0;
         }
         List<Notice> notices = occurrence.notices();
         for (int i = 0; i < notices.size(); i++) {
@@ -117,12 +120,12 @@ public final class AlgorithmRun implements SystemRun, Checker {
 
     @Override
     public boolean takesDetector() {
-        return algorithm.takesDetector();
+        return algorithm.supportsOracleDetector();
     }
 
     @Override
     public boolean electsOnRequest() {
-        return algorithm.isBullyOrRing();
+        return algorithm.supportsTextbookExercises();
     }
 
     @Override
@@ -139,7 +142,7 @@ public final class AlgorithmRun implements SystemRun, Checker {
     public Map<String, Object> report(World world) {
         Map<String, Object> report = new TreeMap<>(view.report(world));
         report.put("idsCarried", idsSent == 0 ? null : idsSent); // null if messages carry no ids
-        report.putAll(algorithm.report(world));
+        report.putAll(algorithm.reportMetrics(world));
         report.computeIfPresent(PHASES, (key, phases) -> Math.max(0, (long) phases - phasesOfWarmUp));
         if (!measured.isEmpty()) {
             Map<String, Object> means = new TreeMap<>();

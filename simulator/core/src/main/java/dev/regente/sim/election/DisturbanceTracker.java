@@ -65,17 +65,17 @@ final class DisturbanceTracker implements Checker {
     }
 
     /** Returns the number of faults of nodes and links, and of requests by applications. */
-    long count() {
+    long disturbanceCount() {
         return count;
     }
 
     /** Returns when the last disturbance happened or ends. */
-    long lastNanos() {
+    long lastDisturbanceNanos() {
         return lastNanos;
     }
 
     /** Returns the highest minimum term (term floor) that an application has requested. */
-    long highestFloor() {
+    long highestRequestedMinTerm() {
         return highestFloor;
     }
 
@@ -91,7 +91,7 @@ final class DisturbanceTracker implements Checker {
     boolean reachesMajority(NodeId node, World world) {
         int linked = 1;
         for (NodeId other : world.nodes()) {
-            if (!other.equals(node) && isLinked(node, other, world)) {
+            if (!other.equals(node) && isHealthyAndConnected(node, other, world)) {
                 linked++;
             }
         }
@@ -99,7 +99,7 @@ final class DisturbanceTracker implements Checker {
     }
 
     /** Returns whether the other node is healthy and messages pass in both directions. */
-    boolean isLinked(NodeId node, NodeId other, World world) {
+    boolean isHealthyAndConnected(NodeId node, NodeId other, World world) {
         return isHealthy(other, world) && world.connected(node, other);
     }
 
@@ -127,7 +127,7 @@ final class DisturbanceTracker implements Checker {
     private boolean isHealthy(NodeId node, World world) {
         return isUndisturbed(node, world)
                 && world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel
-                && kernel.admitted()
+                && kernel.isAdmitted()
                 && !kernel.hasStorageFailed();
     }
 

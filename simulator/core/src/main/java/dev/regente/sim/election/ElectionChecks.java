@@ -79,7 +79,7 @@ public final class ElectionChecks implements Checker {
                 warned.add(node);
             } else if (notice instanceof ElectionNotice.LeadUntil until) {
                 extended = true;
-                checkExtension(node, until, world);
+                checkLeaseExtension(node, until, world);
                 if (until.untilNanos() - world.localNanos(node, world.now()) > 0) {
                     warned.remove(node);
                 }
@@ -95,11 +95,11 @@ public final class ElectionChecks implements Checker {
         }
     }
 
-    private void checkExtension(NodeId node, ElectionNotice.LeadUntil lease, World world) {
+    private void checkLeaseExtension(NodeId node, ElectionNotice.LeadUntil lease, World world) {
         ElectionNotice.LeadUntil before = leases.put(node, lease);
         long now = world.localNanos(node, world.now());
         boolean wasOver = before != null && before.token() == lease.token() && now - before.untilNanos() >= 0;
-        if (wasOver && lease.untilNanos() - now > 0 && leads(node, world)) {
+        if (wasOver && lease.untilNanos() - now > 0 && isLeaderNow(node, world)) {
             world.violation("ended-lead-stays-ended", node, "token " + lease.token() + " is valid again");
         }
     }
@@ -136,11 +136,11 @@ public final class ElectionChecks implements Checker {
     }
 
     private void checkOnlyLeader(NodeId node, World world) {
-        if (!leads(node, world)) {
+        if (!isLeaderNow(node, world)) {
             return;
         }
         for (NodeId other : world.nodes()) {
-            if (!other.equals(node) && leads(other, world)) {
+            if (!other.equals(node) && isLeaderNow(other, world)) {
                 world.violation("one-leader-at-a-time", node, node + " and " + other + " both lead");
             }
         }
@@ -150,7 +150,7 @@ public final class ElectionChecks implements Checker {
      * Returns whether {@code isLeader()} of the given node would return true now. A paused process counts too: its
      * first call after the pause must not return true while another node leads.
      */
-    static boolean leads(NodeId node, World world) {
+    static boolean isLeaderNow(NodeId node, World world) {
         if (!world.isUp(node)) {
             return false;
         }
@@ -189,6 +189,6 @@ public final class ElectionChecks implements Checker {
             }
             agreed = leader;
         }
-        return agreed != null && leads(agreed, world) ? agreed : null;
+        return agreed != null && isLeaderNow(agreed, world) ? agreed : null;
     }
 }

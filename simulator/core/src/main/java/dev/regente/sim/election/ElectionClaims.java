@@ -18,7 +18,7 @@ public final class ElectionClaims {
      * Adapts the claims of the level {@code classic} to an oracle, a simulated failure detector that knows which nodes
      * are down. The assumption that the oracle is accurate replaces the timing assumptions.
      */
-    static Map<String, Set<Assumption>> withOracle(Map<String, Set<Assumption>> claims) {
+    static Map<String, Set<Assumption>> adaptToOracle(Map<String, Set<Assumption>> claims) {
         Map<String, Set<Assumption>> known = new TreeMap<>(claims);
         known.put(
                 "one-leader-at-a-time",
@@ -35,7 +35,7 @@ public final class ElectionClaims {
      * Adapts the claims to an election through a lease store. The store must not lose its data, because no other node
      * remembers its terms. Properties about voters do not apply.
      */
-    static Map<String, Set<Assumption>> withRegister(Map<String, Set<Assumption>> claims) {
+    static Map<String, Set<Assumption>> adaptToLeaseStore(Map<String, Set<Assumption>> claims) {
         Map<String, Set<Assumption>> known = new TreeMap<>();
         claims.forEach((property, assumptions) -> {
             Set<Assumption> all = EnumSet.of(Assumption.NO_DISK_LOSS, Assumption.OWN_IDENTITY);
@@ -52,7 +52,7 @@ public final class ElectionClaims {
      * Returns the properties that the level {@code safety} guarantees, by name, each with the assumptions that it
      * needs.
      */
-    public static Map<String, Set<Assumption>> of(SafetyLevel safety) {
+    public static Map<String, Set<Assumption>> forSafetyLevel(SafetyLevel safety) {
         Map<String, Set<Assumption>> claims = new TreeMap<>();
         claims.put("paired-notices", Set.of());
         if (safety == SafetyLevel.CLASSIC) {

@@ -28,8 +28,8 @@ public record ElectionProgram(Function<NodeId, ElectionSettings> settings, Set<R
     public static final String PART = "election";
 
     /** Returns a copy in which the election waits for the application's consent before each leadership transfer. */
-    public ElectionProgram withDraining() {
-        return new ElectionProgram(node -> settings.apply(node).withDraining(true), removed, nomination);
+    public ElectionProgram withConsentBeforeTransfer() {
+        return new ElectionProgram(node -> settings.apply(node).withTransferConsent(true), removed, nomination);
     }
 
     /** Creates the kernel that the given node runs. */
@@ -38,8 +38,8 @@ public record ElectionProgram(Function<NodeId, ElectionSettings> settings, Set<R
         ElectionSettings own = settings.apply(node);
         return List.of(
                 own.safety() == SafetyLevel.CLASSIC
-                        ? new Part<>(PART, nomination.classic(own, null, Scenario.Starters.AS_IT_COMES, 0))
-                        : new Part<>(PART, new ElectionKernel(own, nomination.nominator(), removed)));
+                        ? new Part<>(PART, nomination.createClassicKernel(own, null, Scenario.Starters.AS_IT_COMES, 0))
+                        : new Part<>(PART, new ElectionKernel(own, nomination.nominatorFactory(), removed)));
     }
 
     @Override

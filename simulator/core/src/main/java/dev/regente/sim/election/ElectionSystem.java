@@ -64,22 +64,22 @@ public final class ElectionSystem implements SystemUnderTest {
     @Override
     public boolean countsFromZero(Scenario.Cluster cluster) {
         return Algorithms.find(cluster)
-                .map(SimulatedAlgorithm::isBullyOrRing)
+                .map(SimulatedAlgorithm::supportsTextbookExercises)
                 .orElse(cluster.safety().equals("classic")
                         && Set.of("bully", "ring").contains(cluster.algorithm()));
     }
 
     /** Returns whether a lease store, such as a database row, confirms the leader, instead of a majority. */
-    static boolean hasRegister(Scenario.Cluster cluster) {
+    static boolean usesLeaseStore(Scenario.Cluster cluster) {
         return cluster.algorithm().equals(DATABASE);
     }
 
     /** Creates the election settings of a node from the scenario. */
-    public static ElectionSettings settings(Scenario scenario, NodeId node) {
+    public static ElectionSettings createSettings(Scenario scenario, NodeId node) {
         Scenario.Cluster cluster = scenario.cluster();
-        boolean hasRegister = hasRegister(cluster);
+        boolean hasRegister = usesLeaseStore(cluster);
         if (!hasRegister) {
-            Nomination.named(cluster.algorithm());
+            Nomination.fromScenarioName(cluster.algorithm());
         }
         if (cluster.heartbeatNanos() == 0) {
             throw new ScenarioException(
@@ -88,7 +88,7 @@ public final class ElectionSystem implements SystemUnderTest {
         // With a lease store, candidates discover each other, so each starts out knowing only itself.
         Roster members = hasRegister
                 ? new Roster(List.of(new Roster.Member(node, Roster.Role.VOTER, 0)))
-                : MemberOperator.settings(scenario, node);
+                : MembershipOperator.initialRoster(scenario, node);
         PreemptionPolicy preemption =
                 switch (cluster.preemption()) {
                     case "after-stable" -> PreemptionPolicy.afterStable(cluster.holdDownNanos());
@@ -96,7 +96,7 @@ public final class ElectionSystem implements SystemUnderTest {
                     default -> PreemptionPolicy.sticky();
                 };
         // The algorithm "random" does not rank nodes and draws its own delays, so its nominations are never staggered.
-        boolean staggers = cluster.staggers() && !cluster.algorithm().equals(Nomination.RANDOM.word());
+        boolean staggers = cluster.staggers() && !cluster.algorithm().equals(Nomination.RANDOM.scenarioName());
         try {
             return ElectionSettings.of(
                             node, members, SafetyLevel.valueOf(cluster.safety().toUpperCase(Locale.ROOT)))
@@ -112,7 +112,7 @@ public final class ElectionSystem implements SystemUnderTest {
     }
 
     /** Returns the time after the last fault within which all nodes must agree on a leader. */
-    public static long boundNanos(Scenario scenario) {
+    public static long agreementBoundNanos(Scenario scenario) {
         return 16 * scenario.cluster().timeoutNanos() + 2 * scenario.cluster().leaseNanos();
     }
 

@@ -41,9 +41,12 @@ final class FollowedWithinBoundCheck implements Checker {
             }
         }
         boolean settled = leader != null
-                && world.now() - Math.max(sinceNanos, disturbances.lastNanos()) > boundNanos
-                && ElectionChecks.leads(leader, world);
-        if (settled && !node.equals(leader) && disturbances.isLinked(leader, node, world) && !follows(node, world)) {
+                && world.now() - Math.max(sinceNanos, disturbances.lastDisturbanceNanos()) > boundNanos
+                && ElectionChecks.isLeaderNow(leader, world);
+        if (settled
+                && !node.equals(leader)
+                && disturbances.isHealthyAndConnected(leader, node, world)
+                && !hasAcceptedLeader(node, world)) {
             reported = true;
             world.violation(
                     "followed-within-bound",
@@ -52,9 +55,9 @@ final class FollowedWithinBoundCheck implements Checker {
         }
     }
 
-    private boolean follows(NodeId node, World world) {
+    private boolean hasAcceptedLeader(NodeId node, World world) {
         ElectionKernel kernel = world.kernel(node, ElectionProgram.PART, ElectionKernel.class);
-        TermRecord record = kernel.record();
+        TermRecord record = kernel.termRecord();
         // After a restart, a former candidate's record names the node itself as leader, although the node has not
         // followed any leader.
         boolean wasCandidate = kernel.acknowledgedTerm() == record.ackedTerm() && node.equals(record.ackedLeader());

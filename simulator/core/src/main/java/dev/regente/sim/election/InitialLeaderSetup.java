@@ -24,14 +24,15 @@ final class InitialLeaderSetup {
         this.leader = cluster.initialLeader();
     }
 
-    void settle(Simulation simulation) {
+    void electInitialLeader(Simulation simulation) {
         simulation.at(0, s -> {
             s.restart(leader); // a leader that is listed as down must run to be elected; it is crashed below
-            makeOthersEligible(s, false);
+            setOthersEligible(s, false);
         });
         if (!simulation.settle(world -> advanceSetup(simulation), MAX_SETUP_NANOS)) {
             throw new ScenarioException("cluster.initial-leader " + leader.number()
-                    + " cannot be elected before the run, even in a network without faults (" + down(cluster.down())
+                    + " cannot be elected before the run, even in a network without faults ("
+                    + formatDownCount(cluster.down())
                     + " of " + cluster.ids().size()
                     + " nodes down); keep a majority of the nodes up, and check the heartbeat, timeout and lease");
         }
@@ -51,16 +52,16 @@ final class InitialLeaderSetup {
         boolean known = othersEligible;
         if (!known) {
             othersEligible = true;
-            makeOthersEligible(simulation, true);
+            setOthersEligible(simulation, true);
         }
         return known;
     }
 
-    private static String down(List<NodeId> down) {
+    private static String formatDownCount(List<NodeId> down) {
         return down.isEmpty() ? "none" : Integer.toString(down.size());
     }
 
-    private void makeOthersEligible(Simulation simulation, boolean eligible) {
+    private void setOthersEligible(Simulation simulation, boolean eligible) {
         for (NodeId node : simulation.nodes()) {
             if (!node.equals(leader)) {
                 simulation.ask(node, ElectionProgram.PART, new ElectionAsk.Eligible(eligible, "initial-leader"));

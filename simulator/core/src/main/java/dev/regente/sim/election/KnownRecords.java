@@ -36,39 +36,44 @@ public final class KnownRecords implements RecordReader {
     /** Called by the service loader. */
     public KnownRecords() {
         // saved states, disk writes and explanations
-        add(Value.Num.class, r -> values(r.value()));
-        add(Value.Text.class, r -> values(r.value()));
-        add(Value.Seq.class, r -> values(r.items()));
-        add(Value.Rec.class, r -> values(r.name(), withoutHistory(r)));
-        add(Explanation.class, r -> values(r.key(), r.details()));
-        add(Explanation.Detail.class, r -> values(r.name(), r.value()));
-        add(Occurrence.Written.class, r -> values(r.store(), r.ticket(), r.record()));
+        registerReader(Value.Num.class, r -> arrayOf(r.value()));
+        registerReader(Value.Text.class, r -> arrayOf(r.value()));
+        registerReader(Value.Seq.class, r -> arrayOf(r.items()));
+        registerReader(Value.Rec.class, r -> arrayOf(r.name(), fieldsWithoutHistory(r)));
+        registerReader(Explanation.class, r -> arrayOf(r.key(), r.details()));
+        registerReader(Explanation.Detail.class, r -> arrayOf(r.name(), r.value()));
+        registerReader(Occurrence.Written.class, r -> arrayOf(r.store(), r.ticket(), r.record()));
         // the messages, requests and notices of the election library
-        add(ElectionMessage.class, r -> values(r.identity(), r.boot(), r.content()));
-        add(ElectionMessage.Release.class, r -> values(r.leader(), r.term()));
-        add(
+        registerReader(ElectionMessage.class, r -> arrayOf(r.identity(), r.boot(), r.content()));
+        registerReader(ElectionMessage.Release.class, r -> arrayOf(r.leader(), r.term()));
+        registerReader(
                 ElectionMessage.Greeting.class,
-                r -> values(r.leader(), r.term(), r.promisedTerm(), r.knownIdentity(), r.isNew(), r.asks()));
-        add(ElectionMessage.Heartbeat.class, r -> values(r.term(), r.stampNanos(), r.active(), r.release()));
-        add(ElectionMessage.HeartbeatAck.class, r -> values(r.toBoot(), r.term(), r.stampNanos(), r.mayLead()));
-        add(ElectionMessage.HeartbeatNack.class, r -> values(r.toBoot(), r.term(), r.promisedTerm(), r.barredNanos()));
-        add(ElectionMessage.PreCheck.class, r -> values(r.round(), r.release()));
-        add(
+                r -> arrayOf(r.leader(), r.term(), r.promisedTerm(), r.knownIdentity(), r.isNew(), r.asks()));
+        registerReader(
+                ElectionMessage.Heartbeat.class, r -> arrayOf(r.term(), r.stampNanos(), r.active(), r.release()));
+        registerReader(
+                ElectionMessage.HeartbeatAck.class, r -> arrayOf(r.toBoot(), r.term(), r.stampNanos(), r.mayLead()));
+        registerReader(
+                ElectionMessage.HeartbeatNack.class,
+                r -> arrayOf(r.toBoot(), r.term(), r.promisedTerm(), r.barredNanos()));
+        registerReader(ElectionMessage.PreCheck.class, r -> arrayOf(r.round(), r.release()));
+        registerReader(
                 ElectionMessage.PreCheckAnswer.class,
-                r -> values(r.toBoot(), r.round(), r.yes(), r.leader(), r.term(), r.barredNanos(), r.promisedTerm()));
-        add(ElectionMessage.Vote.class, r -> values(r.term(), r.release()));
-        add(ElectionMessage.VoteGranted.class, r -> values(r.toBoot(), r.term()));
-        add(
+                r -> arrayOf(r.toBoot(), r.round(), r.yes(), r.leader(), r.term(), r.barredNanos(), r.promisedTerm()));
+        registerReader(ElectionMessage.Vote.class, r -> arrayOf(r.term(), r.release()));
+        registerReader(ElectionMessage.VoteGranted.class, r -> arrayOf(r.toBoot(), r.term()));
+        registerReader(
                 ElectionMessage.VoteRefused.class,
-                r -> values(r.toBoot(), r.term(), r.promisedTerm(), r.leader(), r.barredNanos()));
-        add(ElectionMessage.Election.class, r -> values(r.round()));
-        add(ElectionMessage.Alive.class, r -> values(r.toBoot(), r.round(), r.withinNanos()));
-        add(ElectionMessage.Cannot.class, r -> values(r.toBoot(), r.round(), r.reason()));
-        add(ElectionMessage.RingMessage.class, r -> values(r.kind(), r.hop(), r.hopsLeft(), r.node(), r.ids()));
-        add(ElectionMessage.LapId.class, r -> values(r.initiator(), r.boot(), r.seq()));
-        add(
+                r -> arrayOf(r.toBoot(), r.term(), r.promisedTerm(), r.leader(), r.barredNanos()));
+        registerReader(ElectionMessage.Election.class, r -> arrayOf(r.round()));
+        registerReader(ElectionMessage.Alive.class, r -> arrayOf(r.toBoot(), r.round(), r.withinNanos()));
+        registerReader(ElectionMessage.Cannot.class, r -> arrayOf(r.toBoot(), r.round(), r.reason()));
+        registerReader(
+                ElectionMessage.RingMessage.class, r -> arrayOf(r.kind(), r.hop(), r.hopsLeft(), r.node(), r.ids()));
+        registerReader(ElectionMessage.LapId.class, r -> arrayOf(r.initiator(), r.boot(), r.seq()));
+        registerReader(
                 ElectionMessage.LapEntry.class,
-                r -> values(
+                r -> arrayOf(
                         r.node(),
                         r.priority(),
                         r.eligible(),
@@ -78,85 +83,89 @@ public final class KnownRecords implements RecordReader {
                         r.barredNanos(),
                         r.promisedTerm(),
                         r.proven()));
-        add(ElectionMessage.Nominate.class, r -> values(r.id(), r.hop(), r.hopsLeft(), r.leftNanos(), r.entries()));
-        add(
+        registerReader(
+                ElectionMessage.Nominate.class,
+                r -> arrayOf(r.id(), r.hop(), r.hopsLeft(), r.leftNanos(), r.entries()));
+        registerReader(
                 ElectionMessage.Nominated.class,
-                r -> values(r.id(), r.hop(), r.hopsLeft(), r.leftNanos(), r.nominee(), r.aboveTerm(), r.withinNanos()));
-        add(ElectionMessage.HopAck.class, r -> values(r.toBoot(), r.hop()));
-        add(ElectionMessage.HandOffRequest.class, r -> values(r.term()));
-        add(ElectionMessage.HandOffDeclined.class, r -> values(r.toBoot(), r.term(), r.reason()));
-        add(ElectionMessage.HandOff.class, r -> values(r.term(), r.nextTerm()));
-        add(ElectionMessage.ReplaceRequest.class, r -> values());
-        add(
+                r -> arrayOf(
+                        r.id(), r.hop(), r.hopsLeft(), r.leftNanos(), r.nominee(), r.aboveTerm(), r.withinNanos()));
+        registerReader(ElectionMessage.HopAck.class, r -> arrayOf(r.toBoot(), r.hop()));
+        registerReader(ElectionMessage.HandOffRequest.class, r -> arrayOf(r.term()));
+        registerReader(ElectionMessage.HandOffDeclined.class, r -> arrayOf(r.toBoot(), r.term(), r.reason()));
+        registerReader(ElectionMessage.HandOff.class, r -> arrayOf(r.term(), r.nextTerm()));
+        registerReader(ElectionMessage.ReplaceRequest.class, r -> arrayOf());
+        registerReader(
                 ElectionMessage.ReplaceAccepted.class,
-                r -> values(r.toIdentity(), r.toBoot(), r.promisedTerm(), r.leaseNanos()));
-        add(ElectionMessage.ReplaceRefused.class, r -> values(r.toBoot(), r.reason()));
-        add(ElectionMessage.ChangeRow.class, r -> values(r.request(), r.expected(), r.next()));
-        add(ElectionMessage.RowAnswer.class, r -> values(r.request(), r.row()));
-        add(ElectionMessage.HoldsRow.class, r -> values(r.row(), r.stampNanos()));
-        add(ElectionMessage.ReleasesRow.class, r -> values(r.row(), r.target()));
-        add(ElectionMessage.Introduction.class, r -> values(r.priority(), r.mayLead(), r.term()));
-        add(RegisterRow.class, r -> values(r.term(), r.holder(), r.identity(), r.version()));
-        add(ElectionMessage.Heir.class, r -> values(r.node(), r.boot(), r.term()));
-        add(ElectionMessage.Resigned.class, r -> values(r.term(), r.heir()));
-        add(ElectionMessage.Marked.class, r -> values(r.configuration(), r.body()));
+                r -> arrayOf(r.toIdentity(), r.toBoot(), r.promisedTerm(), r.leaseNanos()));
+        registerReader(ElectionMessage.ReplaceRefused.class, r -> arrayOf(r.toBoot(), r.reason()));
+        registerReader(ElectionMessage.ChangeRow.class, r -> arrayOf(r.request(), r.expected(), r.next()));
+        registerReader(ElectionMessage.RowAnswer.class, r -> arrayOf(r.request(), r.row()));
+        registerReader(ElectionMessage.HoldsRow.class, r -> arrayOf(r.row(), r.stampNanos()));
+        registerReader(ElectionMessage.ReleasesRow.class, r -> arrayOf(r.row(), r.target()));
+        registerReader(ElectionMessage.Introduction.class, r -> arrayOf(r.priority(), r.mayLead(), r.term()));
+        registerReader(RegisterRow.class, r -> arrayOf(r.term(), r.holder(), r.identity(), r.version()));
+        registerReader(ElectionMessage.Heir.class, r -> arrayOf(r.node(), r.boot(), r.term()));
+        registerReader(ElectionMessage.Resigned.class, r -> arrayOf(r.term(), r.heir()));
+        registerReader(ElectionMessage.Marked.class, r -> arrayOf(r.configuration(), r.body()));
         // The message's membership history and disk identity are not hashed, because they follow from earlier events,
         // and runs recorded by release 0.3 lack them.
-        add(ElectionMessage.NewMembers.class, r -> values(r.members()));
-        add(Configuration.class, r -> values(r.term(), r.version(), r.members()));
-        add(Configuration.Id.class, r -> values(r.term(), r.version()));
-        add(Configuration.Member.class, r -> values(r.id(), r.role(), r.priority(), r.address(), r.identity()));
-        add(ElectionAsk.ChangeMembers.class, r -> values(r.members()));
-        add(ElectionNotice.MembersChanged.class, r -> values(r.configuration(), r.isFirstDisk()));
-        add(ElectionNotice.ChangeEnded.class, r -> values(r.refused()));
-        add(ElectionAsk.HandOff.class, r -> values(r.target()));
-        add(ElectionAsk.OfferHandOff.class, r -> values());
-        add(ElectionAsk.DeclineHandOff.class, r -> values(r.target(), r.reason()));
-        add(ElectionAsk.StepDown.class, r -> values(r.forNanos(), r.reason()));
-        add(ElectionAsk.Eligible.class, r -> values(r.eligible(), r.reason()));
-        add(ElectionAsk.TermFloor.class, r -> values(r.term()));
-        add(ElectionAsk.Learn.class, r -> values(r.peer()));
-        add(ElectionAsk.ClockGap.class, r -> values(r.nanos()));
-        add(ElectionAsk.Expired.class, r -> values(r.token()));
-        add(ElectionAsk.Replace.class, r -> values(r.force()));
-        add(ElectionAsk.TellMembers.class, r -> values(r.peer()));
-        add(ElectionAsk.Session.class, r -> values(r.peer(), r.number()));
-        add(ElectionAsk.CloneIsRunning.class, r -> values(r.toldBy()));
-        add(ElectionAsk.DiskProblem.class, r -> values(r.reason()));
-        add(ElectionAsk.NewCluster.class, r -> values());
-        add(ElectionAsk.Close.class, r -> values());
-        add(Roster.Member.class, r -> values(r.id(), r.role(), r.priority()));
-        add(ClassicRing.Start.class, r -> values());
-        add(ElectionNotice.Suspected.class, r -> values(r.peer(), r.reason()));
-        add(ElectionNotice.Trusted.class, r -> values(r.peer()));
-        add(ElectionNotice.LeaderChanged.class, r -> values(r.leader(), r.term(), r.hearsay(), r.reason()));
-        add(ElectionNotice.Elected.class, r -> values(r.token()));
-        add(ElectionNotice.LeadUntil.class, r -> values(r.token(), r.untilNanos()));
-        add(ElectionNotice.AtRisk.class, r -> values(r.token(), r.untilNanos()));
-        add(ElectionNotice.Revoked.class, r -> values(r.token(), r.reason()));
-        add(ElectionNotice.HandOffWanted.class, r -> values(r.target(), r.token()));
-        add(ElectionNotice.HandOffEnded.class, r -> values(r.target(), r.done(), r.reason()));
-        add(ElectionNotice.ReplaceEnded.class, r -> values(r.done(), r.reason()));
-        add(ElectionNotice.DiskReturned.class, r -> values(r.peer()));
-        add(ElectionNotice.Halted.class, r -> values(r.reason()));
+        registerReader(ElectionMessage.NewMembers.class, r -> arrayOf(r.members()));
+        registerReader(Configuration.class, r -> arrayOf(r.term(), r.version(), r.members()));
+        registerReader(Configuration.Id.class, r -> arrayOf(r.term(), r.version()));
+        registerReader(
+                Configuration.Member.class, r -> arrayOf(r.id(), r.role(), r.priority(), r.address(), r.identity()));
+        registerReader(ElectionAsk.ChangeMembers.class, r -> arrayOf(r.members()));
+        registerReader(ElectionNotice.MembersChanged.class, r -> arrayOf(r.configuration(), r.isFirstDisk()));
+        registerReader(ElectionNotice.ChangeEnded.class, r -> arrayOf(r.refused()));
+        registerReader(ElectionAsk.HandOff.class, r -> arrayOf(r.target()));
+        registerReader(ElectionAsk.OfferHandOff.class, r -> arrayOf());
+        registerReader(ElectionAsk.DeclineHandOff.class, r -> arrayOf(r.target(), r.reason()));
+        registerReader(ElectionAsk.StepDown.class, r -> arrayOf(r.forNanos(), r.reason()));
+        registerReader(ElectionAsk.Eligible.class, r -> arrayOf(r.eligible(), r.reason()));
+        registerReader(ElectionAsk.TermFloor.class, r -> arrayOf(r.term()));
+        registerReader(ElectionAsk.Learn.class, r -> arrayOf(r.peer()));
+        registerReader(ElectionAsk.ClockGap.class, r -> arrayOf(r.nanos()));
+        registerReader(ElectionAsk.Expired.class, r -> arrayOf(r.token()));
+        registerReader(ElectionAsk.Replace.class, r -> arrayOf(r.force()));
+        registerReader(ElectionAsk.TellMembers.class, r -> arrayOf(r.peer()));
+        registerReader(ElectionAsk.Session.class, r -> arrayOf(r.peer(), r.number()));
+        registerReader(ElectionAsk.CloneIsRunning.class, r -> arrayOf(r.toldBy()));
+        registerReader(ElectionAsk.DiskProblem.class, r -> arrayOf(r.reason()));
+        registerReader(ElectionAsk.NewCluster.class, r -> arrayOf());
+        registerReader(ElectionAsk.Close.class, r -> arrayOf());
+        registerReader(Roster.Member.class, r -> arrayOf(r.id(), r.role(), r.priority()));
+        registerReader(ClassicRing.Start.class, r -> arrayOf());
+        registerReader(ElectionNotice.Suspected.class, r -> arrayOf(r.peer(), r.reason()));
+        registerReader(ElectionNotice.Trusted.class, r -> arrayOf(r.peer()));
+        registerReader(ElectionNotice.LeaderChanged.class, r -> arrayOf(r.leader(), r.term(), r.hearsay(), r.reason()));
+        registerReader(ElectionNotice.Elected.class, r -> arrayOf(r.token()));
+        registerReader(ElectionNotice.LeadUntil.class, r -> arrayOf(r.token(), r.untilNanos()));
+        registerReader(ElectionNotice.AtRisk.class, r -> arrayOf(r.token(), r.untilNanos()));
+        registerReader(ElectionNotice.Revoked.class, r -> arrayOf(r.token(), r.reason()));
+        registerReader(ElectionNotice.HandOffWanted.class, r -> arrayOf(r.target(), r.token()));
+        registerReader(ElectionNotice.HandOffEnded.class, r -> arrayOf(r.target(), r.done(), r.reason()));
+        registerReader(ElectionNotice.ReplaceEnded.class, r -> arrayOf(r.done(), r.reason()));
+        registerReader(ElectionNotice.DiskReturned.class, r -> arrayOf(r.peer()));
+        registerReader(ElectionNotice.Halted.class, r -> arrayOf(r.reason()));
         // the messages of the published algorithms
-        add(Bully1982.Message.class, r -> values(r.procedure(), r.number(), r.answer(), r.yes()));
-        add(EchoExtinction.Message.class, r -> values(r.kind(), r.id()));
-        add(Invitation.Message.class, r -> values(r.kind(), r.node(), r.counter()));
-        add(Measured.class, r -> values(r.name(), r.value()));
-        add(Sale.Recorded.class, r -> values(r.id()));
-        add(NfdS.Heartbeat.class, r -> values(r.number()));
-        add(RaftLike.Message.class, r -> values(r.kind(), r.term(), r.granted()));
-        add(ViewChange.Message.class, r -> values(r.kind(), r.view()));
-        add(RingMessage.Id.class, r -> values(r.type(), r.id()));
-        add(RingMessage.Elected.class, r -> values(r.id()));
-        add(RingMessage.Directed.class, r -> values(r.type(), r.id(), r.forward()));
-        add(RingMessage.Probe.class, r -> values(r.id(), r.phase(), r.hop(), r.forward()));
-        add(RingMessage.Reply.class, r -> values(r.id(), r.phase(), r.forward()));
-        add(RingMessage.Drawn.class, r -> values(r.round(), r.drawn(), r.hop(), r.unique()));
+        registerReader(Bully1982.Message.class, r -> arrayOf(r.procedure(), r.number(), r.answer(), r.yes()));
+        registerReader(EchoExtinction.Message.class, r -> arrayOf(r.kind(), r.id()));
+        registerReader(Invitation.Message.class, r -> arrayOf(r.kind(), r.node(), r.counter()));
+        registerReader(Measured.class, r -> arrayOf(r.name(), r.value()));
+        registerReader(Sale.Recorded.class, r -> arrayOf(r.id()));
+        registerReader(NfdS.Heartbeat.class, r -> arrayOf(r.number()));
+        registerReader(RaftLike.Message.class, r -> arrayOf(r.kind(), r.term(), r.granted()));
+        registerReader(ViewChange.Message.class, r -> arrayOf(r.kind(), r.view()));
+        registerReader(RingMessage.Id.class, r -> arrayOf(r.type(), r.id()));
+        registerReader(RingMessage.Elected.class, r -> arrayOf(r.id()));
+        registerReader(RingMessage.Directed.class, r -> arrayOf(r.type(), r.id(), r.forward()));
+        registerReader(RingMessage.Probe.class, r -> arrayOf(r.id(), r.phase(), r.hop(), r.forward()));
+        registerReader(RingMessage.Reply.class, r -> arrayOf(r.id(), r.phase(), r.forward()));
+        registerReader(RingMessage.Drawn.class, r -> arrayOf(r.round(), r.drawn(), r.hop(), r.unique()));
     }
 
-    private <R extends Record> void add(Class<R> type, Function<R, Object[]> reader) {
+    private <R extends Record> void registerReader(Class<R> type, Function<R, Object[]> reader) {
         readers.put(type, record -> reader.apply(type.cast(record)));
     }
 
@@ -164,7 +173,7 @@ public final class KnownRecords implements RecordReader {
      * Returns the fields of a saved record. For a membership configuration the field {@code history} is omitted, so
      * that runs recorded by release 0.3 keep their hashes.
      */
-    private static Map<String, Value> withoutHistory(Value.Rec rec) {
+    private static Map<String, Value> fieldsWithoutHistory(Value.Rec rec) {
         if (!rec.name().equals("configuration") || !rec.has("history")) {
             return rec.fields();
         }
@@ -173,12 +182,12 @@ public final class KnownRecords implements RecordReader {
         return fields;
     }
 
-    private static Object[] values(Object... values) {
+    private static Object[] arrayOf(Object... values) {
         return values;
     }
 
     @Override
-    public Function<Object, Object[]> reader(Class<?> type) {
+    public Function<Object, Object[]> findComponentReader(Class<?> type) {
         return readers.get(type);
     }
 }

@@ -29,9 +29,9 @@ public final class LeaderWithinBoundCheck implements Checker {
             return;
         }
         long now = world.now();
-        if (ElectionChecks.leads(node, world)) {
+        if (ElectionChecks.isLeaderNow(node, world)) {
             ledNanos = now;
-        } else if (now - Math.max(ledNanos, disturbances.lastNanos()) > boundNanos) {
+        } else if (now - Math.max(ledNanos, disturbances.lastDisturbanceNanos()) > boundNanos) {
             for (NodeId each : world.nodes()) {
                 if (disturbances.couldLead(each, world)) {
                     reported = true;

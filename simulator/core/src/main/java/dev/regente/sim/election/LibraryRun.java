@@ -44,7 +44,7 @@ final class LibraryRun implements SystemRun {
     private final boolean hasRegister;
     private final Program program;
     private final LeaderView view;
-    private final MemberOperator operator;
+    private final MembershipOperator operator;
     private boolean hasFixedMembers;
 
     /**
@@ -56,36 +56,40 @@ final class LibraryRun implements SystemRun {
         this.scenario = scenario;
         this.cluster = scenario.cluster();
         this.view = new LeaderView(cluster.initialLeader());
-        this.safety = ElectionSystem.settings(scenario, cluster.ids().get(0)).safety();
-        this.hasRegister = ElectionSystem.hasRegister(cluster);
+        this.safety =
+                ElectionSystem.createSettings(scenario, cluster.ids().get(0)).safety();
+        this.hasRegister = ElectionSystem.usesLeaseStore(cluster);
         Set<Rule> rules = new TreeSet<>(removed);
         if (!hasRegister) {
             rules.addAll(ElectionSystem.parseDisabledRules(cluster, Rule.class));
         }
-        this.operator = new MemberOperator(scenario, rules.contains(Rule.ONE_VOTER_AT_A_TIME), (leader, next) -> true);
+        this.operator =
+                new MembershipOperator(scenario, rules.contains(Rule.ONE_VOTER_AT_A_TIME), (leader, next) -> true);
         this.hasFixedMembers = !scenario.changesMembers();
-        this.program = hasRegister ? withRegister() : withMajority(rules);
+        this.program = hasRegister ? createLeaseStoreProgram() : createMajorityProgram(rules);
     }
 
-    private Program withMajority(Set<Rule> rules) {
+    private Program createMajorityProgram(Set<Rule> rules) {
         ElectionProgram elections = new ElectionProgram(
-                node -> ElectionSystem.settings(scenario, node), rules, Nomination.named(cluster.algorithm()));
+                node -> ElectionSystem.createSettings(scenario, node),
+                rules,
+                Nomination.fromScenarioName(cluster.algorithm()));
         if (safety != SafetyLevel.CLASSIC) {
             return elections;
         }
-        ClassicProgram.Maker kernels = (node, first) -> classic(elections, node, first);
+        ClassicProgram.Maker kernels = (node, first) -> createClassicKernel(elections, node, first);
         return elections.nomination() == Nomination.RING
                 ? ClassicProgram.ofRing(scenario, true, kernels)
                 : new ClassicProgram(cluster, true, kernels);
     }
 
-    private Program withRegister() {
+    private Program createLeaseStoreProgram() {
         if (safety == SafetyLevel.CLASSIC || cluster.ids().size() < 2) {
             throw new ScenarioException(
                     "the algorithm \"database\" needs cluster.safety tokens or leased, and at least two nodes, because the last node simulates the database");
         }
         return new RegisterProgram(
-                node -> ElectionSystem.settings(scenario, node),
+                node -> ElectionSystem.createSettings(scenario, node),
                 cluster.ids().get(cluster.ids().size() - 1),
                 ElectionSystem.parseDisabledRules(cluster, LeaseRule.class),
                 Nomination.BULLY);
@@ -95,10 +99,10 @@ final class LibraryRun implements SystemRun {
      * Creates a kernel for the level {@code classic}. Only a node's first process knows the initial leader and which
      * nodes start an election.
      */
-    private Kernel<ElectionMessage> classic(ElectionProgram elections, NodeId node, boolean first) {
+    private Kernel<ElectionMessage> createClassicKernel(ElectionProgram elections, NodeId node, boolean first) {
         return elections
                 .nomination()
-                .classic(
+                .createClassicKernel(
                         elections.settings().apply(node),
                         first ? cluster.initialLeader() : null,
                         first ? cluster.starters() : Scenario.Starters.AS_IT_COMES,
@@ -117,7 +121,7 @@ final class LibraryRun implements SystemRun {
         }
         boolean leased = safety == SafetyLevel.LEASED;
         DisturbanceTracker disturbances = new DisturbanceTracker();
-        long bound = ElectionSystem.boundNanos(scenario);
+        long bound = ElectionSystem.agreementBoundNanos(scenario);
         if (hasRegister) {
             return List.of(disturbances, new ElectionChecks(leased), new LeaderWithinBoundCheck(disturbances, bound));
         }
@@ -128,16 +132,17 @@ final class LibraryRun implements SystemRun {
         return List.of(
                 disturbances,
                 new ElectionChecks(leased),
-                withFixedMembers(new LeaderWithinBoundCheck(disturbances, bound)),
-                withFixedMembers(new FollowedWithinBoundCheck(disturbances, bound)),
-                withFixedMembers(new StabilityChecks(disturbances, grace, bound, isTimely(), leased)));
+                disableOnMembershipChange(new LeaderWithinBoundCheck(disturbances, bound)),
+                disableOnMembershipChange(new FollowedWithinBoundCheck(disturbances, bound)),
+                disableOnMembershipChange(
+                        new StabilityChecks(disturbances, grace, bound, messagesArriveInTime(), leased)));
     }
 
     /**
      * Wraps a checker so that it stops checking at the first membership change, which the user of an interactive run
      * can make at any time.
      */
-    private Checker withFixedMembers(Checker checker) {
+    private Checker disableOnMembershipChange(Checker checker) {
         return (occurrence, world) -> {
             if (hasFixedMembers) {
                 checker.after(occurrence, world);
@@ -148,7 +153,7 @@ final class LibraryRun implements SystemRun {
     /**
      * Returns whether messages arrive within the configured times, as the guarantee L1 assumes; up to 2 % may be late.
      */
-    private boolean isTimely() {
+    private boolean messagesArriveInTime() {
         Conditions.Network network = scenario.network();
         return network.lossPpm() == 0
                 && network.corruptPpm() == 0
@@ -160,11 +165,11 @@ final class LibraryRun implements SystemRun {
 
     @Override
     public Optional<Map<String, Set<Assumption>>> claims() {
-        Map<String, Set<Assumption>> claims = ElectionClaims.of(safety);
+        Map<String, Set<Assumption>> claims = ElectionClaims.forSafetyLevel(safety);
         if (hasRegister) {
-            return Optional.of(ElectionClaims.withRegister(claims));
+            return Optional.of(ElectionClaims.adaptToLeaseStore(claims));
         }
-        return Optional.of(cluster.detector().oracle() ? ElectionClaims.withOracle(claims) : claims);
+        return Optional.of(cluster.detector().oracle() ? ElectionClaims.adaptToOracle(claims) : claims);
     }
 
     @Override
@@ -180,7 +185,7 @@ final class LibraryRun implements SystemRun {
     @Override
     public long agreedWithinNanos() {
         // With a lease store, nodes need not reach each other, so LeaderWithinBoundCheck applies instead.
-        return hasRegister || !hasFixedMembers ? 0 : ElectionSystem.boundNanos(scenario);
+        return hasRegister || !hasFixedMembers ? 0 : ElectionSystem.agreementBoundNanos(scenario);
     }
 
     @Override
@@ -195,13 +200,13 @@ final class LibraryRun implements SystemRun {
 
     @Override
     public List<NodeId> voters(World world) {
-        return operator.wantedVoters(world);
+        return operator.targetVoters(world);
     }
 
     @Override
     public void changeMembers(Simulation simulation, List<NodeId> voters) {
         hasFixedMembers = false;
-        operator.want(simulation, voters);
+        operator.startChangeTo(simulation, voters);
     }
 
     @Override
@@ -234,7 +239,7 @@ final class LibraryRun implements SystemRun {
 
     @Override
     public boolean hasRegainedVote(NodeId node, World world) {
-        return world.kernel(node, PART) instanceof ElectionKernel kernel && kernel.admitted();
+        return world.kernel(node, PART) instanceof ElectionKernel kernel && kernel.isAdmitted();
     }
 
     @Override
@@ -244,7 +249,7 @@ final class LibraryRun implements SystemRun {
             report = new TreeMap<>(report);
             report.put(
                     "voters",
-                    operator.voters(world).stream().map(NodeId::number).toList());
+                    operator.currentVoters(world).stream().map(NodeId::number).toList());
         }
         return report;
     }
@@ -252,7 +257,7 @@ final class LibraryRun implements SystemRun {
     @Override
     public void settle(Simulation simulation) {
         if (cluster.initialLeader() != null && safety != SafetyLevel.CLASSIC) {
-            new InitialLeaderSetup(cluster).settle(simulation);
+            new InitialLeaderSetup(cluster).electInitialLeader(simulation);
         }
     }
 
@@ -278,13 +283,13 @@ final class LibraryRun implements SystemRun {
                 simulation.now() + simulation.choices().stream("workload/when").between(1, 2 * mean);
         if (next < scenario.lastFaultNanos()) {
             simulation.at(next, s -> {
-                command(s);
+                sendRandomCommand(s);
                 scheduleCommand(s);
             });
         }
     }
 
-    private void command(Simulation simulation) {
+    private void sendRandomCommand(Simulation simulation) {
         Choices.Stream draw = simulation.choices().stream("workload/what");
         List<NodeId> ids = cluster.ids();
         NodeId node = ids.get(draw.choose(ids.size()));

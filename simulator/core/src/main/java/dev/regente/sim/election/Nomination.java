@@ -15,7 +15,7 @@ import dev.regente.sim.algorithm.Algorithms;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.scenario.Scenario.Starters;
 import dev.regente.sim.scenario.ScenarioException;
-import dev.regente.sim.scenario.SimilarWord;
+import dev.regente.sim.scenario.SpellingSuggestions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +38,7 @@ public enum Nomination {
     RANDOM;
 
     /** Returns a factory for the {@link Nominator} that implements this algorithm on one node. */
-    public Function<Nominator.Confirmation, Nominator> nominator() {
+    public Function<Nominator.Confirmation, Nominator> nominatorFactory() {
         return switch (this) {
             case BULLY -> BullyNominator::new;
             case RING -> RingNominator::new;
@@ -53,10 +53,11 @@ public enum Nomination {
      * @param starters which nodes hold an election when their process starts
      * @param hopNanos how long a node of a ring waits for its successor; 0 for a quarter of the timeout
      */
-    Kernel<ElectionMessage> classic(ElectionSettings settings, NodeId initial, Starters starters, long hopNanos) {
+    Kernel<ElectionMessage> createClassicKernel(
+            ElectionSettings settings, NodeId initial, Starters starters, long hopNanos) {
         boolean starts = starters.starts(settings.self(), false);
         return switch (this) {
-            case BULLY -> new ClassicBully(settings, initial, first(starters.given(), starts));
+            case BULLY -> new ClassicBully(settings, initial, chooseFirstElectionMode(starters.given(), starts));
             case RING -> {
                 long hopTimeout = hopNanos == 0 ? settings.timeoutNanos() / 4 : hopNanos;
                 yield new ListRing(ClassicSettings.of(settings, starts, hopTimeout), initial);
@@ -67,7 +68,7 @@ public enum Nomination {
         };
     }
 
-    private static ClassicBully.First first(boolean given, boolean starts) {
+    private static ClassicBully.First chooseFirstElectionMode(boolean given, boolean starts) {
         if (!given) {
             return ClassicBully.First.WHEN_CONNECTED;
         }
@@ -75,23 +76,24 @@ public enum Nomination {
     }
 
     /** Returns the algorithm that has the given name in scenario files. */
-    static Nomination named(String algorithm) {
-        List<String> names = Arrays.stream(values()).map(Nomination::word).toList();
+    static Nomination fromScenarioName(String algorithm) {
+        List<String> names =
+                Arrays.stream(values()).map(Nomination::scenarioName).toList();
         int found = names.indexOf(algorithm);
         if (found < 0) {
             List<String> all = Stream.concat(
                             Stream.concat(names.stream(), Stream.of(ElectionSystem.DATABASE)),
                             Algorithms.all().stream().map(SimulatedAlgorithm::name))
                     .toList();
-            throw new ScenarioException(
-                    "there is no algorithm \"" + algorithm + "\" (cluster.algorithm)" + SimilarWord.hint(algorithm, all)
-                            + " (known: " + String.join(", ", all) + ", class:fully.qualified.Kernel, process:NAME)");
+            throw new ScenarioException("there is no algorithm \"" + algorithm + "\" (cluster.algorithm)"
+                    + SpellingSuggestions.formatSuggestion(algorithm, all) + " (known: " + String.join(", ", all)
+                    + ", class:fully.qualified.Kernel, process:NAME)");
         }
         return values()[found];
     }
 
     /** Returns the name of this algorithm in scenario files. */
-    public String word() {
+    public String scenarioName() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -31,7 +31,8 @@ public record RegisterProgram(
                         ? new Part<>(ElectionProgram.PART, new RegisterNode(node))
                         : new Part<>(
                                 ElectionProgram.PART,
-                                new LeaseKernel(settings.apply(node), register, nomination.nominator(), removed)));
+                                new LeaseKernel(
+                                        settings.apply(node), register, nomination.nominatorFactory(), removed)));
     }
 
     /**

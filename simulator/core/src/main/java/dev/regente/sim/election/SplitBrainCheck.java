@@ -39,14 +39,14 @@ final class SplitBrainCheck implements Checker {
 
     private static List<NodeId> findConnectedLeaders(World world) {
         for (NodeId node : world.nodes()) {
-            if (!ElectionChecks.leads(node, world)) {
+            if (!ElectionChecks.isLeaderNow(node, world)) {
                 continue;
             }
             Configuration members = world.kernel(node, ElectionProgram.PART, ElectionKernel.class)
                     .configuration();
             for (NodeId other : world.nodes()) {
                 if (!other.equals(node)
-                        && ElectionChecks.leads(other, world)
+                        && ElectionChecks.isLeaderNow(other, world)
                         && members != null
                         && members.member(other).isPresent()
                         && world.connected(node, other)) {

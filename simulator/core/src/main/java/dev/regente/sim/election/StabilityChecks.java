@@ -96,7 +96,7 @@ public final class StabilityChecks implements Checker {
                 || !(world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel)) {
             return;
         }
-        checkTerm(node, kernel.record().promisedTerm(), world);
+        checkTerm(node, kernel.termRecord().promisedTerm(), world);
         if (occurrence.event() instanceof Event.Received<?> received
                 && received.message() instanceof ElectionMessage message
                 && message.body() instanceof HandOff) {
@@ -121,16 +121,18 @@ public final class StabilityChecks implements Checker {
     private void checkTerm(NodeId node, long term, World world) {
         if (term > highestTerm) {
             highestTerm = term;
-            long aboveFloor = term - disturbances.highestFloor();
+            long aboveFloor = term - disturbances.highestRequestedMinTerm();
             checkBound("terms-bounded", node, aboveFloor, TERMS_AT_REST, TERMS_PER_DISTURBANCE, world);
         }
     }
 
     private void checkBound(String property, NodeId node, long value, long atRest, long each, World world) {
-        long most = atRest + each * disturbances.count();
+        long most = atRest + each * disturbances.disturbanceCount();
         if (timely && value > most) {
             world.violation(
-                    property, node, value + " after " + disturbances.count() + " disturbances, at most " + most);
+                    property,
+                    node,
+                    value + " after " + disturbances.disturbanceCount() + " disturbances, at most " + most);
         }
     }
 
@@ -183,7 +185,7 @@ public final class StabilityChecks implements Checker {
         if (timely
                 && leased
                 && revoked.reason() != Reason.HANDED_OFF
-                && world.now() - disturbances.lastNanos() > boundNanos) {
+                && world.now() - disturbances.lastDisturbanceNanos() > boundNanos) {
             world.violation("undisturbed-lead", node, "lost " + revoked.token() + ": " + revoked.reason());
         }
     }

@@ -79,10 +79,10 @@ public final class LiveRun {
 
         void goTo(Point point) {
             for (Move move : point.moves().subList(moves.size(), point.moves().size())) {
-                advance(move.atEvents());
+                advanceToEventCount(move.atEvents());
                 apply(move);
             }
-            advance(point.events());
+            advanceToEventCount(point.events());
         }
 
         void apply(Move move) {
@@ -90,7 +90,7 @@ public final class LiveRun {
             moves.add(move);
         }
 
-        void advance(long events) {
+        void advanceToEventCount(long events) {
             while (simulation.events() < events && step()) {
                 // each step is one event
             }
@@ -107,7 +107,7 @@ public final class LiveRun {
         this.choices = choices;
         this.brief = brief;
         this.maxEvents = brief ? MAX_BRIEF_EVENTS : MAX_EVENTS;
-        returnTo(new Point(0, moves));
+        rewindTo(new Point(0, moves));
     }
 
     /** Runs the scenario with its seed until {@code fromNanos}, and at least until all processes have started. */
@@ -138,7 +138,7 @@ public final class LiveRun {
                 () -> Choices.prefix(file.choices(), file.choices().size(), scenario.seed()),
                 file.moves(),
                 brief);
-        run.execution.advance(run.maxEvents);
+        run.execution.advanceToEventCount(run.maxEvents);
         return run;
     }
 
@@ -151,7 +151,7 @@ public final class LiveRun {
         undoStack.push(new Point(simulation().events(), moves()));
     }
 
-    private void returnTo(Point point) {
+    private void rewindTo(Point point) {
         outcome = null;
         restarts++;
         execution =
@@ -164,7 +164,7 @@ public final class LiveRun {
      * Prepares for going back to the given event quickly, by advancing a second execution towards it by at most
      * {@code most} events. Does not change the current execution.
      */
-    public void prepareReturn(long event, long most) {
+    public void prepareRewind(long event, long most) {
         Point point = pointAfter(event);
         if (trailingExecution == null || !trailingExecution.canReach(point)) {
             trailingExecution = new Execution();
@@ -180,14 +180,14 @@ public final class LiveRun {
     }
 
     /** Continues automatically for this many events. */
-    public void next(long events) {
+    public void advanceByEvents(long events) {
         saveUndoPoint();
         outcome = null;
-        execution.advance(simulation().events() + events);
+        execution.advanceToEventCount(simulation().events() + events);
     }
 
     /** Continues automatically for {@code nanos} of virtual time, and at least to the next event. */
-    public void pass(long nanos) {
+    public void advanceByTime(long nanos) {
         saveUndoPoint();
         long until = simulation().now() + nanos;
         // Always handle one event: the clock advances only with events, so the next call would otherwise be stuck.
@@ -203,15 +203,15 @@ public final class LiveRun {
     }
 
     /** Applies a move; the run continues from there. */
-    public void move(Move.Action action, long what, long other) {
+    public void applyMove(Move.Action action, long what, long other) {
         if (simulation().events() >= maxEvents) {
             throw new IllegalArgumentException("this interactive run has reached its limit of " + maxEvents
                     + " events: undo a step, or save the run");
         }
-        if (action.targetsEvent() && simulation().waitingList().stream().noneMatch(each -> each.id() == what)) {
+        if (action.isOfEvent() && simulation().waitingList().stream().noneMatch(each -> each.id() == what)) {
             throw new IllegalArgumentException("this event is no longer waiting; choose another");
         }
-        if ((action == Move.Action.JOIN || action == Move.Action.LEAVE) && !changesMembers()) {
+        if ((action == Move.Action.JOIN || action == Move.Action.LEAVE) && !supportsMembershipChanges()) {
             throw new IllegalArgumentException(runs.whyMembersStay());
         }
         Move move = new Move(simulation().events(), action, what, other);
@@ -221,12 +221,12 @@ public final class LiveRun {
     }
 
     /** Returns the number of steps and moves that can be undone. */
-    int steps() {
+    int undoStepCount() {
         return undoStack.size();
     }
 
     /** Merges all undo steps after the first {@code steps} into one, so that they are undone together. */
-    void mergeSteps(int steps) {
+    void mergeUndoSteps(int steps) {
         while (undoStack.size() > steps + 1) {
             undoStack.pop();
         }
@@ -235,22 +235,22 @@ public final class LiveRun {
     /** Undoes the last step or move. Does nothing if there is none. */
     public void undo() {
         if (!undoStack.isEmpty()) {
-            returnTo(undoStack.pop());
+            rewindTo(undoStack.pop());
         }
     }
 
     /** Goes back to the moment after the given event. Keeps what the user did before it, and discards the rest. */
-    public void branch(long event) {
+    public void rewindToEvent(long event) {
         if (event < 0 || event >= simulation().events()) {
             throw new IllegalArgumentException("there is no event " + event + "; the run has had "
                     + simulation().events() + " events, numbered from 0");
         }
         saveUndoPoint();
-        returnTo(pointAfter(event));
+        rewindTo(pointAfter(event));
     }
 
     /** Completes the run and returns it as a file for {@code sim replay}. */
-    public RunFile recording() {
+    public RunFile finishAndRecord() {
         if (outcome == null || outcome.fingerprint() == null) {
             outcome = runs.run(choices.get(), moves(), List.of());
         }
@@ -259,7 +259,7 @@ public final class LiveRun {
 
     /**
      * Returns the result of the run; null if the run has not ended, or was cut off by the event limit. For a large
-     * cluster whose trace omits states, the result has no fingerprint (the hash of the run); {@link #recording}
+     * cluster whose trace omits states, the result has no fingerprint (the hash of the run); {@link #finishAndRecord}
      * computes one.
      */
     public ScenarioRun.Outcome outcome() {
@@ -275,7 +275,7 @@ public final class LiveRun {
     }
 
     /**
-     * Returns the simulation in its current state, for inspection only. {@link #undo} and {@link #branch} replace it
+     * Returns the simulation in its current state, for inspection only. {@link #undo} and {@link #rewindToEvent} replace it
      * with another object.
      */
     public Simulation simulation() {
@@ -283,7 +283,7 @@ public final class LiveRun {
     }
 
     /** Returns whether nodes can join and leave the voters. */
-    public boolean changesMembers() {
+    public boolean supportsMembershipChanges() {
         return execution.begun.system().changesMembers();
     }
 
@@ -294,14 +294,14 @@ public final class LiveRun {
 
     /** Returns the trace so far. */
     public String trace() {
-        return execution.lines + endLine();
+        return execution.lines + formatClosingLine();
     }
 
     /**
      * Returns the lines of the events so far; existing lines stay unchanged unless the run goes back to an earlier
      * event.
      */
-    StringBuilder lines() {
+    StringBuilder traceLines() {
         return execution.lines;
     }
 
@@ -309,7 +309,7 @@ public final class LiveRun {
      * Returns how often the run went back to an earlier event. When this number changes, trace lines that a caller has
      * already read may be out of date.
      */
-    int restarts() {
+    int rewindCount() {
         return restarts;
     }
 
@@ -317,7 +317,7 @@ public final class LiveRun {
      * Returns the closing line of the trace for the current state, preceded by any violations that are found only at
      * the end of the run.
      */
-    String endLine() {
+    String formatClosingLine() {
         ScenarioRun.Outcome end = outcome();
         if (end == null) {
             return "{\"end\":" + simulation().now() + ",\"events\":"
@@ -325,7 +325,7 @@ public final class LiveRun {
         }
         StringBuilder lines = execution.lines;
         int length = lines.length();
-        execution.trace.end(end);
+        execution.trace.writeSummary(end);
         String last = lines.substring(length);
         lines.setLength(length);
         return last;

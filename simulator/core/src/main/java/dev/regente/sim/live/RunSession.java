@@ -84,7 +84,7 @@ public final class RunSession {
      * </ul>
      */
     public String open(String json) {
-        YamlTree ask = request(json);
+        YamlTree ask = parseRequest(json);
         boolean brief = ask.get("brief", false, Boolean::valueOf);
         LiveRun opened;
         if (ask.has("run")) {
@@ -97,7 +97,7 @@ public final class RunSession {
             Scenario scenario =
                     ScenarioYaml.read("the scenario", ask.get("yaml").text());
             if (ask.has("seed")) {
-                scenario = scenario.withSeed(ask.get("seed").as(Long::valueOf));
+                scenario = scenario.withSeed(ask.get("seed").parseAs(Long::valueOf));
             }
             List<YamlTree> choices = ask.has("choices") ? ask.get("choices").items() : List.of();
             if (choices.size() > MAX_MOVES) {
@@ -106,7 +106,7 @@ public final class RunSession {
             }
             opened = new LiveRun(
                     scenario,
-                    choices.stream().map(each -> each.as(Move::parse)).toList(),
+                    choices.stream().map(each -> each.parseAs(Move::parse)).toList(),
                     ask.get("at", 0L, Long::valueOf),
                     brief);
         }
@@ -130,12 +130,12 @@ public final class RunSession {
      *
      * <p>The action {@code prepare} changes nothing, but speeds up a later {@code branch}, which goes back to an
      * earlier event, near the event {@code what}. The action {@code exercise} does not use the open run; see
-     * {@link Exercise#answer}.
+     * {@link Exercise#handleRequest}.
      */
     public String act(String json) {
-        YamlTree ask = request(json);
+        YamlTree ask = parseRequest(json);
         if (ask.get("do", "", text -> text).equals("exercise")) {
-            return Exercise.answer(ask);
+            return Exercise.handleRequest(ask);
         }
         if (run == null) {
             throw new IllegalArgumentException("no run is open; open a scenario first");
@@ -145,62 +145,62 @@ public final class RunSession {
         }
         int have = ask.get("have", 0, Integer::valueOf);
         if (ask.get("do", "", text -> text).equals("prepare")) {
-            run.prepareReturn(
+            run.prepareRewind(
                     clamp(
                             0,
                             ask.get("what", 0L, Long::valueOf),
                             run.simulation().events() - 1),
                     MAX_STEPS);
-            return fields(have, false).toString();
+            return buildStateJson(have, false).toString();
         }
         if (ask.get("do", "", text -> text).equals("save")) {
-            JsonLine state = fields(have, true);
-            RunFile file = run.recording();
+            JsonLine state = buildStateJson(have, true);
+            RunFile file = run.finishAndRecord();
             String name = store.save(file, state);
             return state.with("fingerprint", file.fingerprint())
                     .with("file", new JsonLine().with("name", name).withWholeText("text", file.write()))
                     .toString();
         }
         List<YamlTree> actions = ask.has("all") ? ask.get("all").items() : List.of(ask);
-        int steps = run.steps();
+        int steps = run.undoStepCount();
         try {
             actions.forEach(this::act);
         } catch (RuntimeException e) {
-            if (run.steps() > steps) {
-                run.mergeSteps(steps);
+            if (run.undoStepCount() > steps) {
+                run.mergeUndoSteps(steps);
                 run.undo(); // restores the state that the page saw
-            } else if (run.steps() < steps) {
+            } else if (run.undoStepCount() < steps) {
                 version++;
             }
             throw e;
         }
         if (actions.size() > 1) {
-            run.mergeSteps(steps);
+            run.mergeUndoSteps(steps);
         }
         version++;
-        return fields(have, ask.get("waiting", true, Boolean::valueOf)).toString();
+        return buildStateJson(have, ask.get("waiting", true, Boolean::valueOf)).toString();
     }
 
     private void act(YamlTree ask) {
         long what = ask.get("what", 0L, Long::valueOf);
         String action = ask.get("do", "", text -> text);
         switch (action) {
-            case "next" -> run.next(clamp(1, what, MAX_STEPS));
-            case "pass" -> run.pass(clamp(0, what, HOUR_MILLIS) * MILLI);
+            case "next" -> run.advanceByEvents(clamp(1, what, MAX_STEPS));
+            case "pass" -> run.advanceByTime(clamp(0, what, HOUR_MILLIS) * MILLI);
             case "undo" -> run.undo();
-            case "branch" -> run.branch(what);
+            case "branch" -> run.rewindToEvent(what);
             default -> {
                 Move.Action move = Stream.of(Move.Action.values())
                         .filter(each -> each.toString().equals(action))
                         .findFirst()
                         .orElseThrow(() -> new IllegalArgumentException("unknown action \"" + action + "\""));
-                run.move(move, move.targetsEvent() ? what : requireNode(what), other(move, what, ask));
+                run.applyMove(move, move.isOfEvent() ? what : requireNode(what), readSecondArgument(move, what, ask));
             }
         }
     }
 
     /** Reads the second argument of a move: a duration, or the node at the other end of a link. */
-    private long other(Move.Action move, long what, YamlTree ask) {
+    private long readSecondArgument(Move.Action move, long what, YamlTree ask) {
         return switch (move) {
             case DELAY, PAUSE -> clamp(1, ask.get("other", PAUSE_MILLIS, Long::valueOf), HOUR_MILLIS) * MILLI;
             case CUT, HEAL -> {
@@ -242,13 +242,13 @@ public final class RunSession {
         return answer.toString();
     }
 
-    private static YamlTree request(String json) {
+    private static YamlTree parseRequest(String json) {
         return YamlTree.parse("the request", json); // all JSON is YAML
     }
 
     /** Returns the state of the run, for a page that has the first {@code have} characters of its trace. */
     public String state(int have) {
-        return fields(have, true).toString();
+        return buildStateJson(have, true).toString();
     }
 
     /** Returns the run that this session controls. */
@@ -256,10 +256,10 @@ public final class RunSession {
         return run;
     }
 
-    private JsonLine fields(int have, boolean withWaiting) {
+    private JsonLine buildStateJson(int have, boolean withWaiting) {
         // the page needs only the rest of the trace if the run did not restart since
-        int from = have > 0 && have == sentLength && sentRestarts == run.restarts() ? sentLinesLength : 0;
-        String trace = run.lines().substring(from) + run.endLine();
+        int from = have > 0 && have == sentLength && sentRestarts == run.rewindCount() ? sentLinesLength : 0;
+        String trace = run.traceLines().substring(from) + run.formatClosingLine();
         ScenarioRun.Outcome outcome = run.outcome();
         JsonLine state = new JsonLine()
                 .with("from", from)
@@ -280,19 +280,19 @@ public final class RunSession {
                         run.simulation().nodes().stream()
                                 .map(this::describeNode)
                                 .toList())
-                .with("cuts", cuts())
-                .with("changesMembers", run.changesMembers());
+                .with("cuts", describeCutLinks())
+                .with("changesMembers", run.supportsMembershipChanges());
         if (withWaiting) {
             state.with(
                     "waiting",
                     run.simulation().waitingList().stream()
                             .limit(MAX_WAITING)
-                            .map(RunSession::waiting)
+                            .map(RunSession::describeWaitingEvent)
                             .toList());
         }
         sentLength = from + trace.length();
-        sentLinesLength = run.lines().length();
-        sentRestarts = run.restarts();
+        sentLinesLength = run.traceLines().length();
+        sentRestarts = run.rewindCount();
         return state;
     }
 
@@ -306,7 +306,7 @@ public final class RunSession {
     /**
      * Lists the cut links. An entry has the flag {@code oneWay} if only messages from {@code a} to {@code b} are lost.
      */
-    private List<JsonLine> cuts() {
+    private List<JsonLine> describeCutLinks() {
         List<JsonLine> cuts = new ArrayList<>();
         List<NodeId> nodes = run.simulation().nodes();
         for (int i = 0; i < nodes.size() && nodes.size() <= CUT_NODES; i++) {
@@ -326,7 +326,7 @@ public final class RunSession {
         return cuts;
     }
 
-    private static JsonLine waiting(Waiting each) {
+    private static JsonLine describeWaitingEvent(Waiting each) {
         JsonLine item = new JsonLine()
                 .with("id", each.id())
                 .with("kind", each.kind())

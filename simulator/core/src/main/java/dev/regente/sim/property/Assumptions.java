@@ -152,7 +152,7 @@ public final class Assumptions implements Checker {
      * Returns the name of the first broken assumption in {@code assumed} together with the reason, or null if all of
      * them hold.
      */
-    public String firstBroken(Set<Assumption> assumed) {
+    public String describeFirstBroken(Set<Assumption> assumed) {
         for (Map.Entry<Assumption, String> each : broken.entrySet()) {
             if (assumed.contains(each.getKey())) {
                 return each.getKey() + ": " + each.getValue();

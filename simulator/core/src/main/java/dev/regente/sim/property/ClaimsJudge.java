@@ -21,7 +21,7 @@ public record ClaimsJudge(
 
     @Override
     public String excuse(String property) {
-        propositions.noteBroken(property);
+        propositions.recordViolation(property);
         if (always.contains(property) || !Proposition.names().contains(property)) {
             return null;
         }
@@ -29,7 +29,7 @@ public record ClaimsJudge(
         if (assumed == null) {
             return "not a failure; this algorithm or safety level does not guarantee the property";
         }
-        String broken = assumptions.firstBroken(assumed);
+        String broken = assumptions.describeFirstBroken(assumed);
         return broken == null ? null : "not a failure; outside the assumptions: " + broken;
     }
 }

@@ -44,10 +44,10 @@ public final class Expectations implements Checker {
          * Called when a process has started. Nodes that restart at the same instant start one after the other, so an
          * agreement seen earlier in this instant may have been premature.
          */
-        void processStarted(long nanos) {}
+        void onProcessStarted(long nanos) {}
 
         /** Returns whether the expectation is met if the run ends now. */
-        boolean resultAtEnd(World world) {
+        boolean isMetAtEnd(World world) {
             return false;
         }
 
@@ -101,12 +101,12 @@ public final class Expectations implements Checker {
     }
 
     /** Returns the names of the properties that must always hold. */
-    public Set<String> always() {
+    public Set<String> invariantNames() {
         return names;
     }
 
     /** Schedules the checks at fixed moments. */
-    public void schedule(Simulation simulation) {
+    public void scheduleTimedChecks(Simulation simulation) {
         for (Expectation each : all) {
             if (each instanceof Moment moment) {
                 simulation.at(moment.atNanos, moment::check);
@@ -118,7 +118,7 @@ public final class Expectations implements Checker {
     public void after(Occurrence o, World world) {
         for (int i = 0; i < watched.size(); i++) {
             if (o.kind() == Occurrence.Kind.STARTED) {
-                watched.get(i).processStarted(world.now());
+                watched.get(i).onProcessStarted(world.now());
             }
             if (watched.get(i).held == null) {
                 watched.get(i).check(world);
@@ -134,7 +134,7 @@ public final class Expectations implements Checker {
         boolean endedEarly = !simulation.violations().isEmpty() && simulation.now() < untilNanos;
         List<Result> results = new ArrayList<>();
         for (Expectation each : all) {
-            boolean held = each.held == null ? each.resultAtEnd(simulation) : each.held;
+            boolean held = each.held == null ? each.isMetAtEnd(simulation) : each.held;
             if (held || each.held != null || !endedEarly || !each.canStillBeMet()) {
                 results.add(new Result(each.text, held));
             }
@@ -165,7 +165,7 @@ public final class Expectations implements Checker {
         }
 
         @Override
-        boolean resultAtEnd(World world) {
+        boolean isMetAtEnd(World world) {
             return true;
         }
     }
@@ -188,7 +188,7 @@ public final class Expectations implements Checker {
         }
 
         @Override
-        void processStarted(long nanos) {
+        void onProcessStarted(long nanos) {
             if (heldAt == nanos && what.name().equals("agreed-leader") && !what.negated()) {
                 held = null;
             }
@@ -222,14 +222,14 @@ public final class Expectations implements Checker {
         }
 
         @Override
-        void processStarted(long nanos) {
+        void onProcessStarted(long nanos) {
             if (reachedAfter == nanos && goal.what().name().equals("agreed-leader")) {
                 reachedAfter = NEVER;
             }
         }
 
         @Override
-        boolean resultAtEnd(World world) {
+        boolean isMetAtEnd(World world) {
             long faultEnd = lastFaultEnd.getAsLong();
             return reachedAfter == faultEnd
                     || (untilNanos >= faultEnd && !late && propositions.holds(goal.what(), world));
@@ -262,7 +262,7 @@ public final class Expectations implements Checker {
         }
 
         @Override
-        boolean resultAtEnd(World world) {
+        boolean isMetAtEnd(World world) {
             return since == NEVER || world.now() <= since + goal.withinNanos();
         }
     }

@@ -57,7 +57,7 @@ public final class FailoverMetrics implements Checker {
             return;
         }
         for (int i = 0; i < o.notices().size() && world.now() >= fromNanos; i++) {
-            handle(o.notices().get(i), world);
+            handleNotice(o.notices().get(i), world);
         }
         leader = view.leader(world);
         if (electedNanos != NEVER && agreedNanos == NEVER && view.agreedLeader(world) != null) {
@@ -65,7 +65,7 @@ public final class FailoverMetrics implements Checker {
         }
     }
 
-    private void handle(Notice notice, World world) {
+    private void handleNotice(Notice notice, World world) {
         if (notice instanceof ElectionNotice.Elected) {
             elections++;
             electedNanos = crashedLeader != null && electedNanos == NEVER ? world.now() : electedNanos;

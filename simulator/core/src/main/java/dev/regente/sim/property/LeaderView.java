@@ -73,7 +73,7 @@ public final class LeaderView implements Checker {
     }
 
     /** Sets the nodes of the run, and which of them are down at time zero. */
-    public void setInitialNodes(List<NodeId> nodes, List<NodeId> down) {
+    public void startsWith(List<NodeId> nodes, List<NodeId> down) {
         notStarted.addAll(nodes);
         down.forEach(notStarted::remove);
     }
@@ -82,7 +82,7 @@ public final class LeaderView implements Checker {
      * Returns whether some nodes have yet to handle their start event at time zero. They start simultaneously, so a
      * state in between reflects only the order in which they are listed and must not be judged.
      */
-    boolean isStarting(World world) {
+    boolean areNodesStillStarting(World world) {
         return !notStarted.isEmpty() && world.now() == 0;
     }
 
@@ -90,14 +90,14 @@ public final class LeaderView implements Checker {
     public void after(Occurrence o, World world) {
         NodeId node = o.node();
         if (o.kind() == Occurrence.Kind.CRASHED) {
-            processEnded(node);
+            onProcessEnded(node);
             return;
         }
         if (node == null || !PART.equals(o.part())) {
             return;
         }
         if (o.kind() == Occurrence.Kind.STARTED) {
-            processEnded(node);
+            onProcessEnded(node);
             views.put(node, new PublishedView());
             running++;
             notStarted.remove(node);
@@ -107,7 +107,7 @@ public final class LeaderView implements Checker {
         }
         List<Notice> notices = o.notices();
         for (int i = 0; i < notices.size(); i++) {
-            handle(node, notices.get(i), world.now());
+            handleNotice(node, notices.get(i), world.now());
         }
         if (agreedAtMillis == null && !notices.isEmpty()) {
             NodeId agreed = agreedLeader(world);
@@ -119,11 +119,11 @@ public final class LeaderView implements Checker {
         }
     }
 
-    private void processEnded(NodeId node) {
+    private void onProcessEnded(NodeId node) {
         PublishedView view = views.remove(node);
         if (view != null) {
             running--;
-            follow(view, null);
+            setFollowedLeader(view, null);
             electedNodes.remove(node);
         }
     }
@@ -132,7 +132,7 @@ public final class LeaderView implements Checker {
         return nanos == 0 && leader.equals(initialLeader);
     }
 
-    private void handle(NodeId node, Notice notice, long nanos) {
+    private void handleNotice(NodeId node, Notice notice, long nanos) {
         PublishedView view = views.get(node);
         if (notice instanceof ElectionNotice.Elected elected) {
             view.elected = true;
@@ -152,11 +152,11 @@ public final class LeaderView implements Checker {
         } else if (notice instanceof ElectionNotice.LeadUntil until) {
             view.untilNanos = until.untilNanos();
         } else if (notice instanceof ElectionNotice.LeaderChanged changed) {
-            follow(view, changed.leader());
+            setFollowedLeader(view, changed.leader());
         }
     }
 
-    private void follow(PublishedView view, NodeId leader) {
+    private void setFollowedLeader(PublishedView view, NodeId leader) {
         if (view.leader != null) {
             followers.computeIfPresent(view.leader, (id, count) -> count == 1 ? null : count - 1);
         }
@@ -181,7 +181,7 @@ public final class LeaderView implements Checker {
     }
 
     /** Returns whether {@code node} is the leader and has published no expiry time for its lease. */
-    boolean leadsWithoutEnd(NodeId node) {
+    boolean leadsWithoutLeaseExpiry(NodeId node) {
         return leadsUntilLocal(node) == NO_END;
     }
 
@@ -226,7 +226,7 @@ public final class LeaderView implements Checker {
 
     /** Returns the leader that all running nodes follow and that leads; null if there is none. */
     public NodeId agreedLeader(World world) {
-        if (followers.size() != 1 || isStarting(world)) {
+        if (followers.size() != 1 || areNodesStillStarting(world)) {
             return null;
         }
         Map.Entry<NodeId, Integer> only = followers.entrySet().iterator().next();

@@ -47,12 +47,12 @@ public final class PropositionEvaluator implements Checker {
     }
 
     /** Records that a checker has found a violation of the given property. */
-    public void noteBroken(String property) {
+    public void recordViolation(String property) {
         broken.add(property);
     }
 
     /** Records a write by a node that was not the latest leader. */
-    public void noteStaleWrite(boolean accepted) {
+    public void recordStaleWrite(boolean accepted) {
         if (accepted) {
             staleAccepted++;
         } else {
@@ -70,7 +70,7 @@ public final class PropositionEvaluator implements Checker {
      * have handled their start at time zero.
      */
     boolean isDefined(Proposition what, World world) {
-        return !view.isStarting(world) || what.isCheck() || ABOUT_EVENTS.contains(what.name());
+        return !view.areNodesStillStarting(world) || what.isCheck() || ABOUT_EVENTS.contains(what.name());
     }
 
     private boolean evaluate(Proposition what, World world) {
@@ -81,18 +81,18 @@ public final class PropositionEvaluator implements Checker {
                 what.node(1).equals(view.follows(what.node(0))) && what.node(3).equals(view.follows(what.node(2)));
             case "leaderless" -> world.isUp(what.node(0)) && view.follows(what.node(0)) == null;
             case "up" -> world.isUp(what.node(0));
-            case "agreed-leader" -> agreed(what.node(0), world);
+            case "agreed-leader" -> isAgreedLeader(what.node(0), world);
             case "no-leader" -> view.leaders(world).isEmpty();
             case "two-self-styled-leaders" ->
                 view.electedNodes().size() > 1 && view.leaders(world).size() > 1;
             case "conflicting-views" -> view.hasConflict();
             case "dead-leader-followed" -> view.isDeadLeaderFollowed();
             case "lead-without-term" -> view.leaders(world).stream().anyMatch(node -> view.token(node) == 0);
-            case "lead-without-end" -> view.leaders(world).stream().anyMatch(view::leadsWithoutEnd);
+            case "lead-without-end" -> view.leaders(world).stream().anyMatch(view::leadsWithoutLeaseExpiry);
             case "suspects" -> suspicions.suspects(what.node(0), what.node(1));
-            case "suspicions" -> suspicions.count(what.node(0)) >= what.count(1);
+            case "suspicions" -> suspicions.countSuspicionsOf(what.node(0)) >= what.count(1);
             case "leader-changes" -> view.elections() >= what.count(0);
-            case "messages" -> sent(what.arguments().get(0)) >= what.count(1);
+            case "messages" -> countSentMessages(what.arguments().get(0)) >= what.count(1);
             case "stale-write-accepted" -> staleAccepted > 0;
             case "stale-write-refused" -> staleRefused > 0;
             case "no-stale-writes" -> staleAccepted == 0;
@@ -104,13 +104,13 @@ public final class PropositionEvaluator implements Checker {
         };
     }
 
-    private long sent(String type) {
+    private long countSentMessages(String type) {
         return type.equals("any")
                 ? sent.values().stream().mapToLong(Long::longValue).sum()
                 : sent.getOrDefault(type, 0L);
     }
 
-    private boolean agreed(NodeId node, World world) {
+    private boolean isAgreedLeader(NodeId node, World world) {
         NodeId agreed = view.agreedLeader(world);
         return agreed != null && (node == null || node.equals(agreed));
     }
@@ -120,16 +120,17 @@ public final class PropositionEvaluator implements Checker {
             case "crashed" -> o.kind() == Occurrence.Kind.CRASHED && matchesNode(what, o.node());
             case "started" -> o.kind() == Occurrence.Kind.STARTED && matchesNode(what, o.node());
             case "received" ->
-                o.kind() == Occurrence.Kind.RECEIVED && pattern(what).matches(o.from(), o.node(), o.messageType());
+                o.kind() == Occurrence.Kind.RECEIVED
+                        && messagePatternOf(what).matches(o.from(), o.node(), o.messageType());
             case "sent" -> {
-                MessagePattern pattern = pattern(what);
+                MessagePattern pattern = messagePatternOf(what);
                 yield o.sent().stream().anyMatch(each -> pattern.matches(o.node(), each.to(), each.type()));
             }
             case "explained" -> {
                 String key = what.arguments().get(0);
                 yield o.explanations().stream().map(Explanation::key).anyMatch(key::equals);
             }
-            default -> o.notices().stream().anyMatch(notice -> matches(what, o.node(), notice));
+            default -> o.notices().stream().anyMatch(notice -> matchesNotice(what, o.node(), notice));
         };
     }
 
@@ -137,7 +138,7 @@ public final class PropositionEvaluator implements Checker {
         return what.node(0) == null || what.node(0).equals(node);
     }
 
-    private static boolean matches(Proposition what, NodeId node, Notice notice) {
+    private static boolean matchesNotice(Proposition what, NodeId node, Notice notice) {
         NodeId about =
                 switch (what.name()) {
                     case "elected" -> notice instanceof ElectionNotice.Elected ? node : null;
@@ -148,7 +149,7 @@ public final class PropositionEvaluator implements Checker {
         return about != null && matchesNode(what, about);
     }
 
-    private MessagePattern pattern(Proposition what) {
+    private MessagePattern messagePatternOf(Proposition what) {
         return patterns.computeIfAbsent(what, Proposition::messages);
     }
 }

@@ -22,11 +22,11 @@ final class SuspicionTracker implements Checker {
             suspects.remove(o.node()); // a new process suspects nobody
         }
         for (int i = 0; i < o.notices().size(); i++) {
-            handle(o.node(), o.notices().get(i));
+            handleNotice(o.node(), o.notices().get(i));
         }
     }
 
-    private void handle(NodeId node, Notice notice) {
+    private void handleNotice(NodeId node, Notice notice) {
         if (notice instanceof ElectionNotice.Suspected suspected && suspected.peer() != null) {
             suspects.computeIfAbsent(node, id -> new TreeSet<>()).add(suspected.peer());
             counts.merge(suspected.peer(), 1L, Long::sum);
@@ -41,7 +41,7 @@ final class SuspicionTracker implements Checker {
     }
 
     /** Returns how often any node has suspected {@code node}. */
-    long count(NodeId node) {
+    long countSuspicionsOf(NodeId node) {
         return counts.getOrDefault(node, 0L);
     }
 }

@@ -53,7 +53,7 @@ final class FaultEffects {
             applyToLinks(fault);
             return null;
         }
-        lostDisks.forgetRecovered(simulation);
+        lostDisks.forgetRecoveredNodes(simulation);
         boolean ofDownNodes = fault instanceof Fault.Restart || fault instanceof Fault.Wipe;
         boolean ofAnyNode = fault instanceof Fault.Restore || fault instanceof Fault.DriftClock;
         Predicate<NodeId> possible = id -> ofAnyNode || simulation.isUp(id) != ofDownNodes;
@@ -78,7 +78,7 @@ final class FaultEffects {
         String what = target == Target.Then.LEADER && leader().isEmpty()
                 ? "there was no leader"
                 : "none of its target nodes was " + (ofDownNodes ? "down" : "running");
-        return what + " at " + Units.duration(simulation.now());
+        return what + " at " + Units.formatDuration(simulation.now());
     }
 
     private void applyToDownNodes(Fault fault, List<NodeId> nodes) {
@@ -124,7 +124,7 @@ final class FaultEffects {
             nodes.forEach(id -> simulation.jumpClock(id, jump.byNanos()));
         } else if (fault instanceof Fault.FlapNode flap) {
             long end = simulation.now() + lasting;
-            nodes.forEach(id -> flap(id, flap, end));
+            nodes.forEach(id -> runFlapCycle(id, flap, end));
         } else if (fault instanceof Fault.SlowDisk slow) {
             slowDownTemporarily(nodes, slow.byNanos(), lasting, simulation::slowDisk);
         } else if (fault instanceof Fault.SlowNode slow) {
@@ -163,15 +163,15 @@ final class FaultEffects {
                 system.changeMembers(simulation, members.voters());
             }
         } else if (fault instanceof Fault.Clog clog) {
-            scheduleAfter(lasting, messages.clog(clog.links()));
+            scheduleAfter(lasting, messages.startHoldingMessages(clog.links()));
         } else if (fault instanceof Fault.SlowLink slow) {
-            scheduleAfter(lasting, messages.slow(slow.links(), slow.byNanos()));
+            scheduleAfter(lasting, messages.startDelayingMessages(slow.links(), slow.byNanos()));
         } else if (fault instanceof Fault.FlapLink flap) {
-            flap(flap, simulation.now() + lasting);
+            runFlapCycle(flap, simulation.now() + lasting);
         } else if (fault instanceof Fault.Match match) {
-            messages.match(match);
+            messages.activateMatchFault(match);
         } else if (fault instanceof Fault.Release release) {
-            messages.release(release.messages());
+            messages.releaseHeldMessages(release.messages());
         }
     }
 
@@ -188,20 +188,20 @@ final class FaultEffects {
         scheduleUnlessHealed(forNanos, () -> cuts.forEach(link -> simulation.heal(link[0], link[1])));
     }
 
-    private void flap(Fault.FlapLink flap, long end) {
+    private void runFlapCycle(Fault.FlapLink flap, long end) {
         long left = end - simulation.now();
         if (left > 0) {
             cutLinks(flap.links(), false, Math.min(left, flap.downNanos()));
-            scheduleAfter(flap.downNanos() + flap.upNanos(), () -> flap(flap, end));
+            scheduleAfter(flap.downNanos() + flap.upNanos(), () -> runFlapCycle(flap, end));
         }
     }
 
-    private void flap(NodeId id, Fault.FlapNode flap, long end) {
+    private void runFlapCycle(NodeId id, Fault.FlapNode flap, long end) {
         long left = end - simulation.now();
         if (left > 0) {
             simulation.crash(id, false);
             scheduleAfter(Math.min(left, flap.downNanos()), () -> simulation.restart(id));
-            scheduleAfter(flap.downNanos() + flap.upNanos(), () -> flap(id, flap, end));
+            scheduleAfter(flap.downNanos() + flap.upNanos(), () -> runFlapCycle(id, flap, end));
         }
     }
 

@@ -41,7 +41,7 @@ final class LostDiskTracker {
      * Forgets the losses of nodes that can vote again. Call it before each fault, because the fault may stop such a
      * node, and only a running node can be queried.
      */
-    void forgetRecovered(World world) {
+    void forgetRecoveredNodes(World world) {
         for (NodeId node : List.copyOf(losses.keySet())) {
             if (world.isUp(node) && system.hasRegainedVote(node, world)) {
                 losses.remove(node);
@@ -53,7 +53,7 @@ final class LostDiskTracker {
     void recordWipe(List<NodeId> nodes, World world) {
         assumptions.markBroken(Assumption.NO_DISK_LOSS, "a disk was lost");
         nodes.stream().filter(node -> !world.isUp(node)).forEach(node -> losses.put(node, Loss.EMPTY));
-        checkVoterDisks(nodes, world);
+        checkVoterDiskAssumptions(nodes, world);
     }
 
     /** Records that the disks of the given nodes are restored from older copies. */
@@ -63,10 +63,10 @@ final class LostDiskTracker {
             Loss loss = everRestored.add(node) ? Loss.FIRST_COPY : Loss.LATER_COPY;
             losses.merge(node, loss, (before, now) -> before == Loss.EMPTY ? before : now);
         }
-        checkVoterDisks(nodes, world);
+        checkVoterDiskAssumptions(nodes, world);
     }
 
-    private void checkVoterDisks(List<NodeId> hit, World world) {
+    private void checkVoterDiskAssumptions(List<NodeId> hit, World world) {
         // A former sole voter can become leader without asking any peer, so it may contradict the votes that were lost
         // with its disk.
         if (hit.stream().anyMatch(system::wasOnlyVoter)) {

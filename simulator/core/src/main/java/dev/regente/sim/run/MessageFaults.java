@@ -65,7 +65,7 @@ final class MessageFaults implements Interceptor {
     }
 
     /** Activates the given fault now. */
-    void match(Fault.Match match) {
+    void activateMatchFault(Fault.Match match) {
         int number = ++lastNumber;
         Verdict verdict =
                 switch (match.action()) {
@@ -76,40 +76,40 @@ final class MessageFaults implements Interceptor {
                     case HOLD -> Verdict.hold(number);
                 };
         long until = match.forNanos() == 0 ? Long.MAX_VALUE : simulation.now() + match.forNanos();
-        add(new Rule(number, match.messages(), match.nth(), verdict, until));
+        addRule(new Rule(number, match.messages(), match.nth(), verdict, until));
     }
 
     /** Ends every {@code hold} fault with exactly the given pattern, and delivers the held messages. */
-    void release(MessagePattern messages) {
+    void releaseHeldMessages(MessagePattern messages) {
         List<Rule> holds = rules.stream()
                 .filter(rule -> rule.verdict.action() == Action.HOLD && rule.messages.equals(messages))
                 .toList();
-        holds.forEach(this::end);
+        holds.forEach(this::deactivate);
     }
 
     /** Holds all messages of the given links back until the returned action runs. */
-    Runnable clog(LinkPattern links) {
+    Runnable startHoldingMessages(LinkPattern links) {
         int number = ++lastNumber;
         return activate(new Rule(number, new MessagePattern(null, links), 0, Verdict.hold(number), Long.MAX_VALUE));
     }
 
     /** Delays all messages of the given links until the returned action runs. */
-    Runnable slow(LinkPattern links, long byNanos) {
+    Runnable startDelayingMessages(LinkPattern links, long byNanos) {
         return activate(
                 new Rule(++lastNumber, new MessagePattern(null, links), 0, Verdict.delay(byNanos), Long.MAX_VALUE));
     }
 
     private Runnable activate(Rule rule) {
-        add(rule);
-        return () -> end(rule);
+        addRule(rule);
+        return () -> deactivate(rule);
     }
 
-    private void add(Rule rule) {
+    private void addRule(Rule rule) {
         rules.add(rule);
         simulation.intercept(this);
     }
 
-    private void end(Rule rule) {
+    private void deactivate(Rule rule) {
         rules.remove(rule);
         if (rule.verdict.action() == Action.HOLD) {
             simulation.release(rule.number);

@@ -47,7 +47,7 @@ public record Move(long atEvents, Action action, long what, long other) {
         LEAVE;
 
         /** Returns whether this action applies to a waiting event, as opposed to a node. */
-        public boolean targetsEvent() {
+        public boolean isOfEvent() {
             return compareTo(DELAY) <= 0;
         }
 
@@ -72,8 +72,8 @@ public record Move(long atEvents, Action action, long what, long other) {
                 simulation.cut(node(other), node(what));
             }
             case HEAL -> {
-                heal(simulation, node(what), node(other));
-                heal(simulation, node(other), node(what));
+                removeAllCuts(simulation, node(what), node(other));
+                removeAllCuts(simulation, node(other), node(what));
             }
             case JOIN, LEAVE -> changeVoters(simulation, system);
         }
@@ -94,7 +94,7 @@ public record Move(long atEvents, Action action, long what, long other) {
     }
 
     /** Removes all cuts of one direction of a link, including those made by the scenario's faults. */
-    private static void heal(Simulation simulation, NodeId from, NodeId to) {
+    private static void removeAllCuts(Simulation simulation, NodeId from, NodeId to) {
         while (!simulation.passes(from, to)) {
             simulation.heal(from, to);
         }

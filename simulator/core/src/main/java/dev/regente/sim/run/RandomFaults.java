@@ -90,7 +90,7 @@ final class RandomFaults {
     private void applyNext() {
         long left = every.untilNanos() - simulation.now();
         long lasting = Math.max(MILLI, Math.min(left - MILLI, every.lasting().draw(choices)));
-        Target one = Target.of(anyNode());
+        Target one = Target.of(pickRandomNode());
         switch (drawKind()) {
             case CRASH_RESTART -> apply(new Fault.Crash(now(), one, choices.choose(2) == 1, lasting));
             case CRASH_LEADER -> apply(new Fault.Crash(now(), Target.Then.LEADER, choices.choose(2) == 1, lasting));
@@ -104,22 +104,23 @@ final class RandomFaults {
             case PAUSE_LEADER -> apply(new Fault.Pause(now(), Target.Then.LEADER, lasting));
             case SUSPEND_ONE -> apply(new Fault.Suspend(now(), one, lasting));
             case SLOW_NODE -> apply(new Fault.SlowNode(now(), one, choices.between(MILLI, 50 * MILLI), lasting));
-            case ISOLATE_ONE -> apply(new Fault.Cut(now(), LinkPattern.ofNode(anyNode()), lasting));
-            case ISOLATE_LEADER -> apply(new Fault.Cut(now(), LinkPattern.ofNode(leaderOrAny()), lasting));
-            case SPLIT -> split(0, lasting);
-            case BRIDGE -> split(1, lasting);
-            case CUT_ONE_WAY -> apply(new Fault.Cut(now(), anyLink(false), lasting));
+            case ISOLATE_ONE -> apply(new Fault.Cut(now(), LinkPattern.ofNode(pickRandomNode()), lasting));
+            case ISOLATE_LEADER -> apply(new Fault.Cut(now(), LinkPattern.ofNode(leaderOrRandomNode()), lasting));
+            case SPLIT -> partitionRandomly(0, lasting);
+            case BRIDGE -> partitionRandomly(1, lasting);
+            case CUT_ONE_WAY -> apply(new Fault.Cut(now(), pickRandomLink(false), lasting));
             case FLAP_LINK ->
                 apply(new Fault.FlapLink(
                         now(),
-                        anyLink(true),
+                        pickRandomLink(true),
                         choices.between(10 * MILLI, 500 * MILLI),
                         choices.between(10 * MILLI, 500 * MILLI),
                         lasting));
             case SLOW_LINK ->
-                apply(new Fault.SlowLink(now(), anyLink(true), choices.between(10 * MILLI, 500 * MILLI), lasting));
-            case CLOG_ONE -> apply(new Fault.Clog(now(), LinkPattern.ofNode(anyNode()), lasting));
-            case SWIZZLE_CLOG -> swizzle(lasting);
+                apply(new Fault.SlowLink(
+                        now(), pickRandomLink(true), choices.between(10 * MILLI, 500 * MILLI), lasting));
+            case CLOG_ONE -> apply(new Fault.Clog(now(), LinkPattern.ofNode(pickRandomNode()), lasting));
+            case SWIZZLE_CLOG -> clogNodesInTurn(lasting);
             case SLOW_DISK ->
                 apply(new Fault.SlowDisk(now(), one, choices.between(10 * MILLI, 1_000 * MILLI), lasting));
             case FAIL_DISK -> {
@@ -138,8 +139,8 @@ final class RandomFaults {
                         choices.between(50 * MILLI, 1_000 * MILLI),
                         choices.between(10 * MILLI, 500 * MILLI),
                         lasting));
-            case CORRUPT_ONE -> apply(messages(Fault.Action.CORRUPT, lasting));
-            case DOUBLE_ONE -> apply(messages(Fault.Action.DUPLICATE, lasting));
+            case CORRUPT_ONE -> apply(createMessageFault(Fault.Action.CORRUPT, lasting));
+            case DOUBLE_ONE -> apply(createMessageFault(Fault.Action.DUPLICATE, lasting));
             case DISK_RETURN -> apply(new Fault.Restore(now(), one, choices.between(MILLI, 30_000 * MILLI), false));
         }
     }
@@ -148,8 +149,8 @@ final class RandomFaults {
      * Creates a fault that applies {@code action} to all messages from and to one random node, for {@code lasting}
      * nanoseconds.
      */
-    private Fault messages(Fault.Action action, long lasting) {
-        MessagePattern all = new MessagePattern(null, LinkPattern.ofNode(anyNode()));
+    private Fault createMessageFault(Fault.Action action, long lasting) {
+        MessagePattern all = new MessagePattern(null, LinkPattern.ofNode(pickRandomNode()));
         return new Fault.Match(now(), all, 0, action, 0, lasting);
     }
 
@@ -174,20 +175,20 @@ final class RandomFaults {
         return weights.lastKey();
     }
 
-    private NodeId anyNode() {
+    private NodeId pickRandomNode() {
         return simulation.nodes().get(choices.choose(simulation.nodes().size()));
     }
 
-    private NodeId leaderOrAny() {
-        return effects.leader().orElseGet(this::anyNode);
+    private NodeId leaderOrRandomNode() {
+        return effects.leader().orElseGet(this::pickRandomNode);
     }
 
-    private LinkPattern anyLink(boolean bothWays) {
+    private LinkPattern pickRandomLink(boolean bothWays) {
         return LinkPattern.draw(simulation.nodes(), bothWays, choices);
     }
 
     /** Splits the nodes into two random groups; {@code between} nodes belong to neither and stay connected to both. */
-    private void split(int between, long lasting) {
+    private void partitionRandomly(int between, long lasting) {
         List<NodeId> left = new ArrayList<>(simulation.nodes());
         for (int i = 0; i < between && left.size() > 2; i++) {
             left.remove(choices.choose(left.size()));
@@ -202,7 +203,7 @@ final class RandomFaults {
      * Holds back the messages of some nodes (clogs them), one node after the other, and releases them in another order.
      * FoundationDB's simulator calls this swizzle-clogging.
      */
-    private void swizzle(long lasting) {
+    private void clogNodesInTurn(long lasting) {
         for (NodeId node : simulation.nodes()) {
             if (choices.choose(2) == 1) {
                 long begin = choices.between(0, lasting / 3);

@@ -71,7 +71,7 @@ final class RegisterWorkload implements Checker {
 
     private void scheduleRequest(Choices.Stream draw, long mean) {
         simulation.at(simulation.now() + draw.between(1, 2 * mean), s -> {
-            asked += countWeight();
+            asked += counterIncrement();
             List<NodeId> leaders = view.leaders(s);
             if (!leaders.isEmpty()) {
                 NodeId node = leaders.get(draw.choose(leaders.size()));
@@ -88,7 +88,7 @@ final class RegisterWorkload implements Checker {
     }
 
     /** Returns what one request adds to a counter: 0 during the warm-up, and 1 afterwards. */
-    private int countWeight() {
+    private int counterIncrement() {
         return simulation.now() < scenario.warmUpNanos() ? 0 : 1;
     }
 
@@ -118,17 +118,17 @@ final class RegisterWorkload implements Checker {
 
     private void write(Write write) {
         boolean stale = write.lead() < newestLead;
-        boolean isAccepted = accepts(write.token());
+        boolean isAccepted = acceptsToken(write.token());
         if (isAccepted) {
-            accepted += countWeight();
+            accepted += counterIncrement();
             largestToken = Math.max(largestToken, write.token());
             newestLead = Math.max(newestLead, write.lead());
-            staleAccepted += stale ? countWeight() : 0;
+            staleAccepted += stale ? counterIncrement() : 0;
         } else {
-            refused += countWeight();
+            refused += counterIncrement();
         }
         if (stale) {
-            propositions.noteStaleWrite(isAccepted);
+            propositions.recordStaleWrite(isAccepted);
         }
     }
 
@@ -170,11 +170,11 @@ final class RegisterWorkload implements Checker {
             long local = view.leadsUntilLocal(node);
             leads.add(new Lead(
                     local == Long.MAX_VALUE ? local : world.trueNanos(node, local),
-                    !world.isPaused(node) && accepts(view.token(node))));
+                    !world.isPaused(node) && acceptsToken(view.token(node))));
         }
     }
 
-    private boolean accepts(long token) {
+    private boolean acceptsToken(long token) {
         return !scenario.workload().fencing() || token == 0 || token >= largestToken;
     }
 

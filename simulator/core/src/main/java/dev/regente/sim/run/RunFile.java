@@ -49,7 +49,7 @@ public record RunFile(
         Choices.Recording choices,
         Fingerprint fingerprint,
         String violation,
-        RunTrail trail,
+        IntermediateHashes trail,
         String program,
         String jdk,
         List<Move> moves) {
@@ -72,7 +72,7 @@ public record RunFile(
     }
 
     /** Returns the version of the running Java. */
-    public static String thisJava() {
+    public static String currentJavaVersion() {
         String version = System.getProperty("java.runtime.version");
         return version == null ? "none: in a browser" : version;
     }
@@ -81,13 +81,21 @@ public record RunFile(
      * Returns the version of the running program with its commit, which the {@code regente} command sets. Returns null
      * in other programs.
      */
-    public static String thisProgram() {
+    public static String currentProgramVersion() {
         return System.getProperty("regente.version");
     }
 
     /** Creates the recording of a run without manual steps and without intermediate hashes. */
     public RunFile(Scenario scenario, Choices.Recording choices, Fingerprint fingerprint, String violation) {
-        this(scenario, choices, fingerprint, violation, RunTrail.NONE, thisProgram(), thisJava(), List.of());
+        this(
+                scenario,
+                choices,
+                fingerprint,
+                violation,
+                IntermediateHashes.NONE,
+                currentProgramVersion(),
+                currentJavaVersion(),
+                List.of());
     }
 
     /** Creates the recording of a finished run. */
@@ -101,7 +109,7 @@ public record RunFile(
      *
      * @param work the name of the attempted operation, for the error message
      */
-    public void requireNoMoves(String work) {
+    public void requireNoManualSteps(String work) {
         if (!moves.isEmpty()) {
             throw new IllegalArgumentException("this run has manual steps; " + work + " works only on automatic runs");
         }
@@ -113,24 +121,24 @@ public record RunFile(
     }
 
     /**
-     * Creates a recording with a {@link RunTrail}, which shows where a later replay diverges. This runs the scenario a
+     * Creates a recording with a {@link IntermediateHashes}, which shows where a later replay diverges. This runs the scenario a
      * second time.
      */
     public static RunFile of(ScenarioRun run, ScenarioRun.Outcome outcome) {
-        RunTrail.Recorder recorder = new RunTrail.Recorder();
+        IntermediateHashes.Recorder recorder = new IntermediateHashes.Recorder();
         Choices again = Choices.replay(outcome.choices().recording());
         run.run(again, List.of(recorder));
-        return of(outcome).withTrail(recorder.trail());
+        return of(outcome).withIntermediateHashes(recorder.build());
     }
 
-    private RunFile withTrail(RunTrail other) {
+    private RunFile withIntermediateHashes(IntermediateHashes other) {
         return new RunFile(scenario, choices, fingerprint, violation, other, program, jdk, moves);
     }
 
     /** Returns the text of the {@code .run} file. */
     public String write() {
         StringBuilder out = new StringBuilder(4096);
-        int format = oldestFormat();
+        int format = oldestSufficientFormat();
         out.append(NAME).append(format).append('\n');
         if (program != null) {
             out.append("regente ").append(program).append('\n');
@@ -154,19 +162,19 @@ public record RunFile(
                     .append(' ')
                     .append(trail.hashes().size());
             out.append('\n');
-            wrap(hashes.toString(), out);
+            appendWrapped(hashes.toString(), out);
         }
         if (!moves.isEmpty()) {
             out.append("moves ").append(moves.size()).append('\n');
             moves.forEach(move -> out.append(move).append('\n'));
         }
         String yaml = ScenarioYaml.write(written);
-        out.append("scenario ").append(lines(yaml).size()).append('\n').append(yaml);
+        out.append("scenario ").append(splitLines(yaml).size()).append('\n').append(yaml);
         out.append("labels ").append(choices.labels().size()).append('\n');
         choices.labels().forEach(label -> out.append(label).append('\n'));
         out.append("choices ").append(choices.size()).append('\n');
-        String packed = Base64.getEncoder().encodeToString(pack());
-        wrap(packed, out);
+        String packed = Base64.getEncoder().encodeToString(encodeChoices());
+        appendWrapped(packed, out);
         String body = out.toString();
         return body + "end " + checksum(body) + "\n";
     }
@@ -174,11 +182,11 @@ public record RunFile(
     /**
      * Returns the oldest format that can hold this run, so that a file of an earlier release is written as it was read.
      */
-    private int oldestFormat() {
+    private int oldestSufficientFormat() {
         if (scenario.cluster().staggers()
                 || !scenario.cluster().fixedResend()
                 || scenario.cluster().hasTextbookRules()
-                || (isLarge(scenario) && !scenario.network().announcesConnections())) {
+                || (hasLargeCluster(scenario) && !scenario.network().announcesConnections())) {
             return 4;
         }
         if (!scenario.network().closeOvertakes()) {
@@ -187,7 +195,7 @@ public record RunFile(
         return program == null ? 1 : 2;
     }
 
-    private static boolean isLarge(Scenario scenario) {
+    private static boolean hasLargeCluster(Scenario scenario) {
         return scenario.cluster().ids().size() > Program.MOST_ANNOUNCED;
     }
 
@@ -201,7 +209,7 @@ public record RunFile(
                 .withFixedResend(implied)
                 .withLegacyTextbook(implied && today.hasTextbookRules());
         Scenario result = format > 3 ? scenario : scenario.with(older);
-        if (format <= 3 && isLarge(scenario)) {
+        if (format <= 3 && hasLargeCluster(scenario)) {
             result = result.with(result.network().withAnnouncedConnections(implied), result.clocks(), result.storage());
         }
         return format > 2
@@ -210,12 +218,12 @@ public record RunFile(
     }
 
     /** Returns the lines of a text that ends in a line feed. */
-    private static List<String> lines(String text) {
+    private static List<String> splitLines(String text) {
         List<String> lines = List.of(text.split("\n", -1));
         return lines.subList(0, lines.size() - 1);
     }
 
-    private static void wrap(String text, StringBuilder out) {
+    private static void appendWrapped(String text, StringBuilder out) {
         for (int at = 0; at < text.length(); at += WIDTH) {
             out.append(text, at, Math.min(text.length(), at + WIDTH)).append('\n');
         }
@@ -227,16 +235,16 @@ public record RunFile(
         return String.format("%08x", crc.getValue());
     }
 
-    private byte[] pack() {
+    private byte[] encodeChoices() {
         ByteArrayOutputStream out = new ByteArrayOutputStream(choices.size() * 4);
         for (int i = 0; i < choices.size(); i++) {
-            pack(out, choices.labelAt(i));
-            pack(out, choices.offset(i));
+            writeVarint(out, choices.labelAt(i));
+            writeVarint(out, choices.offset(i));
         }
         return out.toByteArray();
     }
 
-    private static void pack(ByteArrayOutputStream out, long value) {
+    private static void writeVarint(ByteArrayOutputStream out, long value) {
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
             out.write((int) (rest & 0x7F) | 0x80);
@@ -264,33 +272,37 @@ public record RunFile(
         if (!text.substring(end + 5).strip().equals(checksum(body))) {
             throw new IllegalArgumentException("the recorded run is damaged: its checksum does not match");
         }
-        return read(new TextLines(lines(body)));
+        return read(new KeyedLineReader(splitLines(body)));
     }
 
-    private static RunFile read(TextLines lines) {
-        int format = lines.count("regente-run");
-        String program = lines.follows("regente") ? lines.value("regente") : null;
-        String jdk = lines.value("jdk");
-        lines.value("system");
-        String digest = lines.value("digest");
-        Fingerprint fingerprint = Fingerprint.parse(lines.value("fingerprint"));
-        String violation = lines.value("violation");
-        RunTrail trail = lines.follows("ingredients") ? trail(lines) : RunTrail.NONE;
-        List<Move> moves = lines.follows("moves")
-                ? lines.block(lines.count("moves")).stream().map(Move::parse).toList()
+    private static RunFile read(KeyedLineReader lines) {
+        int format = lines.readNumber("regente-run");
+        String program = lines.nextLineStartsWith("regente") ? lines.readValue("regente") : null;
+        String jdk = lines.readValue("jdk");
+        lines.readValue("system");
+        String digest = lines.readValue("digest");
+        Fingerprint fingerprint = Fingerprint.parse(lines.readValue("fingerprint"));
+        String violation = lines.readValue("violation");
+        IntermediateHashes trail =
+                lines.nextLineStartsWith("ingredients") ? readIntermediateHashes(lines) : IntermediateHashes.NONE;
+        List<Move> moves = lines.nextLineStartsWith("moves")
+                ? lines.readLines(lines.readNumber("moves")).stream()
+                        .map(Move::parse)
+                        .toList()
                 : List.of();
         Scenario scenario = ScenarioYaml.read(
-                "the scenario in the recorded run", String.join("\n", lines.block(lines.count("scenario"))) + "\n");
+                "the scenario in the recorded run",
+                String.join("\n", lines.readLines(lines.readNumber("scenario"))) + "\n");
         if (!scenario.digest().equals(digest)) {
             throw new IllegalArgumentException(
                     "the scenario in the recorded run does not match its digest; the run may have been recorded by another version");
         }
-        List<String> labels = lines.block(lines.count("labels"));
-        int size = lines.count("choices");
-        byte[] packed = Base64.getDecoder().decode(String.join("", lines.rest()));
+        List<String> labels = lines.readLines(lines.readNumber("labels"));
+        int size = lines.readNumber("choices");
+        byte[] packed = Base64.getDecoder().decode(String.join("", lines.readRemainingLines()));
         return new RunFile(
                 withImpliedKeys(scenario, format, true),
-                unpack(labels, size, packed),
+                decodeChoices(labels, size, packed),
                 fingerprint,
                 violation,
                 trail,
@@ -299,42 +311,42 @@ public record RunFile(
                 moves);
     }
 
-    private static RunTrail trail(TextLines lines) {
+    private static IntermediateHashes readIntermediateHashes(KeyedLineReader lines) {
         List<Fingerprint> apart = new ArrayList<>();
-        String[] words = lines.value("ingredients").split(" ");
+        String[] words = lines.readValue("ingredients").split(" ");
         for (int i = 0; i < Fingerprint.INGREDIENTS.length(); i++) {
             String name = Fingerprint.INGREDIENTS.charAt(i) + "=";
             if (i >= words.length || !words[i].startsWith(name)) {
-                throw lines.error(
+                throw lines.createError(
                         "expected the fingerprint \"" + name + "...\" in the line that starts with \"ingredients\"");
             }
             apart.add(Fingerprint.parse(words[i].substring(name.length())));
         }
-        String[] counts = lines.value("trail").split(" ");
-        int every = counts.length == 2 ? lines.number(counts[0]) : 0;
-        int count = every > 0 ? lines.number(counts[1]) : -1;
+        String[] counts = lines.readValue("trail").split(" ");
+        int every = counts.length == 2 ? lines.parseNumber(counts[0]) : 0;
+        int count = every > 0 ? lines.parseNumber(counts[1]) : -1;
         if (count < 0 || count > MAX_BYTES / HASH_DIGITS) {
-            throw lines.error("expected two numbers after \"trail\": the interval and the number of hashes");
+            throw lines.createError("expected two numbers after \"trail\": the interval and the number of hashes");
         }
-        String digits = String.join("", lines.block((count * HASH_DIGITS + WIDTH - 1) / WIDTH));
+        String digits = String.join("", lines.readLines((count * HASH_DIGITS + WIDTH - 1) / WIDTH));
         List<Integer> hashes = new ArrayList<>();
         for (int at = 0; at + HASH_DIGITS <= digits.length(); at += HASH_DIGITS) {
             hashes.add((int) Long.parseLong(digits.substring(at, at + HASH_DIGITS), 16));
         }
-        return new RunTrail(apart, every, hashes);
+        return new IntermediateHashes(apart, every, hashes);
     }
 
-    private static Choices.Recording unpack(List<String> labels, int size, byte[] packed) {
+    private static Choices.Recording decodeChoices(List<String> labels, int size, byte[] packed) {
         Choices.Recording choices = new Choices.Recording();
         labels.forEach(choices::label);
         int[] at = {0};
         for (int i = 0; i < size; i++) {
-            long label = unpack(packed, at);
+            long label = readVarint(packed, at);
             if (label < 0 || label >= labels.size()) {
                 throw new IllegalArgumentException("the recorded run is damaged: choice " + i + " refers to the label "
                         + label + ", which is not listed");
             }
-            choices.add((int) label, unpack(packed, at));
+            choices.add((int) label, readVarint(packed, at));
         }
         if (at[0] != packed.length) {
             throw new IllegalArgumentException("the recorded run is damaged: " + (packed.length - at[0])
@@ -343,7 +355,7 @@ public record RunFile(
         return choices;
     }
 
-    private static long unpack(byte[] packed, int[] at) {
+    private static long readVarint(byte[] packed, int[] at) {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             if (at[0] >= packed.length) {

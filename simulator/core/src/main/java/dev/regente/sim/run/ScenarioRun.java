@@ -112,7 +112,7 @@ public final class ScenarioRun {
      */
     public Outcome run(Choices choices, Consumer<String> trace) {
         NodeLabels labels = NodeLabels.of(scenario);
-        return run(choices, List.of(new Trace(line -> trace.accept(labels.text(line)))));
+        return run(choices, List.of(new Trace(line -> trace.accept(labels.relabelText(line)))));
     }
 
     /** Runs with the given choices and no trace. */
@@ -163,8 +163,8 @@ public final class ScenarioRun {
         run.simulation.eventLimit(Math.min(eventLimit(), mostEvents));
         Simulation simulation = run.simulation;
         for (Checker each : more) {
-            if (each instanceof RunTrail.Recorder recorder) {
-                recorder.begin(simulation);
+            if (each instanceof IntermediateHashes.Recorder recorder) {
+                recorder.attachTo(simulation);
             }
             simulation.watch(each);
         }
@@ -272,36 +272,36 @@ public final class ScenarioRun {
                     .eventLimit(eventLimit())
                     .detector(scenario.cluster()
                             .detector()
-                            .toFailureDetector(scenario.cluster().timeoutNanos()));
+                            .inEngine(scenario.cluster().timeoutNanos()));
             if (!hashed) {
                 simulation.withoutFingerprint();
             }
             systemRun.settle(simulation);
-            view.setInitialNodes(scenario.cluster().ids(), scenario.cluster().down());
+            view.startsWith(scenario.cluster().ids(), scenario.cluster().down());
             if (scenario.warmUpNanos() > 0) {
                 view.reportFrom(scenario.warmUpNanos());
                 simulation.at(scenario.warmUpNanos(), Simulation::restartTraffic);
             }
             scheduledFaults = new ScheduledFaults(simulation, systemRun, propositions, assumptions);
-            expectations = new Expectations(scenario, propositions, view, scheduledFaults::lastFaultEnd);
+            expectations = new Expectations(scenario, propositions, view, scheduledFaults::lastFaultEndNanos);
             register = scenario.workload().app().equals(REGISTER)
                     ? new RegisterWorkload(simulation, view, propositions, scenario)
                     : null;
             simulation.watch(view).watch(failOver).watch(propositions).watch(assumptions);
             systemRun.claims().ifPresent(claims -> {
-                simulation.judge(new ClaimsJudge(claims, expectations.always(), assumptions, propositions));
+                simulation.judge(new ClaimsJudge(claims, expectations.invariantNames(), assumptions, propositions));
                 simulation.watch(new OneLeaderCheck(view));
             });
             systemRun.checkers().forEach(simulation::watch);
             if (systemRun.agreedWithinNanos() > 0) {
                 simulation.watch(
-                        new AgreedLeaderCheck(view, scheduledFaults::lastFaultEnd, systemRun::agreedWithinNanos));
+                        new AgreedLeaderCheck(view, scheduledFaults::lastFaultEndNanos, systemRun::agreedWithinNanos));
             }
             scheduledFaults.schedule(scenario.faults());
-            if (scheduledFaults.hasConditions()) {
+            if (scheduledFaults.hasConditionalFaults()) {
                 simulation.watch(scheduledFaults);
             }
-            expectations.schedule(simulation);
+            expectations.scheduleTimedChecks(simulation);
             simulation.watch(expectations);
             systemRun.workload(simulation);
             if (register != null) {

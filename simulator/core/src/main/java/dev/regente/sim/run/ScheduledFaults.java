@@ -32,7 +32,7 @@ final class ScheduledFaults implements Checker {
 
         String explainWhyMissed(long endNanos) {
             if (count >= fault.nth()) {
-                return "the run ended at " + Units.duration(endNanos) + " (until), before the fault was due";
+                return "the run ended at " + Units.formatDuration(endNanos) + " (until), before the fault was due";
             }
             return count == 0
                     ? fault.what() + " never came true"
@@ -53,10 +53,10 @@ final class ScheduledFaults implements Checker {
             Simulation simulation, SystemRun system, PropositionEvaluator propositions, Assumptions assumptions) {
         this.simulation = simulation;
         this.propositions = propositions;
-        this.effects = new FaultEffects(simulation, system, assumptions, this::noteFaultEnd);
+        this.effects = new FaultEffects(simulation, system, assumptions, this::recordFaultEnd);
     }
 
-    private void noteFaultEnd(long nanos) {
+    private void recordFaultEnd(long nanos) {
         lastFaultNanos = Math.max(lastFaultNanos, nanos);
     }
 
@@ -70,7 +70,7 @@ final class ScheduledFaults implements Checker {
         List<MissedFault> missed = new ArrayList<>(withoutTarget);
         for (Fault fault : timed) {
             if (fault.atNanos() > endNanos) {
-                missed.add(new MissedFault(fault, "the run ended at " + Units.duration(endNanos) + " (until)"));
+                missed.add(new MissedFault(fault, "the run ended at " + Units.formatDuration(endNanos) + " (until)"));
             }
         }
         for (ConditionalFault each : conditional) {
@@ -82,7 +82,7 @@ final class ScheduledFaults implements Checker {
     }
 
     /** Returns the end of the last fault, as far as it is known now. */
-    long lastFaultEnd() {
+    long lastFaultEndNanos() {
         return lastFaultNanos;
     }
 
@@ -96,11 +96,11 @@ final class ScheduledFaults implements Checker {
             if (fault instanceof Fault.Drawn drawn) {
                 timed.add(fault);
                 long moment = choices.between(drawn.fromNanos(), drawn.toNanos());
-                noteFaultEnd(moment + drawn.then().endNanos());
+                recordFaultEnd(moment + drawn.then().endNanos());
                 simulation.at(moment, s -> apply(fault, drawn.then(), choices));
                 continue;
             }
-            noteFaultEnd(fault.endNanos());
+            recordFaultEnd(fault.endNanos());
             if (fault instanceof Fault.When when) {
                 conditional.add(new ConditionalFault(when, choices));
                 continue;
@@ -119,7 +119,7 @@ final class ScheduledFaults implements Checker {
 
     /** Schedules one more fault while the run goes on. */
     void add(Fault fault) {
-        noteFaultEnd(fault.endNanos());
+        recordFaultEnd(fault.endNanos());
         simulation.at(fault.atNanos(), s -> apply(fault, fault, simulation.choices().stream("fault/live")));
     }
 
@@ -146,7 +146,7 @@ final class ScheduledFaults implements Checker {
     }
 
     /** Returns whether a fault waits for a condition. */
-    boolean hasConditions() {
+    boolean hasConditionalFaults() {
         return !conditional.isEmpty();
     }
 
@@ -166,7 +166,7 @@ final class ScheduledFaults implements Checker {
         if (now && !each.heldBefore && ++each.count == each.fault.nth()) {
             Fault then = each.fault.then();
             long moment = world.now() + then.atNanos();
-            noteFaultEnd(moment + then.endNanos() - then.atNanos());
+            recordFaultEnd(moment + then.endNanos() - then.atNanos());
             simulation.at(moment, s -> {
                 each.happened = true;
                 apply(each.fault, then, each.choices);

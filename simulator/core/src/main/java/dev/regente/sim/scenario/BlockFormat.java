@@ -63,23 +63,23 @@ record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? 
     }
 
     /** Returns the names of the keys. */
-    List<String> names() {
+    List<String> keyNames() {
         return keys.stream().map(KeyFormat::name).toList();
     }
 
     /** Reads the block, and rejects unknown keys. */
     B read(YamlTree tree) {
-        tree.allowOnly(names());
+        tree.rejectUnknownKeys(keyNames());
         List<Object> values = new ArrayList<>();
         keys.forEach(key -> values.add(key.read(tree, what)));
-        return tree.withPosition(() -> create.apply(new Values(values.iterator())));
+        return tree.runWithErrorPosition(() -> create.apply(new Values(values.iterator())));
     }
 
     /**
      * Returns a copy of {@code value} with some keys changed. The arguments alternate between a key's name and its new
      * value.
      */
-    B with(B value, Object... keysAndValues) {
+    B copyWith(B value, Object... keysAndValues) {
         Map<Object, Object> others = new HashMap<>(); // never iterated: its order is undefined
         for (int i = 0; i < keysAndValues.length; i += 2) {
             others.put(keysAndValues[i], keysAndValues[i + 1]);
@@ -102,14 +102,14 @@ record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? 
     }
 
     /** Returns a format that writes the block on one line, in braces. */
-    ValueFormat<B> inBraces() {
+    ValueFormat<B> toSingleLineFormat() {
         String example = "{ " + keys.get(0).name() + ": " + keys.get(0).form().example() + " }";
         return new ValueFormat<>(example, this::read, value -> "{ " + write(value, ", ") + " }", () -> schema(keys));
     }
 
     /** Returns a format that writes each key on its own line. */
-    ValueFormat<B> inLines() {
-        return inBraces().writtenAs(value -> {
+    ValueFormat<B> toMultiLineFormat() {
+        return toSingleLineFormat().withWriter(value -> {
             String text = write(value, "\n");
             return text.isEmpty() ? "{}" : "\n" + text;
         });
@@ -118,7 +118,7 @@ record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? 
     /** Returns the JSON Schema of a block with the given keys. A key that is listed twice accepts either format. */
     static String schema(List<? extends KeyFormat<?, ?>> keys) {
         SortedMap<String, String> schemas = new TreeMap<>();
-        keys.forEach(key -> schemas.merge(key.name(), key.schema(), ValueFormat::anyOf));
+        keys.forEach(key -> schemas.merge(key.name(), key.schema(), ValueFormat::anyOfSchemas));
         return schemas.entrySet().stream()
                 .map(key -> "'" + key.getKey() + "': " + key.getValue())
                 .collect(Collectors.joining(

@@ -40,7 +40,7 @@ public record Detector(Kind kind, long accurateFromNanos) {
     }
 
     /** Converts to the engine's failure detector. */
-    public FailureDetector toFailureDetector(long timeoutNanos) {
+    public FailureDetector inEngine(long timeoutNanos) {
         return oracle() ? new FailureDetector(true, timeoutNanos, accurateFromNanos) : FailureDetector.CONNECTIONS;
     }
 }

@@ -47,24 +47,24 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
         }
 
         /** Returns these goals together with {@code others}. */
-        Goals and(Goals others) {
+        Goals combineWith(Goals others) {
             return new Goals(
-                    joined(always, others.always),
-                    joined(eventually, others.eventually),
-                    joined(leadsTo, others.leadsTo),
-                    joined(sometimes, others.sometimes),
-                    joined(leaderAt, others.leaderAt),
-                    joined(holdsAt, others.holdsAt));
+                    concat(always, others.always),
+                    concat(eventually, others.eventually),
+                    concat(leadsTo, others.leadsTo),
+                    concat(sometimes, others.sometimes),
+                    concat(leaderAt, others.leaderAt),
+                    concat(holdsAt, others.holdsAt));
         }
 
-        private static <T> List<T> joined(List<T> one, List<T> other) {
+        private static <T> List<T> concat(List<T> one, List<T> other) {
             List<T> all = new ArrayList<>(one);
             all.addAll(other);
             return all;
         }
 
         /** Returns the nodes that these goals name. */
-        List<NodeId> named() {
+        List<NodeId> referencedNodes() {
             List<NodeId> named = new ArrayList<>();
             always.forEach(each -> named.addAll(each.named()));
             sometimes.forEach(each -> named.addAll(each.named()));
@@ -83,7 +83,7 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
     public record Eventually(Proposition what, long withinNanos) {
         @Override
         public String toString() {
-            return "eventually " + what + " within " + Units.duration(withinNanos) + " after the last fault";
+            return "eventually " + what + " within " + Units.formatDuration(withinNanos) + " after the last fault";
         }
     }
 
@@ -91,7 +91,7 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
     public record LeadsTo(Proposition from, Proposition to, long withinNanos) {
         @Override
         public String toString() {
-            return from + " leads to " + to + " within " + Units.duration(withinNanos);
+            return from + " leads to " + to + " within " + Units.formatDuration(withinNanos);
         }
     }
 
@@ -102,7 +102,7 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
     public record LeaderAt(long atNanos, NodeId node) {
         @Override
         public String toString() {
-            return "leader at " + Units.duration(atNanos) + ": " + (node == null ? "nobody" : "" + node.number());
+            return "leader at " + Units.formatDuration(atNanos) + ": " + (node == null ? "nobody" : "" + node.number());
         }
     }
 
@@ -110,7 +110,7 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
     public record HoldsAt(long atNanos, Proposition what) {
         @Override
         public String toString() {
-            return "at " + Units.duration(atNanos) + ": " + what;
+            return "at " + Units.formatDuration(atNanos) + ": " + what;
         }
     }
 
@@ -121,13 +121,13 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
 
     /** Returns all goals for the given safety level. */
     public Goals at(String safety) {
-        return goals.and(byLevel.getOrDefault(safety, Goals.NONE));
+        return goals.combineWith(byLevel.getOrDefault(safety, Goals.NONE));
     }
 
     /** Returns the nodes that the expectations name. */
     public List<NodeId> named() {
-        List<NodeId> named = new ArrayList<>(goals.named());
-        byLevel.values().forEach(level -> named.addAll(level.named()));
+        List<NodeId> named = new ArrayList<>(goals.referencedNodes());
+        byLevel.values().forEach(level -> named.addAll(level.referencedNodes()));
         return named;
     }
 }

@@ -15,23 +15,23 @@ final class ExpectFormat {
                     KeyFormat.required("from", ValueFormats.PROPERTY, Expect.LeadsTo::from),
                     KeyFormat.required("to", ValueFormats.PROPERTY, Expect.LeadsTo::to),
                     KeyFormat.required("within", ValueFormats.DURATION, Expect.LeadsTo::withinNanos))
-            .inBraces();
-    private static final ValueFormat<List<Expect.Eventually>> EVENTUALLY = ValueFormat.entries(
+            .toSingleLineFormat();
+    private static final ValueFormat<List<Expect.Eventually>> EVENTUALLY = ValueFormat.mapOf(
             ValueFormats.PROPERTY,
             ValueFormats.DURATION,
             Expect.Eventually::new,
             Expect.Eventually::what,
             Expect.Eventually::withinNanos);
-    private static final ValueFormat<List<Expect.LeaderAt>> LEADER_AT = ValueFormat.entries(
+    private static final ValueFormat<List<Expect.LeaderAt>> LEADER_AT = ValueFormat.mapOf(
             ValueFormats.TIME,
-            ValueFormats.ID.or("none", null),
+            ValueFormats.ID.orKeyword("none", null),
             Expect.LeaderAt::new,
             Expect.LeaderAt::atNanos,
             Expect.LeaderAt::node);
-    private static final ValueFormat<List<Map.Entry<Long, List<Proposition>>>> HOLDS_AT = ValueFormat.entries(
+    private static final ValueFormat<List<Map.Entry<Long, List<Proposition>>>> HOLDS_AT = ValueFormat.mapOf(
                     ValueFormats.TIME, ValueFormats.PROPERTIES, Map::entry, Map.Entry::getKey, Map.Entry::getValue)
-            .writtenAs(all -> all.stream()
-                    .map(each -> "\n" + Units.duration(each.getKey()) + ": "
+            .withWriter(all -> all.stream()
+                    .map(each -> "\n" + Units.formatDuration(each.getKey()) + ": "
                             + ValueFormats.PROPERTIES.write().apply(each.getValue()))
                     .collect(Collectors.joining()));
 
@@ -41,13 +41,13 @@ final class ExpectFormat {
             List.of(
                     KeyFormat.optional("always", ValueFormats.PROPERTIES, List.of(), Expect.Goals::always),
                     KeyFormat.optional("eventually", EVENTUALLY, List.of(), Expect.Goals::eventually),
-                    KeyFormat.optional("leads-to", LEADS_TO.lines(), List.of(), Expect.Goals::leadsTo),
+                    KeyFormat.optional("leads-to", LEADS_TO.toMultiLineListFormat(), List.of(), Expect.Goals::leadsTo),
                     KeyFormat.optional("sometimes", ValueFormats.PROPERTIES, List.of(), Expect.Goals::sometimes),
                     KeyFormat.optional("leader-at", LEADER_AT, List.of(), Expect.Goals::leaderAt),
                     KeyFormat.optional("holds-at", HOLDS_AT, List.of(), ExpectFormat::groupHoldsAtByTime)));
 
     /** The whole section: goals for all safety levels, and optional further goals for each level. */
-    static final ValueFormat<Expect> EXPECT = createExpectBlock().inLines();
+    static final ValueFormat<Expect> EXPECT = createExpectBlock().toMultiLineFormat();
 
     private ExpectFormat() {}
 
@@ -56,7 +56,8 @@ final class ExpectFormat {
         List<KeyFormat<? super Expect, ?>> keys = new ArrayList<>();
         GOALS.keys().forEach(key -> keys.add(key.nestedIn(Expect::goals)));
         levels.forEach(level -> keys.add(KeyFormat.<Expect, Expect.Goals>optional(
-                level, GOALS.inLines(), null, expect -> expect.byLevel().get(level))));
+                level, GOALS.toMultiLineFormat(), null, expect -> expect.byLevel()
+                        .get(level))));
         return new BlockFormat<>(
                 "expect",
                 v -> {

@@ -27,26 +27,26 @@ final class FaultFormat {
 
     private static final ValueFormat<Target> TARGET = ValueFormats.ID
             .oneOrMore()
-            .<Target>as(Target.Ids::new, target -> ((Target.Ids) target).ids())
-            .writtenAs(Target::toString)
-            .or("leader", Target.Then.LEADER)
-            .or("random", Target.Then.RANDOM)
-            .or("all", Target.Then.ALL)
+            .<Target>convertedWith(Target.Ids::new, target -> ((Target.Ids) target).ids())
+            .withWriter(Target::toString)
+            .orKeyword("leader", Target.Then.LEADER)
+            .orKeyword("random", Target.Then.RANDOM)
+            .orKeyword("all", Target.Then.ALL)
             .withErrorMessage(
                     "the target of a fault must be a node id, a list of ids, leader, random or all; not \"{}\"")
-            .named("target");
+            .registerSchemaAs("target");
     private static final ValueFormat<LinkPattern> LINK = ValueFormat.of(
                     "3->4",
                     LinkPattern::parse,
                     LinkPattern::toString,
                     "{'type': 'string', 'pattern': '^([0-9]+|any) *(->|--) *([0-9]+|any)$'}")
-            .named("link");
+            .registerSchemaAs("link");
     private static final ValueFormat<MessagePattern> MESSAGE = ValueFormat.of(
                     "COORDINATOR 5->2",
                     MessagePattern::parse,
                     MessagePattern::toString,
                     "{'type': 'string', 'pattern': '^[A-Za-z][A-Za-z0-9-]*( +([0-9]+|any) *(->|--) *([0-9]+|any))?$'}")
-            .named("message");
+            .registerSchemaAs("message");
     /** The target of {@code flap}, which is either a link or nodes. */
     private static final ValueFormat<Object> FLAPPING = new ValueFormat<>(
             "3->4",
@@ -54,41 +54,44 @@ final class FaultFormat {
                     .read()
                     .apply(tree),
             Object::toString,
-            () -> ValueFormat.anyOf(LINK.schema(), TARGET.schema()));
+            () -> ValueFormat.anyOfSchemas(LINK.schema(), TARGET.schema()));
 
-    private static final ValueFormat<Long> AGE = ValueFormat.text(
+    private static final ValueFormat<Long> AGE = ValueFormat.textMatching(
                     "30s ago",
                     "[0-9.]+(ns|us|ms|s|m|h) +ago",
                     "the age of the restored copy must be written like 30s ago, not \"{}\"")
-            .as(text -> ValueFormats.parsePositiveNanos(text.split(" ")[0]), nanos -> Units.duration(nanos) + " ago");
-    private static final ValueFormat<Long> RATE = ValueFormat.text(
+            .convertedWith(
+                    text -> ValueFormats.parsePositiveNanos(text.split(" ")[0]),
+                    nanos -> Units.formatDuration(nanos) + " ago");
+    private static final ValueFormat<Long> RATE = ValueFormat.textMatching(
                     "-5%", "-?[0-9.]+(%|ppm|ppb)|0", "the clock drift must be between -50% and 50%, not \"{}\"")
-            .as(FaultFormat::parseDrift, ppb -> (ppb < 0 ? "-" : "") + Units.share(Math.abs(ppb)));
-    private static final ValueFormat<String> MESSAGE_ACTION = ValueFormat.text(
+            .convertedWith(
+                    FaultFormat::parseDrift, ppb -> (ppb < 0 ? "-" : "") + Units.formatProportion(Math.abs(ppb)));
+    private static final ValueFormat<String> MESSAGE_ACTION = ValueFormat.textMatching(
             "drop",
             "drop|duplicate|corrupt|hold|delay +[0-9.]+(ns|us|ms|s|m|h)",
             "\"do\" must be drop, duplicate, corrupt, hold or a delay like delay 50ms; not \"{}\"");
-    private static final ValueFormat<String> EVERYTHING = ValueFormat.text(
+    private static final ValueFormat<String> EVERYTHING = ValueFormat.textMatching(
             "all",
             "all",
             "as a fault of its own, heal accepts only \"all\", which ends every partition and cut; to end a single one, add a duration like for: 5s to that fault");
 
     private static final String CHAOS_KINDS =
             Stream.of(Fault.Chaos.values()).map(Object::toString).collect(Collectors.joining("|"));
-    private static final ValueFormat<Fault.Chaos> CHAOS = ValueFormat.text(
+    private static final ValueFormat<Fault.Chaos> CHAOS = ValueFormat.textMatching(
                     "crash-restart",
                     CHAOS_KINDS,
                     "unknown key \"{}\" (known here: " + CHAOS_KINDS.replace("|", ", ") + ")")
-            .as(text -> Fault.Chaos.valueOf(toConstantName(text)), Object::toString);
-    private static final ValueFormat<SortedMap<Fault.Chaos, Integer>> WEIGHTS = ValueFormat.entries(
+            .convertedWith(text -> Fault.Chaos.valueOf(toConstantName(text)), Object::toString);
+    private static final ValueFormat<SortedMap<Fault.Chaos, Integer>> WEIGHTS = ValueFormat.mapOf(
                     CHAOS, ValueFormats.COUNT, Map::entry, Map.Entry::getKey, Map.Entry::getValue)
-            .as(FaultFormat::toWeightMap, weights -> List.copyOf(weights.entrySet()));
-    private static final ValueFormat<SortedMap<Fault.Chaos, Integer>> PICK = WEIGHTS.or(
+            .convertedWith(FaultFormat::toWeightMap, weights -> List.copyOf(weights.entrySet()));
+    private static final ValueFormat<SortedMap<Fault.Chaos, Integer>> PICK = WEIGHTS.orKeyword(
                     "all",
                     toWeightMap(Stream.of(Fault.Chaos.values())
                             .map(kind -> Map.entry(kind, 1))
                             .toList()))
-            .writtenAs(WEIGHTS.write())
+            .withWriter(WEIGHTS.write())
             .withErrorMessage(
                     "pick must be all, or fault kinds with weights like { crash-restart: 3, isolate-one: 1 }");
 
@@ -105,7 +108,7 @@ final class FaultFormat {
      */
     private record FaultKindFormat<F extends Fault>(Class<F> type, BlockFormat<F> block) {
         String name() {
-            return block.names().get(1);
+            return block.keyNames().get(1);
         }
 
         String write(Fault fault, String... except) {
@@ -143,7 +146,8 @@ final class FaultFormat {
                             v -> createPartition(v.next(), v.next(), v.next(), v.next(), v.next()),
                             List.of(
                                     AT,
-                                    KeyFormat.required("partition", ValueFormats.IDS.list(), Fault.Partition::groups),
+                                    KeyFormat.required(
+                                            "partition", ValueFormats.IDS.toListFormat(), Fault.Partition::groups),
                                     KeyFormat.<Fault.Partition, Long>optional(
                                             "heal",
                                             ValueFormats.TIME,
@@ -290,7 +294,7 @@ final class FaultFormat {
     }
 
     /** Returns whether the numbers in the value of the given key are node ids. */
-    static boolean namesNodes(String key) {
+    static boolean holdsNodeIds(String key) {
         boolean isKind = KINDS.stream().anyMatch(kind -> kind.name().equals(key));
         return key.equals("as") || (isKind && !key.equals("heal") && !key.equals("every"));
     }
@@ -304,9 +308,9 @@ final class FaultFormat {
 
     private static Fault read(YamlTree tree) {
         if (!tree.isMap()) {
-            throw tree.error("a fault must be written like { at: 5s, crash: leader }");
+            throw tree.createError("a fault must be written like { at: 5s, crash: leader }");
         }
-        tree.allowOnly(
+        tree.rejectUnknownKeys(
                 collectAllKeys().stream()
                         .map(KeyFormat::name)
                         .distinct()
@@ -319,7 +323,7 @@ final class FaultFormat {
                         tree.has(kind.name()) && !(partition && kind.name().equals("heal")))
                 .toList();
         if (kinds.size() != 1) {
-            throw tree.error("a fault must have exactly one of these actions: " + joinNames(KINDS, ", ")
+            throw tree.createError("a fault must have exactly one of these actions: " + joinNames(KINDS, ", ")
                     + (kinds.isEmpty() ? "" : "; this one has " + joinNames(kinds, " and ")));
         }
         BlockFormat<? extends Fault> block = kinds.get(0).block();
@@ -327,7 +331,7 @@ final class FaultFormat {
             if (!(DRAWN.read(tree, "fault") instanceof Latency.Uniform range)
                     || tree.has("every")
                     || tree.has("heal")) {
-                throw tree.error(
+                throw tree.createError(
                         "a random start time must be written like at: { uniform: [10s, 11s] }, and cannot be combined with \"every\" or \"heal\"; to end the fault, give a duration like for: 5s");
             }
             return new Fault.Drawn(
@@ -335,26 +339,27 @@ final class FaultFormat {
         }
         if (!tree.has("when")) {
             if (tree.has("after") || tree.has("times")) {
-                throw tree.error("\"after\" and \"times\" need a condition, like when: elected(4)");
+                throw tree.createError("\"after\" and \"times\" need a condition, like when: elected(4)");
             }
             if (!tree.has("at") && !tree.has("match") && !tree.has("every")) {
-                throw tree.error("this fault needs a start time like at: 5s, or a condition like when: elected(4)");
+                throw tree.createError(
+                        "this fault needs a start time like at: 5s, or a condition like when: elected(4)");
             }
             return block.read(tree);
         }
         if (tree.has("at")) {
-            throw tree.error(
+            throw tree.createError(
                     "a fault cannot have both \"at\" and \"when\"; to apply it two seconds after the condition comes true, replace \"at\" with after: 2s");
         }
         if (tree.has("every")) {
-            throw tree.error("\"every\" cannot be combined with \"when\"; give a start time like at: 5s");
+            throw tree.createError("\"every\" cannot be combined with \"when\"; give a start time like at: 5s");
         }
         if (partition && tree.has("heal")) {
-            throw tree.error("a partition with \"when\" cannot have \"heal\"; give a duration like for: 5s");
+            throw tree.createError("a partition with \"when\" cannot have \"heal\"; give a duration like for: 5s");
         }
-        Fault.When when = WHEN.read(tree.filterKeys(WHEN.names()::contains));
-        YamlTree then = tree.filterKeys(key -> !WHEN.names().contains(key));
-        Fault fault = block.read(tree.has("after") ? then.with(List.of("at"), tree.get("after")) : then);
+        Fault.When when = WHEN.read(tree.filterKeys(WHEN.keyNames()::contains));
+        YamlTree then = tree.filterKeys(key -> !WHEN.keyNames().contains(key));
+        Fault fault = block.read(tree.has("after") ? then.withValueAt(List.of("at"), tree.get("after")) : then);
         return new Fault.When(when.what(), when.nth(), fault);
     }
 
@@ -437,7 +442,7 @@ final class FaultFormat {
 
     private static String formatAction(Fault.Match match) {
         String action = match.action().name().toLowerCase(Locale.ROOT);
-        return match.byNanos() == 0 ? action : action + " " + Units.duration(match.byNanos());
+        return match.byNanos() == 0 ? action : action + " " + Units.formatDuration(match.byNanos());
     }
 
     private static Fault.Every createEvery(BlockFormat.Values v) {
@@ -463,7 +468,7 @@ final class FaultFormat {
     }
 
     private static long parseDrift(String text) {
-        long ppb = text.startsWith("-") ? -Units.ppb(text.substring(1)) : Units.ppb(text);
+        long ppb = text.startsWith("-") ? -Units.parsePpb(text.substring(1)) : Units.parsePpb(text);
         if (Math.abs(ppb) > 500_000_000) {
             throw new IllegalArgumentException("the clock drift must be between -50% and 50%, not " + text);
         }

@@ -95,7 +95,7 @@ public final class FaultSchedules {
             if (swarm == null) {
                 addFault(nodes, limits, at, lasting, draw, faults);
             } else {
-                swarm.add(at, lasting);
+                swarm.addRandomFault(at, lasting);
             }
         }
         addFinalRecovery(limits.busyNanos(), faults);

@@ -58,11 +58,11 @@ record KeyFormat<B, T>(
     T read(YamlTree block, String what) {
         YamlTree value = block.get(name);
         if (value == null && presence == Presence.REQUIRED) {
-            throw block.error("this " + what + " needs \"" + name + "\", like " + name + ": " + form.example());
+            throw block.createError("this " + what + " needs \"" + name + "\", like " + name + ": " + form.example());
         }
         return value == null
                 ? defaultValue
-                : value.withPosition(() -> form.read().apply(value));
+                : value.runWithErrorPosition(() -> form.read().apply(value));
     }
 
     /** Writes the key with its value; returns an empty string if the key is omitted. */

@@ -9,14 +9,14 @@ import java.util.List;
 /** Defines how the {@code network} section of a scenario file is read and written: latencies, links and regions. */
 final class NetworkFormat {
     private static final String REGION = "[A-Za-z][A-Za-z0-9_]*(?:-[A-Za-z0-9_]+)*";
-    private static final ValueFormat<String> REGION_NAME = ValueFormat.text(
+    private static final ValueFormat<String> REGION_NAME = ValueFormat.textMatching(
             "eu", REGION, "\"{}\" is not a valid region name; use letters, digits and single hyphens, like eu-west-1");
-    private static final ValueFormat<List<Regions.Region>> REGIONS = ValueFormat.entries(
+    private static final ValueFormat<List<Regions.Region>> REGIONS = ValueFormat.mapOf(
             REGION_NAME, ValueFormats.ID.oneOrMore(), Regions.Region::new, Regions.Region::name, Regions.Region::nodes);
 
     /** Two regions, and the latency between them. */
-    private static final ValueFormat<List<Regions.Route>> BETWEEN = ValueFormat.entries(
-            ValueFormat.text(
+    private static final ValueFormat<List<Regions.Route>> BETWEEN = ValueFormat.mapOf(
+            ValueFormat.textMatching(
                     "eu--us",
                     REGION + " *(?:--|->) *" + REGION,
                     "\"{}\" is not a pair of regions; write eu--us or, for one direction, eu->us"),
@@ -36,17 +36,18 @@ final class NetworkFormat {
                     List.of(
                             KeyFormat.optional(
                                     "random",
-                                    ValueFormat.number("random", 1, 10_000),
+                                    ValueFormat.integerInRange("random", 1, 10_000),
                                     null,
                                     it -> it instanceof Topology.Random random ? random.degree() : null),
                             KeyFormat.optional(
                                     "links",
-                                    LINK.list().orFile(ValueFormats.TEXT, (files, name) -> files.links(name)),
+                                    LINK.toListFormat()
+                                            .orDataFile(ValueFormats.TEXT, (files, name) -> files.links(name)),
                                     null,
                                     it -> it instanceof Topology.Links some ? some.links() : null)))
-            .inBraces()
-            .or("torus", new Topology.Torus())
-            .or("complete", new Topology.Complete())
+            .toSingleLineFormat()
+            .orKeyword("torus", new Topology.Torus())
+            .orKeyword("complete", new Topology.Complete())
             .withErrorMessage(
                     "topology must be complete, torus, { random: 4 } with the average number of neighbours, or"
                             + " { links: [1--2, 2--3] }; not \"{}\"");

@@ -41,12 +41,12 @@ public record NodeLabels(int shift) {
     }
 
     /** Returns the label of a node. */
-    public int label(NodeId node) {
+    public int labelOf(NodeId node) {
         return node.number() - shift;
     }
 
     /** Returns the node with the given label. */
-    public NodeId node(int label) {
+    public NodeId nodeWithLabel(int label) {
         return NodeId.of(label + shift);
     }
 
@@ -54,14 +54,14 @@ public record NodeLabels(int shift) {
      * Returns the name of a property that the user wrote, such as {@code not leads(0)}, with ids in place of
      * labels.
      */
-    public String property(String written) {
+    public String propertyWithIds(String written) {
         return shift == 0 ? written : shiftPropositions(written, shift);
     }
 
     // ------------------------------------------------------------------ output
 
     /** Replaces ids by labels in a line of simulator output: in {@code n3}, {@code node 3}, propositions and faults. */
-    public String text(String line) {
+    public String relabelText(String line) {
         return shift == 0 ? line : replace(NODES_IN_OUTPUT, line, this::relabelMention);
     }
 
@@ -74,14 +74,14 @@ public record NodeLabels(int shift) {
             int open = text.indexOf('(') + 1;
             return Proposition.names().contains(text.substring(0, open - 1))
                     ? shiftPropositions(text, -shift)
-                    : text.substring(0, open) + text(text.substring(open));
+                    : text.substring(0, open) + relabelText(text.substring(open));
         }
         int digits = Math.max(1, text.lastIndexOf(' ') + 1);
         return text.substring(0, digits) + shiftNumbers(text.substring(digits), -shift);
     }
 
     /** Replaces ids by labels in a text whose numbers are all node ids, such as a list or a link. */
-    public String numbersIn(String text) {
+    public String relabelNumbers(String text) {
         return shiftNumbers(text, -shift);
     }
 
@@ -89,13 +89,13 @@ public record NodeLabels(int shift) {
      * Replaces ids by labels in one value of a kernel's state, if its path, such as {@code pending[0].ids}, names a
      * field that holds nodes.
      */
-    public String state(String path, String value) {
+    public String relabelStateValue(String path, String value) {
         String field = path.substring(path.lastIndexOf('.') + 1);
         return value != null && !value.equals("0") && NODE_FIELDS.contains(field) ? shiftNumbers(value, -shift) : value;
     }
 
     /** Replaces ids by labels in a report. The scenario's name is left alone, because the user wrote it. */
-    public Map<String, Object> report(Map<?, ?> report) {
+    public Map<String, Object> relabelReport(Map<?, ?> report) {
         Map<String, Object> shown = new LinkedHashMap<>();
         report.forEach((key, value) -> shown.put(key.toString(), relabelReportValue(key.toString(), value)));
         return shown;
@@ -105,7 +105,7 @@ public record NodeLabels(int shift) {
         if (shift == 0 || key.equals("name")) {
             return value;
         } else if (value instanceof Map<?, ?> map) {
-            return report(map);
+            return relabelReport(map);
         } else if (value instanceof List<?> list) {
             List<Object> shown = new ArrayList<>();
             list.forEach(each -> shown.add(relabelReportValue(key, each)));
@@ -113,7 +113,7 @@ public record NodeLabels(int shift) {
         } else if (value instanceof Integer id && NODE_FIELDS.contains(key)) {
             return id - shift;
         }
-        return value instanceof String line ? text(line) : value;
+        return value instanceof String line ? relabelText(line) : value;
     }
 
     /** Replaces ids by labels in an error message about a scenario. */
@@ -144,7 +144,7 @@ public record NodeLabels(int shift) {
         String key = path.get(1);
         return switch (path.get(0)) {
             case "cluster" -> CLUSTER_KEYS.contains(key) ? shiftNumbers(text, by) : text;
-            case "faults" -> FaultFormat.namesNodes(key) ? shiftNumbers(text, by) : shiftPropositions(text, by);
+            case "faults" -> FaultFormat.holdsNodeIds(key) ? shiftNumbers(text, by) : shiftPropositions(text, by);
             case "expect" ->
                 path.get(path.size() - 2).equals("leader-at") ? shiftNumbers(text, by) : shiftPropositions(text, by);
             case "network" ->

@@ -17,12 +17,12 @@ public final class PlainText {
     }
 
     /** Returns the text with its line breaks, but without characters that control a terminal. */
-    public static String lines(String text) {
+    public static String sanitizeKeepingLines(String text) {
         return TerminalText.removeUnsafeKeepingLines(text);
     }
 
     /** Returns the text as a file name, of ASCII letters and digits with hyphens: {@code eleicao} for "Eleição". */
-    public static String fileName(String text) {
+    public static String toFileName(String text) {
         String plain = Normalizer.normalize(text, Normalizer.Form.NFD)
                 .replaceAll("\\p{M}+", "")
                 .toLowerCase(Locale.ROOT)

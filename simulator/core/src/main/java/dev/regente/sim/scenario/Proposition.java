@@ -102,8 +102,9 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         String name = matcher.group(2);
         Signature signature = SIGNATURES.get(name);
         if (signature == null) {
-            throw new IllegalArgumentException("unknown property \"" + name + "\"" + SimilarWord.hint(name, names())
-                    + " (known: " + String.join(", ", names()) + ")");
+            throw new IllegalArgumentException(
+                    "unknown property \"" + name + "\"" + SpellingSuggestions.formatSuggestion(name, names())
+                            + " (known: " + String.join(", ", names()) + ")");
         }
         List<String> arguments = matcher.group(3) == null
                 ? List.of()

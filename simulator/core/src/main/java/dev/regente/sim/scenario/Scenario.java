@@ -337,7 +337,7 @@ public record Scenario(
 
         /** Returns a copy with some keys changed. The arguments alternate between a key's name and its new value. */
         private Cluster copy(Object... keysAndValues) {
-            return ScenarioFormat.CLUSTER.with(this, keysAndValues);
+            return ScenarioFormat.CLUSTER.copyWith(this, keysAndValues);
         }
     }
 
@@ -398,8 +398,8 @@ public record Scenario(
         }
         if (warmUpNanos < 0 || warmUpNanos >= untilNanos) {
             throw new ScenarioException(
-                    "the warm-up of " + Units.duration(warmUpNanos) + " must end before the run, which ends at "
-                            + Units.duration(untilNanos),
+                    "the warm-up of " + Units.formatDuration(warmUpNanos) + " must end before the run, which ends at "
+                            + Units.formatDuration(untilNanos),
                     List.of("warm-up"));
         }
         if (faults.size() > MAX_FAULTS) {
@@ -568,7 +568,7 @@ public record Scenario(
 
     /** Returns a copy with some keys changed. The arguments alternate between a key's name and its new value. */
     private Scenario copy(Object... keysAndValues) {
-        return ScenarioFormat.SCENARIO.with(this, keysAndValues);
+        return ScenarioFormat.SCENARIO.copyWith(this, keysAndValues);
     }
 
     /**

@@ -27,38 +27,38 @@ public final class ScenarioFormat {
             KeyFormat.required("afterStable", ValueFormats.DURATION, Preemption::holdDownNanos);
     private static final ValueFormat<Preemption> PREEMPTION = new BlockFormat<>(
                     "preemption", v -> new Preemption("after-stable", v.next()), List.of(STABLE))
-            .inBraces()
-            .or("sticky", new Preemption("sticky", 0))
-            .or("manual", new Preemption("manual", 0))
+            .toSingleLineFormat()
+            .orKeyword("sticky", new Preemption("sticky", 0))
+            .orKeyword("manual", new Preemption("manual", 0))
             .withErrorMessage("preemption must be sticky, manual or { afterStable: 3s }; not \"{}\"");
 
     private static final KeyFormat<Detector, Long> EVENTUALLY =
             KeyFormat.required("eventually-perfect", ValueFormats.DURATION, Detector::accurateFromNanos);
     private static final ValueFormat<Detector> DETECTOR = new BlockFormat<>(
                     "detector", v -> Detector.eventuallyPerfect(v.next()), List.of(EVENTUALLY))
-            .inBraces()
-            .or("timeout", Detector.TIMEOUT)
-            .or("perfect", Detector.PERFECT)
+            .toSingleLineFormat()
+            .orKeyword("timeout", Detector.TIMEOUT)
+            .orKeyword("perfect", Detector.PERFECT)
             .withErrorMessage(
                     "detector must be timeout, perfect or { eventually-perfect: 10s } (never wrong after 10s); not \"{}\"");
 
     private static final ValueFormat<Starters> STARTERS = ValueFormats.IDS
-            .as(Starters::of, Starters::ids)
-            .or("all", Starters.ALL)
+            .convertedWith(Starters::of, Starters::ids)
+            .orKeyword("all", Starters.ALL)
             .withErrorMessage("starters must be a list of ids, like [2], or all; not \"{}\"");
 
-    private static final ValueFormat<String> LEVEL = ValueFormat.text(
+    private static final ValueFormat<String> LEVEL = ValueFormat.textMatching(
             "leased", "classic|tokens|leased", "safety must be one of classic, tokens, leased; not \"{}\"");
-    private static final ValueFormat<String> SETTING = ValueFormat.text(
+    private static final ValueFormat<String> SETTING = ValueFormat.textMatching(
             "range",
             "[A-Za-z][A-Za-z0-9-]{0,63}",
             "\"{}\" is not a valid setting name; use up to 64 letters, digits and hyphens, starting with a letter");
     private static final ValueFormat<List<Map.Entry<String, String>>> SETTINGS =
-            ValueFormat.entries(SETTING, SettingValueFormat.FORM, Map::entry, Map.Entry::getKey, Map.Entry::getValue);
-    private static final ValueFormat<Integer> RATE = ValueFormat.text(
+            ValueFormat.mapOf(SETTING, SettingValueFormat.FORM, Map::entry, Map.Entry::getKey, Map.Entry::getValue);
+    private static final ValueFormat<Integer> RATE = ValueFormat.textMatching(
                     "20/s", "[0-9]{1,6}/s", "\"{}\" is not a valid rate; write it like 20/s")
-            .as(text -> Integer.valueOf(text.replace("/s", "")), rate -> rate + "/s");
-    private static final ValueFormat<String> SEEDS = ValueFormat.text(
+            .convertedWith(text -> Integer.valueOf(text.replace("/s", "")), rate -> rate + "/s");
+    private static final ValueFormat<String> SEEDS = ValueFormat.textMatching(
             "0..999", "[0-9]{1,18}\\.\\.[0-9]{1,18}", "\"{}\" is not a valid range of seeds; write it like 0..999");
 
     private static final Cluster DEFAULT_CLUSTER = Cluster.DEFAULT;
@@ -70,7 +70,7 @@ public final class ScenarioFormat {
                     KeyFormat.of("safety", LEVEL, DEFAULT_CLUSTER, Cluster::safety),
                     KeyFormat.optional(
                             "nodes",
-                            ValueFormat.number("nodes", 1, Scenario.MAX_NODES),
+                            ValueFormat.integerInRange("nodes", 1, Scenario.MAX_NODES),
                             null,
                             ScenarioFormat::countIfNumberedFromOne),
                     KeyFormat.optional(
@@ -81,7 +81,10 @@ public final class ScenarioFormat {
                     KeyFormat.optional("shuffle", ValueFormats.YES_OR_NO, false, Cluster::shuffled),
                     KeyFormat.of("down", ValueFormats.IDS, DEFAULT_CLUSTER, Cluster::down),
                     KeyFormat.of(
-                            "heartbeat", ValueFormats.DURATION.or("off", 0L), DEFAULT_CLUSTER, Cluster::heartbeatNanos),
+                            "heartbeat",
+                            ValueFormats.DURATION.orKeyword("off", 0L),
+                            DEFAULT_CLUSTER,
+                            Cluster::heartbeatNanos),
                     KeyFormat.of("timeout", ValueFormats.DURATION, DEFAULT_CLUSTER, Cluster::timeoutNanos),
                     KeyFormat.of("lease", ValueFormats.DURATION, DEFAULT_CLUSTER, Cluster::leaseNanos),
                     KeyFormat.of(
@@ -91,7 +94,7 @@ public final class ScenarioFormat {
                             it -> new Preemption(it.preemption(), it.holdDownNanos())),
                     KeyFormat.optional("starters", STARTERS, Starters.AS_IT_COMES, Cluster::starters),
                     KeyFormat.optional("initial-leader", ValueFormats.ID, null, Cluster::initialLeader),
-                    KeyFormat.optional("without", ValueFormats.TEXT.list(), List.of(), Cluster::without),
+                    KeyFormat.optional("without", ValueFormats.TEXT.toListFormat(), List.of(), Cluster::without),
                     KeyFormat.optional("detector", DETECTOR, Detector.TIMEOUT, Cluster::detector),
                     KeyFormat.optional(
                             "settings",
@@ -123,7 +126,7 @@ public final class ScenarioFormat {
             "workload",
             Workload::new,
             KeyFormat.alwaysWritten("app", ValueFormats.TEXT, "none", Workload::app),
-            KeyFormat.alwaysWritten("clients", ValueFormat.number("clients", 0, 10_000), 1, Workload::clients),
+            KeyFormat.alwaysWritten("clients", ValueFormat.integerInRange("clients", 0, 10_000), 1, Workload::clients),
             KeyFormat.alwaysWritten("rate", RATE, 10, Workload::perSecond),
             KeyFormat.alwaysWritten("fencing", ValueFormats.YES_OR_NO, true, Workload::fencing));
 
@@ -150,12 +153,13 @@ public final class ScenarioFormat {
                             Scenario::seed),
                     KeyFormat.of("until", ValueFormats.DURATION, DEFAULT_SCENARIO, Scenario::untilNanos),
                     KeyFormat.optional("warm-up", ValueFormats.TIME, 0L, Scenario::warmUpNanos),
-                    KeyFormat.of("cluster", CLUSTER.inLines(), DEFAULT_SCENARIO, Scenario::cluster),
-                    KeyFormat.of("network", NETWORK.inBraces(), DEFAULT_SCENARIO, Scenario::network),
-                    KeyFormat.of("clocks", CLOCKS.inBraces(), DEFAULT_SCENARIO, Scenario::clocks),
-                    KeyFormat.of("storage", STORAGE.inBraces(), DEFAULT_SCENARIO, Scenario::storage),
-                    KeyFormat.of("faults", FaultFormat.FAULT.lines(), DEFAULT_SCENARIO, Scenario::faults),
-                    KeyFormat.of("workload", WORKLOAD.inBraces(), DEFAULT_SCENARIO, Scenario::workload),
+                    KeyFormat.of("cluster", CLUSTER.toMultiLineFormat(), DEFAULT_SCENARIO, Scenario::cluster),
+                    KeyFormat.of("network", NETWORK.toSingleLineFormat(), DEFAULT_SCENARIO, Scenario::network),
+                    KeyFormat.of("clocks", CLOCKS.toSingleLineFormat(), DEFAULT_SCENARIO, Scenario::clocks),
+                    KeyFormat.of("storage", STORAGE.toSingleLineFormat(), DEFAULT_SCENARIO, Scenario::storage),
+                    KeyFormat.of(
+                            "faults", FaultFormat.FAULT.toMultiLineListFormat(), DEFAULT_SCENARIO, Scenario::faults),
+                    KeyFormat.of("workload", WORKLOAD.toSingleLineFormat(), DEFAULT_SCENARIO, Scenario::workload),
                     KeyFormat.optional("expect", ExpectFormat.EXPECT, Expect.NOTHING, Scenario::expect),
                     KeyFormat.optional("sweep", SWEEP, Sweep.NONE, Scenario::sweep)));
 
@@ -180,29 +184,29 @@ public final class ScenarioFormat {
     public static Scenario read(YamlTree root) {
         YamlTree cluster = root.get("cluster");
         if (cluster != null && cluster.has("nodes") && cluster.has("ids")) {
-            throw cluster.get("ids").error("give either cluster.nodes or cluster.ids, not both");
+            throw cluster.get("ids").createError("give either cluster.nodes or cluster.ids, not both");
         }
-        Scenario scenario = readLabelled(root);
+        Scenario scenario = readWithNodeLabels(root);
         if (!scenario.sweep().axes().isEmpty()) {
             // Keys that name nodes are left out here, because a sweep may change the cluster size. They are checked
             // when each combination of values is run.
             YamlTree base = root.filterKeys(
                             key -> !Set.of("sweep", "faults", "expect").contains(key))
-                    .without(List.of("cluster", "down"))
-                    .without(List.of("cluster", "starters"))
-                    .without(List.of("cluster", "initial-leader"));
+                    .withoutValueAt(List.of("cluster", "down"))
+                    .withoutValueAt(List.of("cluster", "starters"))
+                    .withoutValueAt(List.of("cluster", "initial-leader"));
             YamlTree axes = root.get("sweep").filterKeys(key -> !key.equals("seeds"));
             YamlTree whole = root.filterKeys(key -> !key.equals("sweep"));
             for (String key : axes.keys()) {
                 YamlTree changed = key.startsWith("faults.") || key.startsWith("expect.") ? whole : base;
-                readAxisValues(axes.get(key)).forEach(value -> validateSweepPoint(with(changed, key, value)));
+                readAxisValues(axes.get(key)).forEach(value -> validateSweepPoint(replaceValue(changed, key, value)));
             }
         }
         return scenario;
     }
 
     /** Reads a scenario whose nodes may be counted from 0. */
-    private static Scenario readLabelled(YamlTree root) {
+    private static Scenario readWithNodeLabels(YamlTree root) {
         if (!countsFromZero(root.get("cluster"))) {
             return SCENARIO.read(root);
         }
@@ -211,9 +215,10 @@ public final class ScenarioFormat {
             links = links != null && links.isMap() ? links.get(key) : null;
         }
         if (links != null && !links.isList()) {
-            throw links.error("with ids from 0, list the links here instead of naming a file");
+            throw links.createError("with ids from 0, list the links here instead of naming a file");
         }
-        YamlTree marked = root.with(List.of("cluster", "from-zero"), YamlTree.setting("from-zero", "true", null));
+        YamlTree marked = root.withValueAt(
+                List.of("cluster", "from-zero"), YamlTree.parseCommandLineValue("from-zero", "true", null));
         try {
             return SCENARIO.read(NodeLabels.FROM_ZERO.toIds(marked));
         } catch (UnreadFileException e) {
@@ -229,12 +234,12 @@ public final class ScenarioFormat {
         }
         YamlTree ids = cluster.get("ids");
         return (cluster.has("from-zero") && ValueFormats.YES_OR_NO.read().apply(cluster.get("from-zero")))
-                || (ids != null && ids.isList() && ids.items().stream().anyMatch(id -> id.is("0")));
+                || (ids != null && ids.isList() && ids.items().stream().anyMatch(id -> id.hasText("0")));
     }
 
     private static void validateSweepPoint(YamlTree point) {
         try {
-            readLabelled(point);
+            readWithNodeLabels(point);
         } catch (UnreadFileException e) {
             // Ignored: a recorded run embeds only the data files of its own combination of sweep values, and needs no
             // other files.
@@ -245,16 +250,16 @@ public final class ScenarioFormat {
      * Replaces a value in the text of a scenario. The key may be abbreviated, such as {@code nodes} for
      * {@code cluster.nodes}.
      */
-    public static YamlTree with(YamlTree root, String key, YamlTree value) {
-        List<String> path = value.withPosition(() -> resolvePath(key));
+    public static YamlTree replaceValue(YamlTree root, String key, YamlTree value) {
+        List<String> path = value.runWithErrorPosition(() -> resolvePath(key));
         List<String> other = path.equals(List.of("cluster", "nodes"))
                 ? List.of("cluster", "ids")
                 : path.equals(List.of("cluster", "ids")) ? List.of("cluster", "nodes") : path;
-        return root.without(other).with(path, value);
+        return root.withoutValueAt(other).withValueAt(path, value);
     }
 
     /** Returns the value of a key as canonical YAML on one line. Data files are replaced by their content. */
-    public static String value(Scenario scenario, String key) {
+    public static String formatValue(Scenario scenario, String key) {
         YamlTree value = YamlTree.parse("the scenario", write(scenario));
         for (String part : resolvePath(key)) {
             value = value.isList() ? value.items().get(Integer.parseInt(part)) : value.get(part);
@@ -266,34 +271,35 @@ public final class ScenarioFormat {
      * Returns the keys in {@code keys}, such as {@code cluster.down}, that the scenario sets to a value other than the
      * default.
      */
-    public static List<String> given(Scenario scenario, List<String> keys) {
+    public static List<String> findNonDefaultKeys(Scenario scenario, List<String> keys) {
         return keys.stream()
                 .filter(key -> key.startsWith("cluster.")
-                        ? differs(CLUSTER, key.substring("cluster.".length()), scenario.cluster(), DEFAULT_CLUSTER)
-                        : differs(SCENARIO, key, scenario, DEFAULT_SCENARIO))
+                        ? keyValueDiffers(
+                                CLUSTER, key.substring("cluster.".length()), scenario.cluster(), DEFAULT_CLUSTER)
+                        : keyValueDiffers(SCENARIO, key, scenario, DEFAULT_SCENARIO))
                 .toList();
     }
 
-    private static <T> boolean differs(BlockFormat<T> block, String name, T one, T other) {
-        KeyFormat<? super T, ?> key = block.keys().get(block.names().indexOf(name));
+    private static <T> boolean keyValueDiffers(BlockFormat<T> block, String name, T one, T other) {
+        KeyFormat<? super T, ?> key = block.keys().get(block.keyNames().indexOf(name));
         return !Objects.equals(key.get().apply(one), key.get().apply(other));
     }
 
     /** Returns the full path of a key, which may be given by its last part alone. */
     static List<String> resolvePath(String key) {
         List<String> path = List.of(key.split("\\.", -1));
-        if (SCENARIO.names().contains(path.get(0))) {
+        if (SCENARIO.keyNames().contains(path.get(0))) {
             return path;
         }
-        List<String> all = new ArrayList<>(SCENARIO.names());
+        List<String> all = new ArrayList<>(SCENARIO.keyNames());
         for (BlockFormat<?> block : List.of(CLOCKS, CLUSTER, NETWORK, STORAGE, WORKLOAD)) {
-            if (block.names().contains(key)) {
+            if (block.keyNames().contains(key)) {
                 return List.of(block.what(), key);
             }
-            all.addAll(block.names());
-            block.names().forEach(each -> all.add(block.what() + "." + each));
+            all.addAll(block.keyNames());
+            block.keyNames().forEach(each -> all.add(block.what() + "." + each));
         }
-        throw new ScenarioException("unknown key \"" + key + "\"" + SimilarWord.hint(key, all));
+        throw new ScenarioException("unknown key \"" + key + "\"" + SpellingSuggestions.formatSuggestion(key, all));
     }
 
     /** Returns the JSON Schema of scenario files. */
@@ -346,7 +352,7 @@ public final class ScenarioFormat {
     private static Sweep readSweep(YamlTree tree) {
         List<Sweep.Axis> axes = new ArrayList<>();
         for (String key : tree.filterKeys(each -> !each.equals("seeds")).keys()) {
-            String path = String.join(".", tree.key(key).as(ScenarioFormat::resolvePath));
+            String path = String.join(".", tree.keyAsScalar(key).parseAs(ScenarioFormat::resolvePath));
             List<String> values = readAxisValues(tree.get(key)).stream()
                     .map(YamlTree::toFlowStyle)
                     .toList();

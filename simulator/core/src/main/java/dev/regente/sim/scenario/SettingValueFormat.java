@@ -9,14 +9,14 @@ final class SettingValueFormat {
             "5ms",
             SettingValueFormat::read,
             text -> isList(text) ? text : YamlTree.quote(text),
-            ValueFormat.anyOf(
-                    ValueFormats.TEXT.schema(), ValueFormats.TEXT.list().schema()));
+            ValueFormat.anyOfSchemas(
+                    ValueFormats.TEXT.schema(), ValueFormats.TEXT.toListFormat().schema()));
 
     private SettingValueFormat() {}
 
     private static String read(YamlTree tree) {
         if (tree.isMap() || (tree.isList() && tree.items().stream().anyMatch(each -> each.isMap() || each.isList()))) {
-            throw tree.error("a setting must be a number, a duration, true or false, a text, or a list of these");
+            throw tree.createError("a setting must be a number, a duration, true or false, a text, or a list of these");
         }
         return tree.isList() ? tree.toFlowStyle() : tree.text();
     }
@@ -24,7 +24,7 @@ final class SettingValueFormat {
     private static boolean isList(String text) {
         try {
             return text.startsWith("[")
-                    && read(YamlTree.setting("", text, null)).equals(text);
+                    && read(YamlTree.parseCommandLineValue("", text, null)).equals(text);
         } catch (ScenarioException e) {
             return false; // not a list, only a string that begins with a bracket
         }

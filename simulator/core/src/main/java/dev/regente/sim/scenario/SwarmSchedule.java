@@ -69,7 +69,7 @@ final class SwarmSchedule {
     }
 
     /** Adds a fault of one of the drawn kinds. */
-    void add(long at, long lasting) {
+    void addRandomFault(long at, long lasting) {
         addFault(kinds.get(draw.choose(kinds.size())), at, lasting);
     }
 
@@ -141,7 +141,7 @@ final class SwarmSchedule {
                 faults.add(new Fault.DriftClock(at, one, draw.between(0, 2 * MAX_DRIFT_PPB) - MAX_DRIFT_PPB));
                 faults.add(new Fault.DriftClock(at + lasting, one, 0));
             }
-            case WRONG_ID -> addWrongId(at, lasting);
+            case WRONG_ID -> addRestartUnderWrongId(at, lasting);
             case DISK_RETURN -> faults.add(new Fault.Restore(at, drawTarget(), draw.between(MILLI, MILLI + at), false));
         }
     }
@@ -156,7 +156,7 @@ final class SwarmSchedule {
     }
 
     /** Restarts a process under the id of another node, and later under its own. */
-    private void addWrongId(long at, long lasting) {
+    private void addRestartUnderWrongId(long at, long lasting) {
         NodeId node = drawNode();
         List<NodeId> others = nodes.stream().filter(id -> !id.equals(node)).toList();
         if (!others.isEmpty()) {

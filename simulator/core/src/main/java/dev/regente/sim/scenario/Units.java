@@ -37,7 +37,7 @@ public final class Units {
     }
 
     /** Formats a duration in the largest unit that needs no fraction. */
-    public static String duration(long nanos) {
+    public static String formatDuration(long nanos) {
         for (int i = 0; i < NAMES.length; i++) {
             if (nanos != 0 && nanos % NANOS[i] == 0) {
                 return nanos / NANOS[i] + NAMES[i];
@@ -47,7 +47,7 @@ public final class Units {
     }
 
     /** Parses a proportion, such as {@code 1%}, to parts per billion. */
-    public static long ppb(String text) {
+    public static long parsePpb(String text) {
         if (text.equals("0")) {
             return 0;
         }
@@ -66,7 +66,7 @@ public final class Units {
     }
 
     /** Formats a proportion in the largest unit that needs no fraction. */
-    public static String share(long ppb) {
+    public static String formatProportion(long ppb) {
         if (ppb % 10_000_000 == 0) {
             return ppb / 10_000_000 + "%";
         }

@@ -38,7 +38,7 @@ record ValueFormat<T>(
     /** Returns a format for a scalar value. */
     static <T> ValueFormat<T> of(
             String example, Function<String, T> parse, Function<? super T, String> write, String schema) {
-        return new ValueFormat<>(example, tree -> tree.as(parse), write, schema);
+        return new ValueFormat<>(example, tree -> tree.parseAs(parse), write, schema);
     }
 
     /**
@@ -46,11 +46,12 @@ record ValueFormat<T>(
      * {@code problem}, in which <code>{}</code> is replaced by the input. If the pattern is a list of words, the
      * message also suggests the closest one.
      */
-    static ValueFormat<String> text(String example, String pattern, String problem) {
+    static ValueFormat<String> textMatching(String example, String pattern, String problem) {
         List<String> words = pattern.matches("[a-z|-]+") ? List.of(pattern.split("\\|")) : List.of();
         Function<String, String> parse = text -> {
             if (!text.matches(pattern)) {
-                throw new IllegalArgumentException(problem.replace("{}", text) + SimilarWord.hint(text, words));
+                throw new IllegalArgumentException(
+                        problem.replace("{}", text) + SpellingSuggestions.formatSuggestion(text, words));
             }
             return text;
         };
@@ -61,7 +62,7 @@ record ValueFormat<T>(
     }
 
     /** Returns a format for an integer within the given limits; {@code key} names it in error messages. */
-    static ValueFormat<Integer> number(String key, int least, int most) {
+    static ValueFormat<Integer> integerInRange(String key, int least, int most) {
         Function<String, Integer> parse = text -> {
             int number = Integer.parseInt(text);
             if (number < least || number > most) {
@@ -75,7 +76,7 @@ record ValueFormat<T>(
     }
 
     /** Returns a format for a map whose keys are data, such as times or node ids, and not fixed names. */
-    static <K, V, E> ValueFormat<List<E>> entries(
+    static <K, V, E> ValueFormat<List<E>> mapOf(
             ValueFormat<K> key,
             ValueFormat<V> value,
             BiFunction<K, V, E> create,
@@ -86,7 +87,8 @@ record ValueFormat<T>(
         return new ValueFormat<>(
                 "{ " + key.example + ": " + value.example + " }",
                 tree -> tree.keys().stream()
-                        .map(each -> create.apply(key.read.apply(tree.key(each)), value.read.apply(tree.get(each))))
+                        .map(each ->
+                                create.apply(key.read.apply(tree.keyAsScalar(each)), value.read.apply(tree.get(each))))
                         .toList(),
                 all -> all.stream().map(write).collect(Collectors.joining(", ", "{ ", " }")),
                 () -> "{'type': 'object', 'propertyNames': " + key.schema() + ", 'additionalProperties': "
@@ -94,7 +96,7 @@ record ValueFormat<T>(
     }
 
     /** Returns a format for a list of these values, written on one line. */
-    ValueFormat<List<T>> list() {
+    ValueFormat<List<T>> toListFormat() {
         return new ValueFormat<>(
                 "[" + example + "]",
                 tree -> tree.items().stream().map(read).toList(),
@@ -103,49 +105,50 @@ record ValueFormat<T>(
     }
 
     /** Returns a format for a list of these values, written with one item per line. */
-    ValueFormat<List<T>> lines() {
-        return list().writtenAs(all -> all.isEmpty()
-                ? "[]"
-                : all.stream().map(each -> "\n- " + write.apply(each)).collect(Collectors.joining()));
+    ValueFormat<List<T>> toMultiLineListFormat() {
+        return toListFormat()
+                .withWriter(all -> all.isEmpty()
+                        ? "[]"
+                        : all.stream().map(each -> "\n- " + write.apply(each)).collect(Collectors.joining()));
     }
 
     /** Returns a format for a list of these values that also accepts a single value without brackets. */
     ValueFormat<List<T>> oneOrMore() {
-        ValueFormat<List<T>> list = list();
+        ValueFormat<List<T>> list = toListFormat();
         return new ValueFormat<>(
                 example,
                 tree -> tree.isList() ? list.read.apply(tree) : List.of(read.apply(tree)),
                 list.write,
-                () -> anyOf(schema(), list.schema()));
+                () -> anyOfSchemas(schema(), list.schema()));
     }
 
     /**
      * Returns a format that accepts either a list in this format or a reference to a data file. {@code named} reads the
      * reference, and {@code content} loads the file.
      */
-    <F> ValueFormat<T> orFile(ValueFormat<F> named, BiFunction<DataFiles, F, T> content) {
+    <F> ValueFormat<T> orDataFile(ValueFormat<F> named, BiFunction<DataFiles, F, T> content) {
         return new ValueFormat<>(
                 example,
                 tree -> tree.isList()
                         ? read.apply(tree)
-                        : tree.read(files -> content.apply(files, named.read.apply(tree))),
+                        : tree.readDataFile(files -> content.apply(files, named.read.apply(tree))),
                 write,
-                () -> anyOf(schema(), named.schema()));
+                () -> anyOfSchemas(schema(), named.schema()));
     }
 
     /** Returns a format with the same text, converted to and from another Java type. */
-    <R> ValueFormat<R> as(Function<T, R> to, Function<? super R, ? extends T> from) {
+    <R> ValueFormat<R> convertedWith(Function<T, R> to, Function<? super R, ? extends T> from) {
         return new ValueFormat<>(example, read.andThen(to), value -> write.apply(from.apply(value)), schemaText);
     }
 
     /** Returns a format that also accepts {@code word} as a name for {@code value}. */
-    ValueFormat<T> or(String word, T value) {
+    ValueFormat<T> orKeyword(String word, T value) {
         String words = word.equals("off") ? "'off', false" : "'" + word + "'"; // in YAML 1.1, off is false
         return new ValueFormat<>(
                 example,
-                tree -> tree.is(word) ? value : read.apply(tree),
+                tree -> tree.hasText(word) ? value : read.apply(tree),
                 each -> Objects.equals(each, value) ? word : write.apply(each),
-                () -> anyOf("{'enum': [" + words + "]}", schema()));
+                () -> anyOfSchemas("{'enum': [" + words + "]}", schema()));
     }
 
     /**
@@ -157,25 +160,25 @@ record ValueFormat<T>(
             try {
                 return read.apply(tree);
             } catch (ScenarioException e) {
-                throw tree.isMap() || tree.isList() ? e : tree.error(problem.replace("{}", tree.text()));
+                throw tree.isMap() || tree.isList() ? e : tree.createError(problem.replace("{}", tree.text()));
             }
         };
         return new ValueFormat<>(example, other, write, schemaText);
     }
 
     /** Returns a format that reads values in the same way, but writes them with {@code other}. */
-    ValueFormat<T> writtenAs(Function<? super T, String> other) {
+    ValueFormat<T> withWriter(Function<? super T, String> other) {
         return new ValueFormat<>(example, read, other, schemaText);
     }
 
     /** Registers this format's schema under a name, and returns a format whose schema refers to that name. */
-    ValueFormat<T> named(String name) {
+    ValueFormat<T> registerSchemaAs(String name) {
         DEFINITIONS.put(name, schemaText);
         return new ValueFormat<>(example, read, write, "{'$ref': '#/$defs/" + name + "'}");
     }
 
     /** Returns a schema that accepts whatever any of the given schemas accepts. */
-    static String anyOf(String... schemas) {
+    static String anyOfSchemas(String... schemas) {
         List<String> different = Stream.of(schemas).distinct().toList();
         return different.size() == 1 ? schemas[0] : "{'anyOf': " + different + "}";
     }

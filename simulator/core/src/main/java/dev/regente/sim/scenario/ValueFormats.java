@@ -9,41 +9,42 @@ final class ValueFormats {
     static final ValueFormat<String> TEXT =
             ValueFormat.of("x", text -> text, YamlTree::quote, "{'type': ['string', 'number', 'boolean']}");
     private static final ValueFormat<String> TRUE_OR_FALSE =
-            ValueFormat.text("true", "true|false", "expected true or false, not \"{}\"");
+            ValueFormat.textMatching("true", "true|false", "expected true or false, not \"{}\"");
     static final ValueFormat<Boolean> YES_OR_NO = new ValueFormat<>(
             "true", TRUE_OR_FALSE.read().andThen(Boolean::valueOf), Object::toString, "{'type': 'boolean'}");
-    static final ValueFormat<Integer> COUNT = ValueFormat.number("the number", 1, Integer.MAX_VALUE);
+    static final ValueFormat<Integer> COUNT = ValueFormat.integerInRange("the number", 1, Integer.MAX_VALUE);
 
     /** A duration or moment, which may be 0. */
     static final ValueFormat<Long> TIME = ValueFormat.of(
-                    "2s", Units::nanos, Units::duration, quantitySchema("ns|us|ms|s|m|h"))
-            .named("duration");
+                    "2s", Units::nanos, Units::formatDuration, quantitySchema("ns|us|ms|s|m|h"))
+            .registerSchemaAs("duration");
     /** A duration of more than 0. */
     static final ValueFormat<Long> DURATION =
-            ValueFormat.of("2s", ValueFormats::parsePositiveNanos, Units::duration, TIME.schema());
+            ValueFormat.of("2s", ValueFormats::parsePositiveNanos, Units::formatDuration, TIME.schema());
 
-    static final ValueFormat<Long> SHARE = ValueFormat.of("1%", Units::ppb, Units::share, quantitySchema("%|ppm|ppb"))
-            .named("share");
+    static final ValueFormat<Long> SHARE = ValueFormat.of(
+                    "1%", Units::parsePpb, Units::formatProportion, quantitySchema("%|ppm|ppb"))
+            .registerSchemaAs("share");
     /** A probability in parts per million. */
     static final ValueFormat<Integer> PROBABILITY =
-            ValueFormat.of("1%", ValueFormats::parsePpm, ppm -> Units.share(ppm * 1_000L), SHARE.schema());
+            ValueFormat.of("1%", ValueFormats::parsePpm, ppm -> Units.formatProportion(ppm * 1_000L), SHARE.schema());
 
     static final ValueFormat<NodeId> ID = ValueFormat.of(
                     "5",
                     text -> NodeId.of(Integer.parseInt(text)),
                     id -> "" + id.number(),
                     "{'type': 'integer', 'minimum': 0}")
-            .named("id");
-    static final ValueFormat<List<NodeId>> IDS = ID.list().named("ids");
+            .registerSchemaAs("id");
+    static final ValueFormat<List<NodeId>> IDS = ID.toListFormat().registerSchemaAs("ids");
 
     static final ValueFormat<Proposition> PROPERTY = ValueFormat.of(
                     "agreed-leader",
                     Proposition::parse,
                     what -> YamlTree.quote(what.toString()),
                     "{'type': 'string', 'pattern': '^(not +)?[a-z][a-z-]*( *\\\\([^()]*\\\\))?$'}")
-            .named("property");
+            .registerSchemaAs("property");
     static final ValueFormat<List<Proposition>> PROPERTIES =
-            PROPERTY.oneOrMore().named("property-list");
+            PROPERTY.oneOrMore().registerSchemaAs("property-list");
 
     private static final int DISTRIBUTIONS = 6;
     private static final BlockFormat<Latency.Lognormal> LOGNORMAL = BlockFormat.of(
@@ -75,11 +76,11 @@ final class ValueFormats {
             KeyFormat.optional("column", TEXT, null, MeasuredFile::column),
             KeyFormat.optional(
                     "unit",
-                    ValueFormat.text("ms", "ns|us|ms|s", "unit must be one of ns, us, ms, s; not \"{}\""),
+                    ValueFormat.textMatching("ms", "ns|us|ms|s", "unit must be one of ns, us, ms, s; not \"{}\""),
                     null,
                     MeasuredFile::unit)));
-    private static final ValueFormat<List<Long>> MEASURED =
-            TIME.list().orFile(MEASURED_FILE, (files, file) -> files.times(file.name(), file.column(), file.unit()));
+    private static final ValueFormat<List<Long>> MEASURED = TIME.toListFormat()
+            .orDataFile(MEASURED_FILE, (files, file) -> files.times(file.name(), file.column(), file.unit()));
     /**
      * A latency distribution: one key for each kind, followed by {@code plus}, a constant that is added to each sample.
      */
@@ -89,26 +90,28 @@ final class ValueFormats {
                     List.of(
                             distributionKey(
                                     "uniform",
-                                    TIME.list()
-                                            .as(ValueFormats::createUniform, it -> List.of(it.loNanos(), it.hiNanos())),
+                                    TIME.toListFormat()
+                                            .convertedWith(
+                                                    ValueFormats::createUniform,
+                                                    it -> List.of(it.loNanos(), it.hiNanos())),
                                     Latency.Uniform.class),
                             distributionKey(
                                     "exponential",
-                                    DURATION.as(Latency.Exponential::new, Latency.Exponential::meanNanos),
+                                    DURATION.convertedWith(Latency.Exponential::new, Latency.Exponential::meanNanos),
                                     Latency.Exponential.class),
-                            distributionKey("lognormal", LOGNORMAL.inBraces(), Latency.Lognormal.class),
-                            distributionKey("normal", NORMAL.inBraces(), Latency.Normal.class),
-                            distributionKey("pareto", PARETO.inBraces(), Latency.Pareto.class),
+                            distributionKey("lognormal", LOGNORMAL.toSingleLineFormat(), Latency.Lognormal.class),
+                            distributionKey("normal", NORMAL.toSingleLineFormat(), Latency.Normal.class),
+                            distributionKey("pareto", PARETO.toSingleLineFormat(), Latency.Pareto.class),
                             distributionKey(
                                     "measured",
-                                    MEASURED.as(Latency.Measured::new, Latency.Measured::nanos),
+                                    MEASURED.convertedWith(Latency.Measured::new, Latency.Measured::nanos),
                                     Latency.Measured.class),
                             KeyFormat.optional(
                                     "plus",
                                     TIME,
                                     0L,
                                     it -> it instanceof Latency.Shifted shifted ? shifted.byNanos() : 0L)))
-            .inBraces();
+            .toSingleLineFormat();
     /** A duration, or a distribution of durations. */
     static final ValueFormat<Latency> LATENCY = new ValueFormat<>(
                     "{ uniform: [1ms, 5ms] }",
@@ -116,21 +119,21 @@ final class ValueFormats {
                             ? DISTRIBUTION.read().apply(tree)
                             : Latency.fixed(TIME.read().apply(tree)),
                     it -> it instanceof Latency.Uniform even && even.loNanos() == even.hiNanos()
-                            ? Units.duration(even.loNanos())
+                            ? Units.formatDuration(even.loNanos())
                             : DISTRIBUTION.write().apply(it),
-                    () -> ValueFormat.anyOf(TIME.schema(), DISTRIBUTION.schema()))
-            .named("latency");
+                    () -> ValueFormat.anyOfSchemas(TIME.schema(), DISTRIBUTION.schema()))
+            .registerSchemaAs("latency");
 
     private ValueFormats() {}
 
     /** Returns a format that accepts either a map with the file name and options, or just the file name. */
     private static ValueFormat<MeasuredFile> acceptMapOrFileName(BlockFormat<MeasuredFile> block) {
-        ValueFormat<MeasuredFile> braces = block.inBraces();
+        ValueFormat<MeasuredFile> braces = block.toSingleLineFormat();
         return new ValueFormat<>(
                 "rtt.csv",
                 tree -> tree.isMap() ? braces.read().apply(tree) : new MeasuredFile(tree.text(), null, null),
                 braces.write(),
-                () -> ValueFormat.anyOf("{'type': 'string'}", braces.schema()));
+                () -> ValueFormat.anyOfSchemas("{'type': 'string'}", braces.schema()));
     }
 
     private static String quantitySchema(String units) {
@@ -185,7 +188,7 @@ final class ValueFormats {
     }
 
     private static int parsePpm(String text) {
-        long ppb = Units.ppb(text);
+        long ppb = Units.parsePpb(text);
         if (ppb % 1_000 != 0 || ppb > 1_000_000_000) {
             throw new IllegalArgumentException("\"" + text
                     + "\" is not a valid probability; it must be between 0% and 100%, in steps of 1ppm (0.0001%)");

@@ -107,7 +107,7 @@ public final class YamlTree {
     }
 
     /** Parses a value given on the command line; {@code files} is null if the value may not refer to data files. */
-    public static YamlTree setting(String source, String value, DataFiles files) {
+    public static YamlTree parseCommandLineValue(String source, String value, DataFiles files) {
         YamlEvents events = new YamlEvents(value);
         try {
             if (events.next() == null) {
@@ -202,7 +202,7 @@ public final class YamlTree {
     }
 
     /** Returns a copy with another value at the given path; missing maps on the path are created. */
-    YamlTree with(List<String> path, YamlTree value) {
+    YamlTree withValueAt(List<String> path, YamlTree value) {
         if (path.isEmpty()) {
             return value;
         }
@@ -211,17 +211,17 @@ public final class YamlTree {
         if (items != null) {
             int index = first.matches("[0-9]{1,6}") ? Integer.parseInt(first) : -1;
             if (index < 0 || index >= items.size()) {
-                throw value.error("\"" + first + "\" is not a valid index for a list of length " + items.size()
+                throw value.createError("\"" + first + "\" is not a valid index for a list of length " + items.size()
                         + "; indexes start at 0");
             }
             List<YamlTree> others = new ArrayList<>(items);
-            others.set(index, items.get(index).with(rest, value));
+            others.set(index, items.get(index).withValueAt(rest, value));
             return new YamlTree(place, null, others, null);
         }
         Map<String, Field> others = fields == null ? new LinkedHashMap<>() : new LinkedHashMap<>(fields);
         Field old = others.get(first);
         YamlTree below = old == null ? new YamlTree(value.place, null, null, Map.of()) : old.value();
-        others.put(first, new Field(value.place, below.with(rest, value)));
+        others.put(first, new Field(value.place, below.withValueAt(rest, value)));
         return new YamlTree(place, null, null, others);
     }
 
@@ -260,7 +260,7 @@ public final class YamlTree {
     }
 
     /** Returns a copy without the value at the given path. */
-    YamlTree without(List<String> path) {
+    YamlTree withoutValueAt(List<String> path) {
         Field field = fields == null ? null : fields.get(path.get(0));
         if (field == null) {
             return this;
@@ -269,23 +269,23 @@ public final class YamlTree {
         if (path.size() == 1) {
             others.remove(path.get(0));
         } else {
-            others.put(path.get(0), new Field(field.key(), field.value().without(path.subList(1, path.size()))));
+            others.put(path.get(0), new Field(field.key(), field.value().withoutValueAt(path.subList(1, path.size()))));
         }
         return new YamlTree(place, null, null, others);
     }
 
-    ScenarioException error(String what) {
+    ScenarioException createError(String what) {
         return place.error(what);
     }
 
     /** Reads a file that this value names. */
-    <T> T read(Function<DataFiles, T> read) {
+    <T> T readDataFile(Function<DataFiles, T> read) {
         if (place.files() == null) {
             throw new UnreadFileException(
-                    error(
+                    createError(
                             "the scenario refers to a file, but files cannot be read here; `sim run --record FILE` writes a copy of the scenario that includes the file's content"));
         }
-        return withPosition(() -> read.apply(place.files()));
+        return runWithErrorPosition(() -> read.apply(place.files()));
     }
 
     boolean isMap() {
@@ -299,7 +299,7 @@ public final class YamlTree {
     /** Returns the text of this scalar. */
     public String text() {
         if (text == null) {
-            throw error("a single value is expected here, not a list or map");
+            throw createError("a single value is expected here, not a list or map");
         }
         return text;
     }
@@ -307,7 +307,7 @@ public final class YamlTree {
     /** Returns the items of this list. */
     public List<YamlTree> items() {
         if (items == null) {
-            throw error("a list is expected here, like [1, 2]");
+            throw createError("a list is expected here, like [1, 2]");
         }
         return items;
     }
@@ -319,7 +319,7 @@ public final class YamlTree {
 
     private Map<String, Field> fields() {
         if (fields == null) {
-            throw error("keys with values are expected here, like { key: value }");
+            throw createError("keys with values are expected here, like { key: value }");
         }
         return fields;
     }
@@ -338,60 +338,61 @@ public final class YamlTree {
     /** Returns the value of the given key, converted by {@code parse}, or the default. */
     public <T> T get(String key, T otherwise, Function<String, T> parse) {
         YamlTree value = get(key);
-        return value == null ? otherwise : value.as(parse);
+        return value == null ? otherwise : value.parseAs(parse);
     }
 
     /** Returns this scalar, converted by {@code parse}. */
-    public <T> T as(Function<String, T> parse) {
+    public <T> T parseAs(Function<String, T> parse) {
         String value = text();
-        return withPosition(() -> parse.apply(value));
+        return runWithErrorPosition(() -> parse.apply(value));
     }
 
     /**
      * Runs {@code create}. If it throws an error that has no position yet, adds the position of this value to the
      * error.
      */
-    <T> T withPosition(Supplier<T> create) {
+    <T> T runWithErrorPosition(Supplier<T> create) {
         try {
             return create.get();
         } catch (NumberFormatException e) {
-            throw error("\"" + text + "\" is not a whole number");
+            throw createError("\"" + text + "\" is not a whole number");
         } catch (IllegalArgumentException e) {
-            throw error(e.getMessage());
+            throw createError(e.getMessage());
         } catch (ScenarioException e) {
-            throw e.path() == null ? e : at(e.path()).error(e.getMessage());
+            throw e.path() == null ? e : findNearestValue(e.path()).createError(e.getMessage());
         }
     }
 
     /** Returns the value at the given path, or its deepest existing ancestor. */
-    private YamlTree at(List<String> path) {
+    private YamlTree findNearestValue(List<String> path) {
         YamlTree below =
                 path.isEmpty() ? null : items == null ? get(path.get(0)) : items.get(Integer.parseInt(path.get(0)));
-        return below == null ? this : below.at(path.subList(1, path.size()));
+        return below == null ? this : below.findNearestValue(path.subList(1, path.size()));
     }
 
     /** Returns a key of this map as a scalar with the key's position, for maps whose keys are data, such as times. */
-    YamlTree key(String key) {
+    YamlTree keyAsScalar(String key) {
         return new YamlTree(fields.get(key).key(), key, null, null);
     }
 
     /** Returns whether this value is a scalar whose text is {@code word}. */
-    boolean is(String word) {
+    boolean hasText(String word) {
         return word.equals(text);
     }
 
     /** Rejects keys that are not in {@code known}, and suggests the key that was probably meant. */
-    void allowOnly(List<String> known) {
-        allowOnly(known, Map.of());
+    void rejectUnknownKeys(List<String> known) {
+        rejectUnknownKeys(known, Map.of());
     }
 
     /** Rejects unknown keys. {@code synonyms} maps words that users often try to the key to suggest for them. */
-    void allowOnly(List<String> known, Map<String, String> synonyms) {
+    void rejectUnknownKeys(List<String> known, Map<String, String> synonyms) {
         for (String key : keys()) {
             if (!known.contains(key)) {
                 throw fields.get(key)
                         .key()
-                        .error("unknown key \"" + key + "\"" + SimilarWord.hint(synonyms.getOrDefault(key, key), known)
+                        .error("unknown key \"" + key + "\""
+                                + SpellingSuggestions.formatSuggestion(synonyms.getOrDefault(key, key), known)
                                 + " (known here: " + String.join(", ", known) + ")");
             }
         }

@@ -30,22 +30,22 @@ public record Answer(
         boolean unfinished) {
 
     /** Returns whether one node leads, and all running nodes follow it. */
-    public boolean agreed() {
+    public boolean allAgreeOnLeader() {
         return leaders.size() == 1 && dissenters.isEmpty();
     }
 
     /** Returns the number of messages sent, without heartbeats and acknowledgements. */
-    public long total() {
+    public long totalMessagesSent() {
         return sent.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Converts the result to a map of plain values, for a JSON report. */
-    public Map<String, Object> report() {
+    public Map<String, Object> toReportMap() {
         Map<String, Object> report = new LinkedHashMap<>();
         report.put("leadersAtEnd", leaders);
-        report.put("allAgree", agreed());
+        report.put("allAgree", allAgreeOnLeader());
         report.put("ledAtOnce", rivals);
-        report.put("sent", total());
+        report.put("sent", totalMessagesSent());
         report.put("delivered", delivered);
         report.put("notCounted", routine);
         report.put(

@@ -53,7 +53,7 @@ public final class AnswerRecorder implements Checker {
         algorithm = Algorithms.find(cluster);
         labels = NodeLabels.of(scenario);
         view = new LeaderView(cluster.initialLeader());
-        view.setInitialNodes(cluster.ids(), cluster.down());
+        view.startsWith(cluster.ids(), cluster.down());
         List<Latency> latencies = scenario.network().latencies();
         boolean constant = latencies.stream().allMatch(each -> each.isConstant() && each.equals(latencies.get(0)));
         latencyNanos = constant ? latencies.get(0).longestNanos() : 0;
@@ -73,10 +73,10 @@ public final class AnswerRecorder implements Checker {
     boolean isCounted(Occurrence event, String type, Object message) {
         return LeaderView.PART.equals(event.part())
                 && !MessageLabel.isRoutine(type)
-                && (algorithm.isEmpty() || algorithm.get().purpose(message) != SystemRun.Purpose.LIVENESS);
+                && (algorithm.isEmpty() || algorithm.get().purposeOf(message) != SystemRun.Purpose.LIVENESS);
     }
 
-    LeaderView view() {
+    LeaderView leaderView() {
         return view;
     }
 
@@ -139,7 +139,7 @@ public final class AnswerRecorder implements Checker {
     }
 
     /** Computes the result of the exercise. Call this method after the run has ended. */
-    public Answer answer() {
+    public Answer computeAnswer() {
         List<NodeId> leaders = world == null ? List.of() : view.leaders(world);
         List<NodeId> dissenters = leaders.size() != 1
                 ? List.of()
@@ -160,6 +160,6 @@ public final class AnswerRecorder implements Checker {
     }
 
     private List<Integer> toLabels(Collection<NodeId> nodes) {
-        return nodes.stream().map(labels::label).toList();
+        return nodes.stream().map(labels::labelOf).toList();
     }
 }

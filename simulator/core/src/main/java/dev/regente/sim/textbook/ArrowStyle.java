@@ -25,7 +25,7 @@ record ArrowStyle(String colour, double width, String dashes) {
             Map.of("ELECTION", 0, "OK", 1, "ANSWER", 1, "COORDINATOR", 2, "ELECTED", 2);
 
     /** Assigns a style to each message type. The standard textbook messages get the same style in every figure. */
-    static Map<String, ArrowStyle> of(Collection<String> types) {
+    static Map<String, ArrowStyle> assignToTypes(Collection<String> types) {
         Map<String, ArrowStyle> styles = new LinkedHashMap<>();
         List<ArrowStyle> free = new ArrayList<>(ALL);
         for (String type : types) {
@@ -44,18 +44,18 @@ record ArrowStyle(String colour, double width, String dashes) {
     }
 
     /** Returns a copy with a thinner line, for a panel with many arrows. */
-    ArrowStyle thinner() {
+    ArrowStyle withThinnerLine() {
         return new ArrowStyle(colour, width * 0.6, dashes);
     }
 
     /** Draws a curved arrow that is pulled towards the point {@code bend}. */
     void draw(Drawing drawing, Point from, Point bend, Point tip) {
-        Point back = tip.towards(bend);
-        Point base = tip.plus(back, 10 + width);
-        drawing.drawLine("M" + from + "Q" + bend + " " + base.plus(back, -1), colour, width, dashes);
+        Point back = tip.directionTo(bend);
+        Point base = tip.plusScaled(back, 10 + width);
+        drawing.drawLine("M" + from + "Q" + bend + " " + base.plusScaled(back, -1), colour, width, dashes);
         drawing.fillShape(
-                "M" + tip + "L" + base.plus(back.turnLeft(), 3.5 + width * 0.8) + "L"
-                        + base.plus(back.turnLeft(), -3.5 - width * 0.8),
+                "M" + tip + "L" + base.plusScaled(back.rotatedLeft(), 3.5 + width * 0.8) + "L"
+                        + base.plusScaled(back.rotatedLeft(), -3.5 - width * 0.8),
                 colour);
     }
 }

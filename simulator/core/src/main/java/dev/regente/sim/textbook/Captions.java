@@ -20,14 +20,14 @@ public record Captions(boolean portuguese) {
     private static final int MAX_LISTED = 16;
 
     /** Returns the heading of a round, such as "Round 2 (1 ms)". */
-    public String heading(Round round) {
+    public String formatHeading(Round round) {
         return round.number() == 0
                 ? localize("Before the election", "Antes da eleição")
                 : localize("Round ", "Rodada ") + round.number() + " (" + formatNumber(round.atNanos() / 1e6) + " ms)";
     }
 
     /** Describes a round in sentences. Nodes that do the same thing share a sentence. */
-    public List<String> sentences(Round round) {
+    public List<String> describeRound(Round round) {
         Map<Step, Set<Integer>> othersByStep = new LinkedHashMap<>();
         round.steps().stream().sorted(Comparator.comparing(Step::action)).forEach(step -> othersByStep
                 .computeIfAbsent(
@@ -107,7 +107,7 @@ public record Captions(boolean portuguese) {
     }
 
     /** Returns the result in lines: the leader, the number of messages, and the duration. */
-    public List<String> answer(Answer answer) {
+    public List<String> describeResult(Answer answer) {
         List<String> lines = new ArrayList<>();
         lines.add(localize("Leader: ", "Líder: ") + describeLeader(answer) + ".");
         lines.add(describeMessages(answer));
@@ -123,13 +123,14 @@ public record Captions(boolean portuguese) {
 
     private String describeLeader(Answer answer) {
         if (answer.leaders().size() != 1) {
-            return problem(answer).orElseThrow();
+            return describeProblem(answer).orElseThrow();
         }
-        String agreement =
-                answer.agreed() ? localize("; all running nodes agree", "; todos os nós ativos concordam") : "";
+        String agreement = answer.allAgreeOnLeader()
+                ? localize("; all running nodes agree", "; todos os nós ativos concordam")
+                : "";
         return answer.leaders().get(0)
                 + agreement
-                + problem(answer)
+                + describeProblem(answer)
                         .map(text -> localize(", but ", ", mas ") + text)
                         .orElse("");
     }
@@ -138,7 +139,7 @@ public record Captions(boolean portuguese) {
      * Describes what went wrong: no leader, several leaders at once, or nodes that disagree. Returns empty if the
      * election succeeded.
      */
-    public Optional<String> problem(Answer answer) {
+    public Optional<String> describeProblem(Answer answer) {
         if (answer.leaders().isEmpty()) {
             return Optional.of(localize("nobody leads at the end", "ninguém lidera no fim"));
         } else if (answer.leaders().size() > 1) {
@@ -164,13 +165,13 @@ public record Captions(boolean portuguese) {
         String routine = localize(" Not counted: ", " Fora da contagem: ")
                 + answer.routine()
                 + localize(" acknowledgements or heartbeats.", " confirmações ou batimentos.");
-        return count(answer.sent()) + ", " + answer.delivered()
+        return describeMessageCounts(answer.sent()) + ", " + answer.delivered()
                 + localize(" delivered.", answer.delivered() == 1 ? " entregue." : " entregues.")
                 + (answer.routine() == 0 ? "" : routine);
     }
 
     /** Returns a sentence with the number of messages sent, in total and by type. */
-    public String count(Map<String, Long> sent) {
+    public String describeMessageCounts(Map<String, Long> sent) {
         List<String> types = new ArrayList<>();
         sent.forEach((type, count) -> types.add(count + " " + type));
         long total = sent.values().stream().mapToLong(Long::longValue).sum();

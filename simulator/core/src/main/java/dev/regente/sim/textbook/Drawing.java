@@ -38,8 +38,8 @@ final class Drawing {
         Point down = new Point(1, 1);
         Point up = new Point(1, -1);
         drawLine(
-                "M" + centre.plus(down, -reach) + "L" + centre.plus(down, reach) + "M" + centre.plus(up, -reach) + "L"
-                        + centre.plus(up, reach),
+                "M" + centre.plusScaled(down, -reach) + "L" + centre.plusScaled(down, reach) + "M"
+                        + centre.plusScaled(up, -reach) + "L" + centre.plusScaled(up, reach),
                 colour,
                 width,
                 "");

@@ -36,7 +36,7 @@ public final class Exercise {
      * round, and the result. If the request also has {@code first} and {@code last}, returns only the SVG
      * {@code figure} of those rounds.
      */
-    public static String answer(YamlTree request) {
+    public static String handleRequest(YamlTree request) {
         if (!request.has("yaml") || !request.has("language") || request.has("first") != request.has("last")) {
             throw new IllegalArgumentException(
                     "an exercise request needs \"yaml\" and \"language\"; a request for a figure also needs both \"first\" and \"last\"");
@@ -46,13 +46,13 @@ public final class Exercise {
         Captions captions = new Captions(request.get("language").text().equals("pt"));
         Figure figure = new Figure(rounds, captions, List.of());
         if (request.has("first")) {
-            String svg = figure.of(
-                    request.get("first").as(Integer::valueOf),
-                    request.get("last").as(Integer::valueOf));
+            String svg = figure.drawRounds(
+                    request.get("first").parseAs(Integer::valueOf),
+                    request.get("last").parseAs(Integer::valueOf));
             return new JsonLine().withWholeText("figure", svg).toString();
         }
         List<Round> all = new ArrayList<>(List.of(rounds.start()));
-        all.addAll(rounds.part(1, MAX_ROUNDS));
+        all.addAll(rounds.range(1, MAX_ROUNDS));
         Map<String, Long> sent = new LinkedHashMap<>();
         JsonLine result = new JsonLine().with("mostPanels", Figure.MAX_PANELS).with("slidePanels", Figure.SLIDE_PANELS);
         for (Round round : all) {
@@ -61,17 +61,17 @@ public final class Exercise {
                     "rounds",
                     new JsonLine()
                             .with("at", round.atNanos())
-                            .with("heading", captions.heading(round))
-                            .withWholeText("caption", String.join("\n", captions.sentences(round)))
-                            .withWholeText("count", captions.count(sent))
+                            .with("heading", captions.formatHeading(round))
+                            .withWholeText("caption", String.join("\n", captions.describeRound(round)))
+                            .withWholeText("count", captions.describeMessageCounts(sent))
                             .with(
                                     "down",
                                     round.nodes().keySet().stream()
                                             .filter(node -> round.nodes().get(node) == Round.Status.DOWN)
                                             .toList())
-                            .withWholeText("panel", figure.panel(round)));
+                            .withWholeText("panel", figure.drawSingleRound(round)));
         }
-        return result.withWholeText("answer", String.join("\n", captions.answer(rounds.answer())))
+        return result.withWholeText("answer", String.join("\n", captions.describeResult(rounds.answer())))
                 .toString();
     }
 }

@@ -37,8 +37,8 @@ public final class Figure {
     public Figure(Rounds rounds, Captions captions, List<Integer> chosen) {
         this.rounds = rounds;
         this.captions = captions;
-        nodes = nodes(List.copyOf(rounds.start().nodes().keySet()), chosen);
-        styles = ArrowStyle.of(rounds.answer().sent().keySet());
+        nodes = selectNodes(List.copyOf(rounds.start().nodes().keySet()), chosen);
+        styles = ArrowStyle.assignToTypes(rounds.answer().sent().keySet());
         boolean hasContent = rounds.all().stream()
                 .flatMap(round -> round.arrows().stream())
                 .anyMatch(arrow -> !arrow.label().content().isEmpty());
@@ -50,7 +50,7 @@ public final class Figure {
      *
      * @throws IllegalArgumentException if a chosen node does not exist, or too many nodes would be shown
      */
-    public static List<Integer> nodes(List<Integer> all, List<Integer> chosen) {
+    public static List<Integer> selectNodes(List<Integer> all, List<Integer> chosen) {
         for (int node : chosen) {
             if (!all.contains(node)) {
                 throw new IllegalArgumentException("--nodes: there is no node " + node + "; the nodes are " + all);
@@ -68,19 +68,19 @@ public final class Figure {
     }
 
     /** Draws one round alone with the legend, for a page that shows the caption itself. */
-    public String panel(Round round) {
+    public String drawSingleRound(Round round) {
         Drawing drawing = new Drawing();
         new Panel(drawing, round, nodes, styles, panelWidth).draw(rounds.isRing());
         return drawing.toSvg(
-                panelWidth, drawLegend(drawing, Panel.HEIGHT + 24, panelWidth, 14), captions.heading(round));
+                panelWidth, drawLegend(drawing, Panel.HEIGHT + 24, panelWidth, 14), captions.formatHeading(round));
     }
 
     /**
      * Draws the rounds from {@code first} to {@code last}, at most {@value #MAX_PANELS} of them, and returns the SVG
      * document.
      */
-    public String of(int first, int last) {
-        List<Round> part = rounds.part(first, last);
+    public String drawRounds(int first, int last) {
+        List<Round> part = rounds.range(first, last);
         List<Round> shown =
                 part.isEmpty() ? List.of(rounds.start()) : part.subList(0, Math.min(part.size(), MAX_PANELS));
         int columns = shown.size() <= 3 ? shown.size() : shown.size() == 4 ? 2 : shown.size() <= 9 ? 3 : 4;
@@ -116,7 +116,7 @@ public final class Figure {
                             + ")\"",
                     "");
             new Panel(drawing, round, nodes, styles, panelWidth).draw(rounds.isRing());
-            drawing.drawText(16, Panel.HEIGHT + LINE, captions.heading(round), TEXT_SIZE, true);
+            drawing.drawText(16, Panel.HEIGHT + LINE, captions.formatHeading(round), TEXT_SIZE, true);
             List<String> lines = wrapCaption(round);
             for (int i = 0; i < lines.size(); i++) {
                 drawing.drawText(16, Panel.HEIGHT + LINE * (i + 2), lines.get(i), TEXT_SIZE, false);
@@ -129,7 +129,8 @@ public final class Figure {
 
     private List<String> wrapCaption(Round round) {
         List<String> lines = new ArrayList<>();
-        captions.sentences(round).forEach(sentence -> lines.addAll(Drawing.wrap(sentence, TEXT_SIZE, panelWidth - 40)));
+        captions.describeRound(round)
+                .forEach(sentence -> lines.addAll(Drawing.wrap(sentence, TEXT_SIZE, panelWidth - 40)));
         if (lines.size() > MAX_CAPTION_LINES) {
             lines.subList(MAX_CAPTION_LINES - 1, lines.size()).clear();
             lines.add("…");
@@ -147,7 +148,7 @@ public final class Figure {
         Point right = new Point(1, 0);
         styles.forEach((type, style) -> {
             Point at = legend.add(type, 56);
-            style.draw(drawing, at.plus(right, -28), at, at.plus(right, 28));
+            style.draw(drawing, at.plusScaled(right, -28), at, at.plusScaled(right, 28));
         });
         if (rounds.all().stream().flatMap(round -> round.arrows().stream()).anyMatch(Arrow::lost)) {
             Panel.drawLoss(drawing, legend.add(captions.localize("lost", "perdida"), 16));
@@ -214,7 +215,7 @@ public final class Figure {
                     + captions.localize(
                             " of " + size + " nodes are drawn.", " dos " + size + " nós aparecem na figura."));
         }
-        lines.addAll(captions.answer(rounds.answer()));
+        lines.addAll(captions.describeResult(rounds.answer()));
         return lines;
     }
 }

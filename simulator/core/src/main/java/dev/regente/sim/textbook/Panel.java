@@ -33,13 +33,13 @@ final class Panel {
     private final List<Box> occupied = new ArrayList<>();
 
     private record Curve(Arrow arrow, Point from, Point bend, Point tip) {
-        Point at(double share) {
-            return from.between(bend, share).between(bend.between(tip, share), share);
+        Point pointAt(double share) {
+            return from.interpolate(bend, share).interpolate(bend.interpolate(tip, share), share);
         }
     }
 
     private record Box(Point middle, double width, double height) {
-        Point nearest(Point other) {
+        Point nearestPointTo(Point other) {
             return new Point(
                     Math.max(middle.x() - width / 2, Math.min(other.x(), middle.x() + width / 2)),
                     Math.max(middle.y() - height / 2, Math.min(other.y(), middle.y() + height / 2)));
@@ -99,7 +99,7 @@ final class Panel {
     }
 
     private Point positionOf(int node) {
-        return centre.plus(Point.onCircle((double) nodes.indexOf(node) / nodes.size()), radius);
+        return centre.plusScaled(Point.unitVectorAtTurn((double) nodes.indexOf(node) / nodes.size()), radius);
     }
 
     /** Draws a dividing line from the centre between each pair of adjacent nodes that a partition separates. */
@@ -108,7 +108,8 @@ final class Panel {
             List<Integer> pair = List.of(nodes.get(i), nodes.get((i + 1) % nodes.size()));
             if (round.sides().stream().noneMatch(side -> side.containsAll(pair))) {
                 drawing.drawLine(
-                        "M" + centre + "L" + centre.plus(Point.onCircle((i + 0.5) / nodes.size()), radius + 32),
+                        "M" + centre + "L"
+                                + centre.plusScaled(Point.unitVectorAtTurn((i + 0.5) / nodes.size()), radius + 32),
                         "#c9cdd2",
                         7,
                         "");
@@ -124,39 +125,42 @@ final class Panel {
         Point from = positionOf(arrow.from());
         Point to = positionOf(arrow.to());
         if (arrow.from() == arrow.to()) {
-            Point inwards = from.towards(centre);
-            Point edge = from.plus(inwards, nodeRadius - 2);
+            Point inwards = from.directionTo(centre);
+            Point edge = from.plusScaled(inwards, nodeRadius - 2);
             return new Curve(
                     arrow,
-                    edge.plus(inwards.turnLeft(), 12),
-                    edge.plus(inwards, 70),
-                    edge.plus(inwards.turnLeft(), -12));
+                    edge.plusScaled(inwards.rotatedLeft(), 12),
+                    edge.plusScaled(inwards, 70),
+                    edge.plusScaled(inwards.rotatedLeft(), -12));
         }
-        Point middle = from.between(to, 0.5);
+        Point middle = from.interpolate(to, 0.5);
         int apart = Math.abs(nodes.indexOf(arrow.from()) - nodes.indexOf(arrow.to()));
         int steps = Math.min(apart, nodes.size() - apart);
         double depth = radius - middle.distanceTo(centre);
         boolean isAnswered =
                 round.arrows().stream().anyMatch(other -> other.from() == arrow.to() && other.to() == arrow.from());
         double aside = steps == 1 ? Math.min(2 * depth, 44) : 0;
-        Point bend =
-                middle.plus(from.towards(to).turnLeft(), aside + (isAnswered ? 14 : 0) + 20 * Math.min(earlier, 4));
+        Point bend = middle.plusScaled(
+                from.directionTo(to).rotatedLeft(), aside + (isAnswered ? 14 : 0) + 20 * Math.min(earlier, 4));
         if (steps > 1) {
-            bend = bend.plus(middle.towards(centre), 0.7 * Math.max(0, 72 - depth));
+            bend = bend.plusScaled(middle.directionTo(centre), 0.7 * Math.max(0, 72 - depth));
         }
         return new Curve(
-                arrow, from.plus(from.towards(bend), nodeRadius + 1), bend, to.plus(to.towards(bend), nodeRadius + 3));
+                arrow,
+                from.plusScaled(from.directionTo(bend), nodeRadius + 1),
+                bend,
+                to.plusScaled(to.directionTo(bend), nodeRadius + 3));
     }
 
     private void drawArrow(Curve curve) {
         Arrow arrow = curve.arrow();
         drawing.beginGroup("class=\"message\"", arrow.from() + " → " + arrow.to() + " " + arrow.label());
         ArrowStyle style = styles.get(arrow.label().type());
-        (round.arrows().size() > MANY_ARROWS ? style.thinner() : style)
+        (round.arrows().size() > MANY_ARROWS ? style.withThinnerLine() : style)
                 .draw(drawing, curve.from(), curve.bend(), curve.tip());
         if (arrow.lost()) {
-            drawLoss(drawing, curve.at(0.6));
-            occupied.add(new Box(curve.at(0.6), 16, 16));
+            drawLoss(drawing, curve.pointAt(0.6));
+            occupied.add(new Box(curve.pointAt(0.6), 16, 16));
         }
         drawing.endGroup();
     }
@@ -217,7 +221,8 @@ final class Panel {
         occupied.add(best);
         if (!curve.arrow().label().content().isEmpty()) {
             // Connect the label to its arrow: with several messages in transit, position alone is ambiguous.
-            drawing.drawLine("M" + curve.at(0.45) + "L" + best.nearest(curve.at(0.45)), Drawing.FAINT, 1, "");
+            drawing.drawLine(
+                    "M" + curve.pointAt(0.45) + "L" + best.nearestPointTo(curve.pointAt(0.45)), Drawing.FAINT, 1, "");
         }
         double top = best.middle().y() - best.height() / 2;
         drawing.fillRectangle(best.middle().x() - best.width() / 2, top, best.width(), best.height(), Drawing.PAPER);
@@ -233,13 +238,13 @@ final class Panel {
 
     /** Returns candidate positions for a label beside an arrow, nearest first. */
     private static List<Box> findLabelPositions(Curve curve, double width, double height) {
-        Point left = curve.from().towards(curve.tip()).turnLeft();
+        Point left = curve.from().directionTo(curve.tip()).rotatedLeft();
         double clear = (Math.abs(left.x()) * width + Math.abs(left.y()) * height) / 2;
         List<Box> places = new ArrayList<>();
         for (double gap : new double[] {8, 18, 30, 44}) {
             for (double share : new double[] {0.5, 0.3, 0.7}) {
-                places.add(new Box(curve.at(share).plus(left, clear + gap), width, height));
-                places.add(new Box(curve.at(share).plus(left, -clear - gap), width, height));
+                places.add(new Box(curve.pointAt(share).plusScaled(left, clear + gap), width, height));
+                places.add(new Box(curve.pointAt(share).plusScaled(left, -clear - gap), width, height));
             }
         }
         return places;
@@ -255,7 +260,7 @@ final class Panel {
         int hidden = 0;
         for (Curve curve : curves) {
             for (int i = 0; i <= 16; i++) {
-                hidden += box.overlaps(new Box(curve.at(i / 16.0), 4, 4)) ? 1 : 0;
+                hidden += box.overlaps(new Box(curve.pointAt(i / 16.0), 4, 4)) ? 1 : 0;
             }
         }
         return hidden;

@@ -3,16 +3,16 @@ package dev.regente.sim.textbook;
 /** A position or a direction vector in a drawing, in pixels; y grows downwards. */
 record Point(double x, double y) {
     /** Returns the unit vector at the given fraction of a full clockwise turn, starting at the top. */
-    static Point onCircle(double turn) {
+    static Point unitVectorAtTurn(double turn) {
         return new Point(Math.sin(2 * Math.PI * turn), -Math.cos(2 * Math.PI * turn));
     }
 
-    Point plus(Point direction, double times) {
+    Point plusScaled(Point direction, double times) {
         return new Point(x + direction.x * times, y + direction.y * times);
     }
 
     /** Returns the point at the fraction {@code share} of the way from this point to {@code other}. */
-    Point between(Point other, double share) {
+    Point interpolate(Point other, double share) {
         return new Point(x + (other.x - x) * share, y + (other.y - y) * share);
     }
 
@@ -21,13 +21,13 @@ record Point(double x, double y) {
     }
 
     /** Returns the unit vector from this point to {@code other}. It points upwards if the two points are the same. */
-    Point towards(Point other) {
+    Point directionTo(Point other) {
         double length = distanceTo(other);
         return length < 1e-6 ? new Point(0, -1) : new Point((other.x - x) / length, (other.y - y) / length);
     }
 
     /** Returns this direction, turned left by a right angle. */
-    Point turnLeft() {
+    Point rotatedLeft() {
         return new Point(y, -x);
     }
 

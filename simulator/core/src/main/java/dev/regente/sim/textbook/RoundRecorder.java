@@ -80,12 +80,12 @@ public final class RoundRecorder implements Checker {
         Map<Integer, Status> nodes = new LinkedHashMap<>();
         cluster.ids()
                 .forEach(node -> nodes.put(
-                        labels.label(node),
+                        labels.labelOf(node),
                         cluster.down().contains(node)
                                 ? Status.DOWN
                                 : node.equals(cluster.initialLeader()) ? Status.LEADING : Status.RUNNING));
         Round start = new Round(0, 0, createInitialSteps(), List.of(), nodes, List.of(toLabels(cluster.ids())));
-        return new Rounds(scenario.name(), Algorithms.isRing(cluster), start, rounds, cutShort, answer.answer());
+        return new Rounds(scenario.name(), Algorithms.isRing(cluster), start, rounds, cutShort, answer.computeAnswer());
     }
 
     private List<Step> createInitialSteps() {
@@ -110,7 +110,7 @@ public final class RoundRecorder implements Checker {
             return;
         }
         if (event.kind() == Occurrence.Kind.RECEIVED) {
-            unansweredPeersOf(event.node()).remove(labels.label(event.from()));
+            unansweredPeersOf(event.node()).remove(labels.labelOf(event.from()));
         }
         List<Occurrence.Sent> sent = event.sent().stream()
                 .filter(each -> answer.isCounted(event, each.type(), each.message()))
@@ -138,7 +138,7 @@ public final class RoundRecorder implements Checker {
         lastEventNanos = event.atNanos();
         round.steps().addAll(steps);
         sent.forEach(each -> recordSend(round, event.node(), each));
-        world.nodes().forEach(node -> round.nodes().put(labels.label(node), determineStatus(node, world)));
+        world.nodes().forEach(node -> round.nodes().put(labels.labelOf(node), determineStatus(node, world)));
         round.sides().clear();
         round.sides().addAll(sides);
     }
@@ -160,7 +160,7 @@ public final class RoundRecorder implements Checker {
         if (!world.isUp(node) && !yetToStart) {
             return Status.DOWN;
         }
-        LeaderView view = answer.view();
+        LeaderView view = answer.leaderView();
         if (view.leads(node, world)
                 || (yetToStart && node.equals(scenario.cluster().initialLeader()))) {
             return Status.LEADING;
@@ -170,11 +170,11 @@ public final class RoundRecorder implements Checker {
 
     private void recordSend(Round round, NodeId from, Occurrence.Sent sent) {
         MessageLabel label = createLabel(sent.type(), sent.message());
-        int to = labels.label(sent.to());
+        int to = labels.labelOf(sent.to());
         SentArrow arrow = new SentArrow(round, round.arrows().size());
         arrows.put(sent.number(), arrow);
-        round.arrows().add(new Arrow(labels.label(from), to, label, false));
-        round.steps().add(new Step(Action.SENDS, labels.label(from), label.toString(), List.of(to)));
+        round.arrows().add(new Arrow(labels.labelOf(from), to, label, false));
+        round.steps().add(new Step(Action.SENDS, labels.labelOf(from), label.toString(), List.of(to)));
         if (sent.to().compareTo(from) > 0) {
             unansweredPeersOf(from).add(to);
         }
@@ -249,19 +249,23 @@ public final class RoundRecorder implements Checker {
         }
         for (Explanation why : event.explanations()) {
             if (why.key().equals("skips") && !why.details().isEmpty()) {
-                String skipped = labels.text(String.valueOf(why.details().get(0).value()));
+                String skipped =
+                        labels.relabelText(String.valueOf(why.details().get(0).value()));
                 if (skipped.matches("n[0-9]{1,9}")) {
                     return List.of(new Step(
-                            Action.NO_ANSWER, labels.label(node), "", List.of(Integer.valueOf(skipped.substring(1)))));
+                            Action.NO_ANSWER,
+                            labels.labelOf(node),
+                            "",
+                            List.of(Integer.valueOf(skipped.substring(1)))));
                 }
             }
         }
         if (!unansweredPeersOf(node).isEmpty()
                 && event.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance)) {
-            return List.of(new Step(Action.NO_ANSWER, labels.label(node), "", List.copyOf(unansweredPeersOf(node))));
+            return List.of(new Step(Action.NO_ANSWER, labels.labelOf(node), "", List.copyOf(unansweredPeersOf(node))));
         }
         String timer = ((Event.TimerFired<?>) event.event()).timer();
-        return List.of(new Step(Action.TIMER_EXPIRES, labels.label(node), timer, List.of()));
+        return List.of(new Step(Action.TIMER_EXPIRES, labels.labelOf(node), timer, List.of()));
     }
 
     /** Describes a ring message that has returned to its initiator or is discarded by its receiver. */
@@ -277,7 +281,7 @@ public final class RoundRecorder implements Checker {
         }
         String label = createLabel(event.messageType(), message).toString();
         return List.of(new Step(
-                isBack ? Action.MESSAGE_IS_BACK : Action.DISCARDS, labels.label(event.node()), label, List.of()));
+                isBack ? Action.MESSAGE_IS_BACK : Action.DISCARDS, labels.labelOf(event.node()), label, List.of()));
     }
 
     private List<Step> describeNetworkChange(World world) {
@@ -312,14 +316,14 @@ public final class RoundRecorder implements Checker {
     }
 
     private MessageLabel createLabel(String type, Object message) {
-        return MessageLabel.of(type, labels.text(Trace.content(type, message)));
+        return MessageLabel.of(type, labels.relabelText(Trace.content(type, message)));
     }
 
     private Step createStep(Action action, NodeId node, NodeId... others) {
-        return new Step(action, labels.label(node), "", toLabels(List.of(others)));
+        return new Step(action, labels.labelOf(node), "", toLabels(List.of(others)));
     }
 
     private List<Integer> toLabels(List<NodeId> nodes) {
-        return nodes.stream().map(labels::label).toList();
+        return nodes.stream().map(labels::labelOf).toList();
     }
 }

@@ -17,7 +17,7 @@ public record Rounds(String name, boolean isRing, Round start, List<Round> all, 
      *
      * @throws IllegalArgumentException if the range is invalid or the run ends before round {@code first}
      */
-    public List<Round> part(int first, int last) {
+    public List<Round> range(int first, int last) {
         if (first < 1 || last < first || first > Math.max(1, all.size())) {
             throw new IllegalArgumentException("there is no round " + first + "; the last is " + all.size());
         }

@@ -47,7 +47,7 @@ public final class CausalClocks {
      * Advances the clocks for an event that received no message, or that received a message whose sending was not
      * recorded.
      */
-    public void step(int node) {
+    public void recordLocalEvent(int node) {
         int index = indices.get(node);
         lamport[index]++;
         if (vectors != null) {
@@ -56,7 +56,7 @@ public final class CausalClocks {
     }
 
     /** Advances the clocks for an event that received the given message. */
-    public void receive(int node, Object message) {
+    public void recordReceive(int node, Object message) {
         int index = indices.get(node);
         Stamp sent = inFlight.get(message);
         if (sent != null) {
@@ -67,17 +67,17 @@ public final class CausalClocks {
                 }
             }
         }
-        step(node);
+        recordLocalEvent(node);
     }
 
     /** Records that the last event of {@code node} sent {@code message}. */
-    public void send(int node, Object message) {
+    public void recordSend(int node, Object message) {
         int index = indices.get(node);
         inFlight.put(message, new Stamp(lamport[index], vectors == null ? null : vectors[index].clone()));
     }
 
     /** Returns the Lamport clock of a node. */
-    public long lamport(int node) {
+    public long lamportClockOf(int node) {
         return lamport[indices.get(node)];
     }
 
@@ -85,7 +85,7 @@ public final class CausalClocks {
      * Returns the vector clock of a node, with one entry per node in the configured order, or an empty list if vector
      * clocks are not kept.
      */
-    public List<Long> vector(int node) {
+    public List<Long> vectorClockOf(int node) {
         List<Long> vector = new ArrayList<>();
         if (vectors != null) {
             for (long each : vectors[indices.get(node)]) {

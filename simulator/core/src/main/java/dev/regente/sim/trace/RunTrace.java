@@ -154,7 +154,7 @@ public final class RunTrace implements Checker {
     }
 
     /** Writes the remaining violations and the summary line. Call this method once, after the run. */
-    public void end(ScenarioRun.Outcome outcome) {
+    public void writeSummary(ScenarioRun.Outcome outcome) {
         writeHeaderOnce();
         writeViolations(outcome.violations(), violations, false);
         writeViolations(outcome.findings(), findings, true);
@@ -175,32 +175,34 @@ public final class RunTrace implements Checker {
 
     private JsonLine toJson(Occurrence o, World world) {
         NodeId node = o.node();
-        String what = EventFields.subject(o.event(), o.detail());
-        JsonLine event = fields.event(o.index(), o.atNanos(), node, o.kind().word(), o.part(), what, o.cause());
+        String what = EventFields.describeSubject(o.event(), o.detail());
+        JsonLine event =
+                fields.createEvent(o.index(), o.atNanos(), node, o.kind().word(), o.part(), what, o.cause());
         if (o.message() != null) {
-            fields.message(event, o.messageNumber(), o.from(), o.messageType(), o.message());
+            fields.addReceivedMessage(event, o.messageNumber(), o.from(), o.messageType(), o.message());
         }
         if (node != null) {
             if (o.kind() != Occurrence.Kind.DROPPED) {
-                fields.step(node, o.kind() == Occurrence.Kind.RECEIVED ? o.messageNumber() : null);
+                fields.advanceClocks(node, o.kind() == Occurrence.Kind.RECEIVED ? o.messageNumber() : null);
             }
-            fields.clocks(event, node);
+            fields.addClocks(event, node);
         }
         for (Occurrence.Sent sent : o.sent()) {
-            JsonLine message = fields.sent(event, node, sent.number(), sent.to(), sent.type(), sent.message());
+            JsonLine message =
+                    fields.addSentMessage(event, node, sent.number(), sent.to(), sent.type(), sent.message());
             if (sent.fate() != Occurrence.Fate.ON_ITS_WAY) {
                 message.with("fate", sent.fate().word());
             }
         }
         o.written().forEach(each -> EventFields.addWrite(event, each.store(), each.ticket(), each.record()));
-        fields.published(event, o.notices(), o.explanations());
+        fields.addNoticesAndExplanations(event, o.notices(), o.explanations());
         boolean began = o.kind() == Occurrence.Kind.STARTED;
         if (node != null) {
-            fields.role(event, node, began, o.kind() == Occurrence.Kind.CRASHED, o.notices());
+            fields.addRole(event, node, began, o.kind() == Occurrence.Kind.CRASHED, o.notices());
             addLeaseEnd(event, o, world);
         }
         if (states && o.part() != null && o.event() != null && o.failure() == null) {
-            fields.state(
+            fields.addState(
                     event, node, o.part(), began, world.kernel(node, o.part()).save());
         }
         boolean retimed = o.retimed() || o.kind() == Occurrence.Kind.TIMER;

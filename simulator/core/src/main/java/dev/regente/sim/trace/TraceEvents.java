@@ -28,7 +28,8 @@ public final class TraceEvents {
      * Creates the JSON object of an event. A null {@code node} or {@code part}, an empty {@code what} and a negative
      * {@code cause} are omitted.
      */
-    public JsonLine event(long number, long atNanos, NodeId node, String kind, String part, String what, long cause) {
+    public JsonLine createEvent(
+            long number, long atNanos, NodeId node, String kind, String part, String what, long cause) {
         JsonLine event = new JsonLine().with("event", number).with("at", atNanos);
         if (node != null) {
             event.with("node", node.number());
@@ -47,7 +48,7 @@ public final class TraceEvents {
     }
 
     /** Adds the message that was received or dropped to the JSON of an event. */
-    public void message(JsonLine event, long id, NodeId from, String type, Object content) {
+    public void addReceivedMessage(JsonLine event, long id, NodeId from, String type, Object content) {
         event.with(
                 "message",
                 new JsonLine()
@@ -58,26 +59,26 @@ public final class TraceEvents {
     }
 
     /** Adds the node's logical clocks to {@code event}. */
-    public void clocks(JsonLine event, NodeId node) {
-        event.with("lamport", clocks.lamport(node.number()));
-        List<Long> vector = clocks.vector(node.number());
+    public void addClocks(JsonLine event, NodeId node) {
+        event.with("lamport", clocks.lamportClockOf(node.number()));
+        List<Long> vector = clocks.vectorClockOf(node.number());
         if (!vector.isEmpty()) {
             event.with("vector", vector);
         }
     }
 
     /** Advances the node's logical clocks for an event; {@code message} is the id of the message received, or null. */
-    public void step(NodeId node, Long message) {
+    public void advanceClocks(NodeId node, Long message) {
         if (message == null) {
-            clocks.step(node.number());
+            clocks.recordLocalEvent(node.number());
         } else {
-            clocks.receive(node.number(), message);
+            clocks.recordReceive(node.number(), message);
         }
     }
 
     /** Adds a sent message to {@code event}, and returns the JSON object of the message. */
-    public JsonLine sent(JsonLine event, NodeId from, long id, NodeId to, String type, Object content) {
-        clocks.send(from.number(), id);
+    public JsonLine addSentMessage(JsonLine event, NodeId from, long id, NodeId to, String type, Object content) {
+        clocks.recordSend(from.number(), id);
         JsonLine sent = new JsonLine()
                 .with("id", id)
                 .with("to", to.number())
@@ -91,7 +92,7 @@ public final class TraceEvents {
      * Adds to {@code event} the notices (notifications for the application) and the explanations of decisions that the
      * node published.
      */
-    public void published(JsonLine event, List<Notice> notices, List<Explanation> explanations) {
+    public void addNoticesAndExplanations(JsonLine event, List<Notice> notices, List<Explanation> explanations) {
         notices.forEach(notice -> event.add("notices", notice.toString()));
         explanations.forEach(why -> EventFields.addExplanation(event, why));
     }
@@ -100,7 +101,7 @@ public final class TraceEvents {
      * Adds the node's role, term and leader to the event if its process started or stopped, or if the notices changed
      * any of the three.
      */
-    public void role(JsonLine event, NodeId node, boolean began, boolean ended, List<Notice> notices) {
+    public void addRole(JsonLine event, NodeId node, boolean began, boolean ended, List<Notice> notices) {
         boolean changed = began || ended;
         if (changed) {
             roles.put(node, new PublishedRole());
@@ -110,7 +111,7 @@ public final class TraceEvents {
             changed |= role.update(notice);
         }
         if (changed) {
-            role.write(event, ended);
+            role.writeTo(event, ended);
         }
     }
 
@@ -119,20 +120,20 @@ public final class TraceEvents {
      *
      * @param state the saved state of the kernel, or null if the node is down
      */
-    public void role(JsonLine event, NodeId node, Value state) {
+    public void addRole(JsonLine event, NodeId node, Value state) {
         PublishedRole role = new PublishedRole();
         if (state != null) {
             role.restore(node, FlatState.of(state));
         }
         roles.put(node, role);
-        role.write(event, state == null);
+        role.writeTo(event, state == null);
     }
 
     /**
      * Adds the resulting state of a kernel (a node's state machine) to {@code event}: the whole state if the process
      * has just started, and otherwise only the changes.
      */
-    public void state(JsonLine event, NodeId node, String part, boolean began, Value after) {
+    public void addState(JsonLine event, NodeId node, String part, boolean began, Value after) {
         Value before = states.put(node + "/" + part, after);
         EventFields.addState(event, began ? null : before, after);
     }

@@ -37,8 +37,10 @@ final class TraceLabels {
         if (name.equals("name")) {
             return json; // written by the user, so it is left unchanged
         } else if (!json.startsWith("\"")) {
-            return NODE_FIELDS.contains(name) ? labels.text(labels.numbersIn(json)) : labels.text(json);
+            return NODE_FIELDS.contains(name)
+                    ? labels.relabelText(labels.relabelNumbers(json))
+                    : labels.relabelText(json);
         }
-        return '"' + labels.text(labels.state(name, json.substring(1, json.length() - 1))) + '"';
+        return '"' + labels.relabelText(labels.relabelStateValue(name, json.substring(1, json.length() - 1))) + '"';
     }
 }

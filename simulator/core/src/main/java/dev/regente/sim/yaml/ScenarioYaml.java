@@ -43,8 +43,8 @@ public final class ScenarioYaml {
         YamlTree root = YamlTree.parse(source, yaml, files);
         root.keys();
         for (ScenarioSetting setting : settings) {
-            YamlTree value = YamlTree.setting("--set " + setting, setting.value(), files);
-            root = ScenarioFormat.with(root, setting.key(), value);
+            YamlTree value = YamlTree.parseCommandLineValue("--set " + setting, setting.value(), files);
+            root = ScenarioFormat.replaceValue(root, setting.key(), value);
         }
         return ScenarioFormat.read(root);
     }

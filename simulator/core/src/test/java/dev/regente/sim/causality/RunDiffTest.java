@@ -71,12 +71,13 @@ class RunDiffTest {
         assertThat(found[1]).isGreaterThan(50);
 
         int last = causes.size() - 1;
-        BitSet past = causes.past(List.of(last));
+        BitSet past = causes.causalPastOf(List.of(last));
         assertThat(past.get(last)).isTrue();
         for (int event = past.nextSetBit(0); event >= 0; event = past.nextSetBit(event + 1)) {
-            assertThat(causes.before(event) < 0 || past.get(causes.before(event)))
+            assertThat(causes.previousChangeOnNode(event) < 0 || past.get(causes.previousChangeOnNode(event)))
                     .isTrue();
-            assertThat(causes.cause(event) < 0 || past.get(causes.cause(event))).isTrue();
+            assertThat(causes.causeOf(event) < 0 || past.get(causes.causeOf(event)))
+                    .isTrue();
         }
         assertThat(past.cardinality()).isBetween(50, causes.size());
     }
@@ -84,9 +85,9 @@ class RunDiffTest {
     @Test
     void identicalRunsHaveNoDifferences() {
         RunDiff diff = new RunDiff(log(ELECTION, 7), log(ELECTION, 7));
-        assertThat(diff.first()).isEmpty();
-        assertThat(diff.onlyInFirst()).isEmpty();
-        assertThat(diff.onlyInSecond()).isEmpty();
+        assertThat(diff.findFirstDivergence()).isEmpty();
+        assertThat(diff.eventsOnlyInFirstRun()).isEmpty();
+        assertThat(diff.eventsOnlyInSecondRun()).isEmpty();
     }
 
     @Test
@@ -107,7 +108,7 @@ class RunDiffTest {
             }));
             EventsByNode other = new EventsByNode();
             new ScenarioRun(ELECTION).run(Choices.prefix(first.recording(), kept, 99), List.of(other));
-            Optional<RunDiff.Divergence> divergence = new RunDiff(one, other).first();
+            Optional<RunDiff.Divergence> divergence = new RunDiff(one, other).findFirstDivergence();
             if (divergence.isEmpty()) {
                 continue; // other times, the same events
             }
@@ -119,7 +120,7 @@ class RunDiffTest {
             // with the seed of the recording, the run is the same
             EventsByNode again = new EventsByNode();
             new ScenarioRun(ELECTION).run(Choices.prefix(first.recording(), kept, 7), List.of(again));
-            assertThat(new RunDiff(one, again).first()).isEmpty();
+            assertThat(new RunDiff(one, again).findFirstDivergence()).isEmpty();
         }
         assertThat(diverged).isGreaterThan(3);
     }
@@ -129,11 +130,11 @@ class RunDiffTest {
         Scenario more = ELECTION.with(Scenario.Cluster.DEFAULT.withNodes(4));
         RunDiff diff = new RunDiff(log(ELECTION, 7), log(more, 7));
         assertThat(diff.nodesInOnlyOneRun()).containsExactly("n4");
-        assertThat(diff.first()).isPresent();
-        assertThat(diff.first().get().place()).isNotEqualTo("n4");
-        assertThat(diff.onlyInSecond()).noneMatch(each -> each.line().contains(" n4 "));
+        assertThat(diff.findFirstDivergence()).isPresent();
+        assertThat(diff.findFirstDivergence().get().place()).isNotEqualTo("n4");
+        assertThat(diff.eventsOnlyInSecondRun()).noneMatch(each -> each.line().contains(" n4 "));
         RunDiff calm = new RunDiff(log(ELECTION, 7), log(ELECTION.withFaults(List.of()), 7));
-        assertThat(calm.onlyInFirst()).anyMatch(each -> each.line().contains("crashes"));
-        assertThat(calm.onlyInSecond()).noneMatch(each -> each.line().contains("crashes"));
+        assertThat(calm.eventsOnlyInFirstRun()).anyMatch(each -> each.line().contains("crashes"));
+        assertThat(calm.eventsOnlyInSecondRun()).noneMatch(each -> each.line().contains("crashes"));
     }
 }

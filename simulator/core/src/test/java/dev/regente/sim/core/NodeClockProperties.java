@@ -13,9 +13,9 @@ class NodeClockProperties {
             @ForAll @LongRange(min = -500_000_000, max = 500_000_000) long drift,
             @ForAll @LongRange(min = 0, max = 1_000_000_000_000_000L) long elapsed) {
         NodeClock clock = new NodeClock(offset, drift);
-        long moment = clock.trueAt(offset + elapsed);
-        assertThat(clock.local(moment)).isGreaterThanOrEqualTo(offset + elapsed);
-        assertThat(clock.local(moment - 1)).isLessThan(offset + elapsed);
+        long moment = clock.toVirtualNanos(offset + elapsed);
+        assertThat(clock.toLocalNanos(moment)).isGreaterThanOrEqualTo(offset + elapsed);
+        assertThat(clock.toLocalNanos(moment - 1)).isLessThan(offset + elapsed);
     }
 
     @Property
@@ -23,6 +23,6 @@ class NodeClockProperties {
             @ForAll @LongRange(min = -99_999_999, max = 99_999_999) long drift,
             @ForAll @LongRange(min = 0, max = 1_000_000_000_000_000L) long moment) {
         NodeClock clock = new NodeClock(0, drift);
-        assertThat(clock.local(moment + 1)).isGreaterThanOrEqualTo(clock.local(moment));
+        assertThat(clock.toLocalNanos(moment + 1)).isGreaterThanOrEqualTo(clock.toLocalNanos(moment));
     }
 }

@@ -7,7 +7,7 @@ import java.util.function.Function;
 /** Reads the records that this module's tests declare. The module itself uses no reflection, which a browser lacks. */
 public final class TestRecords implements RecordReader {
     @Override
-    public Function<Object, Object[]> reader(Class<?> type) {
+    public Function<Object, Object[]> findComponentReader(Class<?> type) {
         if (!type.getProtectionDomain().equals(getClass().getProtectionDomain())) {
             return null;
         }

@@ -75,10 +75,10 @@ class ReplaceTest {
         loseDisk(run);
         run.run(10 * S);
         assertThat(run.violations()).isEmpty();
-        assertThat(kernel(run).admitted()).isFalse();
+        assertThat(kernel(run).isAdmitted()).isFalse();
         assertThat(kernel(run).whyIneligible()).contains("another disk was node 2 before", "node replace");
         assertThat(kernel(run).leader()).as("it follows all the same").isEqualTo(NodeId.of(3));
-        assertThat(kernel(run).record().promisedTerm()).isZero();
+        assertThat(kernel(run).termRecord().promisedTerm()).isZero();
     }
 
     @Test
@@ -174,7 +174,7 @@ class ReplaceTest {
             s.healPartition(List.of(List.of(one), List.of(three)));
         });
         run.run(20 * S);
-        assertThat(kernel(run).admitted()).as("it went on by itself").isTrue();
+        assertThat(kernel(run).isAdmitted()).as("it went on by itself").isTrue();
         return run.violations();
     }
 
@@ -221,7 +221,7 @@ class ReplaceTest {
         run.at(10 * S + 100 * MS, s -> s.release(1));
         run.run(20 * S);
         assertThat(run.violations()).isEmpty();
-        assertThat(kernel(run).admitted()).as("it waits for 1").isFalse();
+        assertThat(kernel(run).isAdmitted()).as("it waits for 1").isFalse();
     }
 
     private static void loseAndReplace(Simulation run, NodeId lost, long at) {
@@ -270,8 +270,8 @@ class ReplaceTest {
 
         run.ask(LOST, ElectionProgram.PART, new ElectionAsk.Replace(true));
         run.run(12 * S);
-        assertThat(kernel(run).admitted()).isTrue();
-        assertThat(kernel(run, three).admitted()).as("it went on by itself").isTrue();
+        assertThat(kernel(run).isAdmitted()).isTrue();
+        assertThat(kernel(run, three).isAdmitted()).as("it went on by itself").isTrue();
         assertThat(run.violations()).isEmpty();
     }
 
@@ -301,7 +301,7 @@ class ReplaceTest {
             loseAndReplace(run, other, S + random.nextLong(2 * S));
             run.run(25 * S);
             assertThat(run.violations()).as("seed %d", seed).isEmpty();
-            assertThat(kernel(run).admitted() && kernel(run, other).admitted())
+            assertThat(kernel(run).isAdmitted() && kernel(run, other).isAdmitted())
                     .as("seed %d: both vote again", seed)
                     .isTrue();
         }

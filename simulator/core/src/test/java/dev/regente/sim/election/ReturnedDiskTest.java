@@ -66,13 +66,13 @@ class ReturnedDiskTest {
             run.at(2 * S, s -> s.crash(ONE, false));
             run.at(3 * S, s -> takeBack(s, TWO, 2 * S));
             run.run(8 * S);
-            assertThat(kernel(run, TWO).whyMute())
+            assertThat(kernel(run, TWO).findNonVotingReason())
                     .startsWith("its data directory returned from a copy")
                     .contains("waits for the records of [n1]");
             assertThat(notices).containsExactly(new ElectionNotice.DiskReturned(TWO));
             run.restart(ONE);
             run.run(12 * S);
-            assertThat(kernel(run, TWO).whyMute()).isNull();
+            assertThat(kernel(run, TWO).findNonVotingReason()).isNull();
             assertThat(notices).contains(new ElectionNotice.ReplaceEnded(true, "knows again what it has promised"));
             run.crash(THREE, false);
             run.run(20 * S);
@@ -101,7 +101,7 @@ class ReturnedDiskTest {
             });
             run.run(10 * S);
             assertThat(run.violations()).as("copied at %d ns", copied).isEmpty();
-            assertThat(kernel(run, TWO).whyMute()).contains("[n3]");
+            assertThat(kernel(run, TWO).findNonVotingReason()).contains("[n3]");
             run.healAll();
             run.run(15 * S);
             assertThat(notices).contains(new ElectionNotice.DiskReturned(TWO));
@@ -166,7 +166,7 @@ class ReturnedDiskTest {
         run.at(3 * S, s -> s.ask(THREE, ElectionProgram.PART, new ElectionAsk.CloneIsRunning(TWO)));
         run.run(8 * S);
         assertThat(kernel(run, THREE).token()).isZero();
-        assertThat(kernel(run, THREE).whyMute()).contains("waits for the records of [n1]");
+        assertThat(kernel(run, THREE).findNonVotingReason()).contains("waits for the records of [n1]");
         run.restart(ONE);
         run.run(12 * S);
         run.crash(TWO, false);
@@ -203,7 +203,7 @@ class ReturnedDiskTest {
                 run.at(i * S + 100 * MS, s -> s.restart(s.nodes().get(nodes - 1)));
             }
             run.run(10 * S);
-            long before = kernel(run, run.nodes().get(0)).record().promisedTerm();
+            long before = kernel(run, run.nodes().get(0)).termRecord().promisedTerm();
             assertThat(before).isGreaterThan(1);
             run.nodes().forEach(id -> run.crash(id, true));
             run.nodes().forEach(id -> run.returnDisk(id, secondsAgo * S, false));

@@ -67,7 +67,7 @@ class NodeLabelsTest {
             { when: elected(2), times: 2, cut: 1->2 } | { when: elected(1), times: 2, cut: 0->1 }
             """)
     void outputShowsLabels(String line, String shown) {
-        assertThat(NodeLabels.FROM_ZERO.text(line)).isEqualTo(shown);
-        assertThat(NodeLabels.SAME.text(line)).isEqualTo(line);
+        assertThat(NodeLabels.FROM_ZERO.relabelText(line)).isEqualTo(shown);
+        assertThat(NodeLabels.SAME.relabelText(line)).isEqualTo(line);
     }
 }

@@ -14,7 +14,7 @@ class PlainTextTest {
     @ParameterizedTest
     @CsvSource({"Eleição nº 1,eleicao-no-1", "日本,run", "=1+1,1-1", "../../fora/x,fora-x", "a bridge,a-bridge"})
     void fileNameHasOnlyCharactersThatAreEasyToType(String name, String file) {
-        assertThat(PlainText.fileName(name.replace("º", "o"))).isEqualTo(file);
+        assertThat(PlainText.toFileName(name.replace("º", "o"))).isEqualTo(file);
     }
 
     /** A terminal would interpret them, and the recorded run could not be read again. */
@@ -27,7 +27,7 @@ class PlainTextTest {
 
     @Test
     void linesKeepPrintableTextAndLoseControlCharacters() {
-        assertThat(PlainText.lines("unknown key \"\u001b[31mred\"\n\tand more\u202e"))
+        assertThat(PlainText.sanitizeKeepingLines("unknown key \"\u001b[31mred\"\n\tand more\u202e"))
                 .isEqualTo("unknown key \"[31mred\"\n\tand more");
         assertThat(PlainText.isPrintable("👩‍👧 שלום")).isTrue();
     }

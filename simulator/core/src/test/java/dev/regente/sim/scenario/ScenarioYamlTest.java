@@ -381,15 +381,15 @@ class ScenarioYamlTest {
     @CsvSource({"1500ms,1500000000,1500ms", "2s,2000000000,2s", "60s,60000000000,1m", "1.5us,1500,1500ns", "0,0,0ns"})
     void durationsAreReadAndWrittenExactly(String text, long nanos, String canonical) {
         assertThat(Units.nanos(text)).isEqualTo(nanos);
-        assertThat(Units.duration(nanos)).isEqualTo(canonical);
+        assertThat(Units.formatDuration(nanos)).isEqualTo(canonical);
         assertThat(Units.nanos(canonical)).isEqualTo(nanos);
     }
 
     @ParameterizedTest
     @CsvSource({"1%,10000000,1%", "0.1%,1000000,1000ppm", "200ppm,200000,200ppm", "5ppb,5,5ppb", "0,0,0%"})
     void sharesAreReadAndWrittenExactly(String text, long ppb, String canonical) {
-        assertThat(Units.ppb(text)).isEqualTo(ppb);
-        assertThat(Units.share(ppb)).isEqualTo(canonical);
-        assertThat(Units.ppb(canonical)).isEqualTo(ppb);
+        assertThat(Units.parsePpb(text)).isEqualTo(ppb);
+        assertThat(Units.formatProportion(ppb)).isEqualTo(canonical);
+        assertThat(Units.parsePpb(canonical)).isEqualTo(ppb);
     }
 }

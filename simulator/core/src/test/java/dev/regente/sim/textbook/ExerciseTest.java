@@ -30,7 +30,7 @@ class ExerciseTest {
 
     private static List<String> story(Rounds rounds, Captions captions) {
         return rounds.all().stream()
-                .map(round -> String.join(" ", captions.sentences(round)))
+                .map(round -> String.join(" ", captions.describeRound(round)))
                 .toList();
     }
 
@@ -56,8 +56,8 @@ class ExerciseTest {
         Rounds rounds = Exercise.run(scenario(cluster, faults));
         Answer answer = rounds.answer();
         assertThat(answer.leaders()).containsExactly(leader);
-        assertThat(answer.agreed()).isTrue();
-        assertThat(List.of(answer.total(), answer.delivered())).containsExactly(sent, delivered);
+        assertThat(answer.allAgreeOnLeader()).isTrue();
+        assertThat(List.of(answer.totalMessagesSent(), answer.delivered())).containsExactly(sent, delivered);
         assertThat(answer.turnaroundNanos().stream()
                         .map(nanos -> "" + nanos / 1_000_000)
                         .collect(Collectors.joining(" ")))
@@ -75,8 +75,8 @@ class ExerciseTest {
                 Answer answer = Exercise.run(scenario(
                                 "bully, nodes: %d, down: [%1$d], starters: [%d]".formatted(nodes, starter), null))
                         .answer();
-                assertThat(answer.total()).isEqualTo((nodes - starter) * (nodes - starter) + nodes - 2L);
-                assertThat(ENGLISH.problem(answer)).isEmpty();
+                assertThat(answer.totalMessagesSent()).isEqualTo((nodes - starter) * (nodes - starter) + nodes - 2L);
+                assertThat(ENGLISH.describeProblem(answer)).isEmpty();
             }
         }
     }
@@ -113,7 +113,8 @@ class ExerciseTest {
             bully, nodes: 3, down: [3]     | {at: 20ms, restart: 3}             | 2 and 3 led at the same time for a while
             """)
     void failedElectionIsNamed(String cluster, String faults, String problem) {
-        assertThat(ENGLISH.problem(Exercise.run(scenario(cluster, faults)).answer()))
+        assertThat(ENGLISH.describeProblem(
+                        Exercise.run(scenario(cluster, faults)).answer()))
                 .contains(problem);
     }
 

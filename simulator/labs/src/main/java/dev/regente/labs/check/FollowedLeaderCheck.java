@@ -145,13 +145,13 @@ public final class FollowedLeaderCheck implements Checker {
             return leader.equals(winner)
                     ? null
                     : follows + ", but node " + winner.number() + " had already won the election";
-        } else if (!leader.equals(node) && isAbsentPastGrace(view, leader, now)) {
+        } else if (!leader.equals(node) && isAbsentBeyondGracePeriod(view, leader, now)) {
             return follows + (rule == Rule.HEARD ? ", from which it receives no messages" : ", which it suspects");
         } else if (node.compareTo(leader) > 0) {
             return follows + ", whose id is lower than its own";
         }
         for (NodeId other : world.nodes()) {
-            if (other.compareTo(leader) > 0 && isPresentPastGrace(view, other, now)) {
+            if (other.compareTo(leader) > 0 && isPresentBeyondGracePeriod(view, other, now)) {
                 return follows
                         + (rule == Rule.HEARD
                                 ? ", although it receives messages from the higher node "
@@ -167,7 +167,7 @@ public final class FollowedLeaderCheck implements Checker {
     }
 
     /** Returns whether the peer has been silent or suspected for so long that the node should have reacted. */
-    private boolean isAbsentPastGrace(View view, NodeId peer, long now) {
+    private boolean isAbsentBeyondGracePeriod(View view, NodeId peer, long now) {
         return now - view.since > timeoutNanos + graceNanos
                 && (rule == Rule.HEARD
                         ? nanosSinceLastMessage(view, peer, now) > timeoutNanos + graceNanos
@@ -175,7 +175,7 @@ public final class FollowedLeaderCheck implements Checker {
     }
 
     /** Returns whether the peer has been active or trusted for so long that the node should have reacted. */
-    private boolean isPresentPastGrace(View view, NodeId peer, long now) {
+    private boolean isPresentBeyondGracePeriod(View view, NodeId peer, long now) {
         boolean present = rule == Rule.HEARD
                 ? nanosSinceLastMessage(view, peer, now) < shortestSilenceNanos
                 : !view.suspectedSince.containsKey(peer);

@@ -20,7 +20,7 @@ public final class SuccessorCheck implements Checker {
      * Records a node's successor, and returns a copy of the node's configuration that lists only the node and that
      * successor.
      */
-    public Setting restrict(Setting setting) {
+    public Setting restrictToSuccessor(Setting setting) {
         NodeId successor = setting.ahead(1);
         successors.put(setting.self(), successor);
         return new Setting(

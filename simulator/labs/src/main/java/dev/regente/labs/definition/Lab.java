@@ -64,7 +64,7 @@ public record Lab(
 
     /** A text in English and Portuguese. */
     public record Text(String en, String pt) {
-        public String in(boolean portuguese) {
+        public String inLanguage(boolean portuguese) {
             return portuguese ? pt : en;
         }
     }

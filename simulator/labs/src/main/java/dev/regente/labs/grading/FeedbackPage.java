@@ -20,7 +20,7 @@ final class FeedbackPage {
     private FeedbackPage() {}
 
     static void write(Path file, Lab lab, Grade grade, LocalizedTexts texts) throws IOException {
-        String title = lab.title().in(texts.portuguese());
+        String title = lab.title().inLanguage(texts.portuguese());
         String name = grade.submission().name();
         StringBuilder page = new StringBuilder(formatHtml(
                 """
@@ -80,7 +80,7 @@ final class FeedbackPage {
                         "<tr class=\"%s\"><td>%s. %s<td>%s&nbsp;/&nbsp;%s<td>",
                         verdict.passed() ? "ok" : "no",
                         test.number(),
-                        test.name().in(texts.portuguese()),
+                        test.name().inLanguage(texts.portuguese()),
                         verdict.points(),
                         test.points())
                 + why

@@ -58,7 +58,7 @@ public record Grade(
                 .map(verdict -> texts.format(
                         verdict.test().hidden() ? "lost-hidden" : "lost",
                         verdict.test().number(),
-                        verdict.test().name().in(texts.portuguese()),
+                        verdict.test().name().inLanguage(texts.portuguese()),
                         verdict.test().points()))
                 .collect(Collectors.joining(" "));
         String penalty = submission.penalty() == 0 ? "" : texts.format("penalty", submission.penalty());

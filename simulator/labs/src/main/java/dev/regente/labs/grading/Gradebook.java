@@ -81,7 +81,7 @@ public final class Gradebook {
     }
 
     private void writeFeedbackAndTable(Grade grade) throws IOException {
-        String page = grade.submission().fileName() + ".html";
+        String page = grade.submission().resultBaseName() + ".html";
         FeedbackPage.write(directory.resolve("feedback").resolve(page), lab, grade, texts);
         writeTable();
     }

@@ -76,7 +76,7 @@ public final class Grader implements AutoCloseable {
     }
 
     /** Sets whether Python submissions may run on a system that has no sandbox. */
-    public void setTrustsPython(boolean trusts) {
+    public void setAllowsUnsandboxedPython(boolean trusts) {
         trustsPython = trusts;
     }
 
@@ -145,7 +145,7 @@ public final class Grader implements AutoCloseable {
      * unless the teacher has opted out.
      */
     private Grade runTests(Submission submission, PythonProgram program) throws UnusableSubmissionException {
-        if (!sandbox.isolates() && !trustsPython) {
+        if (!sandbox.providesIsolation() && !trustsPython) {
             throw UnusableSubmissionException.forReview(
                     texts.format("python-needs-sandbox", sandbox.explainUnavailable(texts)));
         }
@@ -176,7 +176,7 @@ public final class Grader implements AutoCloseable {
         try {
             Judge judge = new Judge(testedLab, kernels);
             for (Lab.Test test : testedLab.tests()) {
-                verdicts.add(judgeWithRetry(judge, test));
+                verdicts.add(runTestWithRetry(judge, test));
                 if (!test.hidden()) {
                     // Warnings from hidden tests are left out, because they could reveal what those tests do.
                     warnings.addAll(kernels.warnings(texts));
@@ -189,15 +189,15 @@ public final class Grader implements AutoCloseable {
     }
 
     /** Runs a test, and retries it once if the process died, for example because the system ran out of memory. */
-    private Judge.Verdict judgeWithRetry(Judge judge, Lab.Test test) {
+    private Judge.Verdict runTestWithRetry(Judge judge, Lab.Test test) {
         long seed = test.hidden() ? secretSeed : PUBLIC_SEED;
         try {
-            return judge.judge(test, seed);
+            return judge.runTest(test, seed);
         } catch (UnfinishedRunException e) {
             if (e.isTimeout()) {
                 throw e;
             }
-            return judge.judge(test, seed);
+            return judge.runTest(test, seed);
         }
     }
 

@@ -91,7 +91,7 @@ public final class ResultCache {
         for (Judge.Verdict each : grade.verdicts()) {
             verdicts.addObject()
                     .put("test", each.test().number())
-                    .put("hint", each.test().hint().in(texts.portuguese()))
+                    .put("hint", each.test().hint().inLanguage(texts.portuguese()))
                     .put("runs", each.runs())
                     .put("seed", each.seed())
                     .put("reason", each.reason());
@@ -103,7 +103,7 @@ public final class ResultCache {
     }
 
     private Path cacheFileOf(Submission submission) {
-        return directory.resolve(submission.fileName() + ".json");
+        return directory.resolve(submission.resultBaseName() + ".json");
     }
 
     private String computeDigest(List<? extends SourceFile> files) {

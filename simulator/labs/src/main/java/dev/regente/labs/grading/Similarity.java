@@ -101,7 +101,7 @@ public final class Similarity {
                 }
             } else if (!IGNORED.contains(token)
                     && !(token.equals(".") && i > 0 && tokens.get(i - 1).equals("this"))) {
-                boolean name = JavaSource.isName(token) && !KEPT_NAMES.contains(token);
+                boolean name = JavaSource.isIdentifierOrKeyword(token) && !KEPT_NAMES.contains(token);
                 normalized.add(name ? "x" : Character.isDigit(token.charAt(0)) ? "0" : token);
             }
         }
@@ -110,7 +110,7 @@ public final class Similarity {
 
     /** Adds the solutions that are public in Regente's repository. Only their hashes are bundled, not their code. */
     public void addPublished() {
-        Resources.text(Similarity.class, "/dev/regente/labs/published.txt")
+        Resources.readText(Similarity.class, "/dev/regente/labs/published.txt")
                 .lines()
                 .forEach(line -> {
                     String[] parts = line.split(" ");

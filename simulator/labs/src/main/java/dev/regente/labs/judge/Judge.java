@@ -71,12 +71,12 @@ public record Judge(Lab lab, KernelFactory kernels) {
         public String findHint(LocalizedTexts texts) {
             boolean toItself = reason.contains("a message to self") || reason.contains("a message to itself");
             boolean stopped = reason.startsWith("kernel-threw ") || reason.contains(" did not return within ");
-            return stopped && !toItself ? "" : test.hint().in(texts.portuguese());
+            return stopped && !toItself ? "" : test.hint().inLanguage(texts.portuguese());
         }
     }
 
     /** Executes the runs of a test, and stops at the first run that fails. */
-    public Verdict judge(Lab.Test test, long firstSeed) {
+    public Verdict runTest(Lab.Test test, long firstSeed) {
         long[] seeds = test.seeds(firstSeed);
         for (int run = 0; run < seeds.length; run++) {
             Lab.Test variant = test.forSeed(seeds[run]);
@@ -111,10 +111,10 @@ public record Judge(Lab lab, KernelFactory kernels) {
             return searched.reason();
         }
         try (ViewFiles files = new ViewFiles(createScenario(test, seed), page, null)) {
-            List<Checker> watchers = new ArrayList<>(files.watchers());
+            List<Checker> watchers = new ArrayList<>(files.checkers());
             watchers.add(new Trace(trace));
             Run run = run(test, seed, watchers);
-            files.end(run.outcome());
+            files.finish(run.outcome());
             return run.reason();
         }
     }
@@ -205,7 +205,7 @@ public record Judge(Lab lab, KernelFactory kernels) {
             return "leader: node " + leader + " leads, but node " + running.getMin()
                     + " is the running node with the lowest id";
         }
-        long sent = RunReport.count(outcome, Traffic.Count::sent, Purpose.ELECTION, Purpose.ANNOUNCE);
+        long sent = RunReport.countMessages(outcome, Traffic.Count::sent, Purpose.ELECTION, Purpose.ANNOUNCE);
         if (test.messages() >= 0 && sent > test.messages()) {
             return "messages: " + sent + " were sent, but the limit is " + test.messages();
         }
@@ -229,7 +229,8 @@ public record Judge(Lab lab, KernelFactory kernels) {
                 Map.of("one-leader-per-term", Set.of()),
                 false,
                 true,
-                setting -> kernels.createKernel(lab.successorOnly() ? successorCheck.restrict(setting) : setting));
+                setting -> kernels.createKernel(
+                        lab.successorOnly() ? successorCheck.restrictToSuccessor(setting) : setting));
 
         private final SalesClients clients;
         private World world;

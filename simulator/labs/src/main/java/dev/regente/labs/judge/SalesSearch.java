@@ -89,7 +89,7 @@ final class SalesSearch {
      */
     void showCounterexample(String name, Consumer<String> trace, Path page) throws IOException {
         if (found != null) {
-            found.words(model).forEach(trace);
+            found.describeSteps(model).forEach(trace);
             ViewFiles.write(ExploredTrace.of(name, Counterexample.of(model, found)), page, null);
         }
     }
@@ -104,7 +104,7 @@ final class SalesSearch {
         }
 
         @Override
-        public Kernel<?> kernel(NodeId node, boolean restarted) {
+        public Kernel<?> createKernel(NodeId node, boolean restarted) {
             return kernels.createKernel(new Setting(
                     node,
                     nodes(),
@@ -123,13 +123,13 @@ final class SalesSearch {
         }
 
         @Override
-        public boolean reportsLinks() {
+        public boolean reportsConnectionChanges() {
             return false;
         }
 
         /** Returns the client requests that a node may receive next: one for each sale. */
         @Override
-        public List<Asking> asks(Object application, int node, NodeState state) {
+        public List<Asking> listRequests(Object application, int node, NodeState state) {
             return sold.stream()
                     .map(id -> new Asking(new Sale(id), application))
                     .toList();
@@ -142,17 +142,17 @@ final class SalesSearch {
      */
     private final class LedgerChecks implements StateChecks {
         @Override
-        public Object begin() {
+        public Object initialMemory() {
             return Ledger.EMPTY;
         }
 
         @Override
-        public boolean concerns(Step step) {
+        public boolean affectsMemory(Step step) {
             return step.kind() == Step.Kind.CRASH || !step.notices().isEmpty();
         }
 
         @Override
-        public Object after(Object memory, Step step, Consumer<BrokenProperty> broken) {
+        public Object updateMemory(Object memory, Step step, Consumer<BrokenProperty> broken) {
             Ledger ledger =
                     step.kind() == Step.Kind.CRASH ? ((Ledger) memory).withCrashedNode(step.node()) : (Ledger) memory;
             for (Notice notice : step.notices()) {
@@ -172,7 +172,7 @@ final class SalesSearch {
 
         /** Returns the sales that {@code node} has stored durably. */
         @Override
-        public Object fact(NodeState node, Kernel<?> kernel) {
+        public Object extractFact(NodeState node, Kernel<?> kernel) {
             return sold.stream()
                     .filter(sale -> Ledger.isOnDisk(sale, node.durable()))
                     .toList();
@@ -180,7 +180,7 @@ final class SalesSearch {
 
         /** Checks that a majority of the nodes have stored each recorded sale. */
         @Override
-        public List<BrokenProperty> judge(Object memory, List<Object> facts) {
+        public List<BrokenProperty> checkState(Object memory, List<Object> facts) {
             for (String sale : ((Ledger) memory).order()) {
                 long disks = facts.stream()
                         .filter(onDisk -> ((List<?>) onDisk).contains(sale))

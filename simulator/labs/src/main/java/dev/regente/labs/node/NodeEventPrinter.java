@@ -38,7 +38,7 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
     }
 
     @Override
-    public void published(Notice notice, long nanos) {
+    public void onNotice(Notice notice, long nanos) {
         if (notice instanceof ElectionNotice.Elected elected) {
             report(
                     elected.token() == 0 ? "node-leads" : "node-leads-in",
@@ -86,7 +86,7 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
     }
 
     @Override
-    public void explained(Explanation explanation, long nanos) {
+    public void onExplanation(Explanation explanation, long nanos) {
         if (explanation.key().equals("prints") && !explanation.details().isEmpty()) {
             enqueue(explanation.details().get(0).value(), false);
         } else if (explanation.key().equals("unknown-message")) {

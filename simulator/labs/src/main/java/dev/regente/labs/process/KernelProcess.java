@@ -57,7 +57,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
      * Runs code that communicates with the child JVM. Once that JVM has exited, every call throws {@link
      * UnfinishedRunException}, which aborts the run.
      */
-    private <T> T exchange(Supplier<T> exchange) {
+    private <T> T communicateWithChild(Supplier<T> exchange) {
         if (failure != null) {
             throw failure;
         }
@@ -79,7 +79,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
         sent = 0;
         ended = false;
         childSimulates = !test.hidden() && test.search() == null;
-        exchange(() -> {
+        communicateWithChild(() -> {
             if (jvm == null) {
                 jvm = new ChildJvm(sandbox, KernelMain.class);
                 jvm.killAfter(maxSeconds, timer);
@@ -102,7 +102,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
     /** Discards whatever the child JVM still reports after the run has ended, such as effects that follow an error. */
     @Override
     public void endRun() {
-        exchange(() -> {
+        communicateWithChild(() -> {
             while (childSimulates && !ended) {
                 skipMessage(Opcode.read(wire));
             }
@@ -234,7 +234,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
 
     @Override
     public Kernel<?> createKernel(Setting setting) {
-        return exchange(() -> {
+        return communicateWithChild(() -> {
             if (!childSimulates) {
                 Opcode.CREATE.write(wire).writeRecord(setting).flush();
             }
@@ -270,7 +270,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
 
         @Override
         public void on(Event<MessageHandle> event, Host<MessageHandle> host) {
-            exchange(() -> {
+            communicateWithChild(() -> {
                 if (childSimulates) {
                     expectCall(host.now());
                 } else {
@@ -331,7 +331,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
 
         @Override
         public Value save() {
-            return exchange(() -> {
+            return communicateWithChild(() -> {
                 if (!childSimulates) {
                     Opcode.SAVE.write(wire).writeLong(number).flush();
                 }
@@ -341,7 +341,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
 
         @Override
         public void restore(Value state) {
-            exchange(() -> {
+            communicateWithChild(() -> {
                 if (!childSimulates) {
                     Opcode.RESTORE
                             .write(wire)

@@ -49,7 +49,7 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
 
     /** Creates a factory without a sandbox, for students who test their own code. */
     public static PythonKernelFactory createLocal(PythonProgram student) {
-        Launch launch = Python.find().launch(student.files(), student.kernel(), true, command -> {
+        Launch launch = Python.find().createLaunch(student.files(), student.kernel(), true, command -> {
             ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
             builder.environment().keySet().removeIf(name -> name.startsWith("PYTHON"));
             return builder;
@@ -75,7 +75,7 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
         Function<List<String>, ProcessBuilder> builder =
                 command -> sandbox.createProcessBuilder(sandbox.wrapCommand(command, visible))
                         .redirectError(ProcessBuilder.Redirect.DISCARD);
-        return new PythonKernelFactory(python.launch(student.files(), student.kernel(), true, builder), true);
+        return new PythonKernelFactory(python.createLaunch(student.files(), student.kernel(), true, builder), true);
     }
 
     /**
@@ -89,7 +89,7 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
         try {
             program.start();
         } catch (KernelFailure e) {
-            if (grading && e.isEnd()) {
+            if (grading && e.hasProcessEnded()) {
                 throw createUnfinishedException(e.getMessage());
             }
             throw new UnusableSubmissionException(texts.format("not-loaded", texts.translate(e.getMessage())));
@@ -98,7 +98,7 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
 
     @Override
     public Kernel<?> createKernel(Setting setting) {
-        return new PythonKernel(program.kernel(setting));
+        return new PythonKernel(program.createKernel(setting));
     }
 
     @Override
@@ -114,8 +114,8 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
     @Override
     public void endRun() {
         running = false;
-        if (grading && program.ended() != null) {
-            throw createUnfinishedException(program.ended());
+        if (grading && program.endReason() != null) {
+            throw createUnfinishedException(program.endReason());
         }
     }
 

@@ -39,11 +39,11 @@ public final class Sandbox implements AutoCloseable {
         this.prefix = prefix;
     }
 
-    /** Creates a sandbox, or one that does not {@linkplain #isolates isolate} if this system cannot provide it. */
+    /** Creates a sandbox, or one that does not {@linkplain #providesIsolation isolate} if this system cannot provide it. */
     public static Sandbox create() throws IOException {
         Path directory = Files.createTempDirectory("regente-lab");
         Sandbox sandbox = new Sandbox(directory, prepareCommandPrefix(directory));
-        String failure = File.separatorChar == '/' ? sandbox.probe() : "";
+        String failure = File.separatorChar == '/' ? sandbox.tryStart() : "";
         if (failure == null) {
             return sandbox;
         }
@@ -70,7 +70,7 @@ public final class Sandbox implements AutoCloseable {
     }
 
     /** Returns whether programs run with reduced access. If false, they have all rights of the current user. */
-    public boolean isolates() {
+    public boolean providesIsolation() {
         return !prefix.isEmpty();
     }
 
@@ -117,7 +117,7 @@ public final class Sandbox implements AutoCloseable {
             return List.of();
         }
         Path script = Files.write(
-                directory.resolve("sandbox.sh"), Resources.bytes(Sandbox.class, "/dev/regente/labs/sandbox.sh"));
+                directory.resolve("sandbox.sh"), Resources.readBytes(Sandbox.class, "/dev/regente/labs/sandbox.sh"));
         List<String> prefix = new ArrayList<>(List.of(
                 "unshare",
                 "--user",
@@ -178,7 +178,7 @@ public final class Sandbox implements AutoCloseable {
     }
 
     /** Tries to start a program in the sandbox. Returns the error, or null on success. */
-    private String probe() {
+    private String tryStart() {
         try {
             Process process = new ProcessBuilder(wrapCommand(List.of("true")))
                     .redirectErrorStream(true)
@@ -202,7 +202,7 @@ public final class Sandbox implements AutoCloseable {
     @Override
     public void close() {
         try {
-            Directories.contentFirst(directory).forEach(file -> file.toFile().delete());
+            Directories.listBottomUp(directory).forEach(file -> file.toFile().delete());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -133,6 +133,8 @@ public final class ClassCompiler {
     }
 
     private static String buildClassPath() {
-        return Resources.location(Kernel.class) + File.pathSeparator + Resources.location(Setting.class);
+        return Resources.findCodeLocation(Kernel.class)
+                + File.pathSeparator
+                + Resources.findCodeLocation(Setting.class);
     }
 }

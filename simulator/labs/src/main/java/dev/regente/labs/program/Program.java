@@ -86,7 +86,7 @@ public record Program(String className, Map<String, byte[]> classes, List<String
             }
             Class<?> usable = findConstructor(type).getDeclaringClass();
             List<String> findings = new ArrayList<>();
-            for (KernelLint.Finding finding : KernelLint.of(usable)) {
+            for (KernelLint.Finding finding : KernelLint.scan(usable)) {
                 if (!PRINTS.matcher(finding.toString()).matches()) {
                     findings.add(texts.translate(PlainText.truncate(finding.toString())));
                 } else if (finding.what().startsWith("uses System.")) {

@@ -75,7 +75,8 @@ public final class UnsavedStateDetector implements KernelFactory {
 
     private void collectUnsavedFields(StudentKernel student, Setting setting) {
         try {
-            fields.addAll(UnsavedFields.of(student.kernel(), ((StudentKernel) kernels.createKernel(setting)).kernel()));
+            fields.addAll(
+                    UnsavedFields.find(student.kernel(), ((StudentKernel) kernels.createKernel(setting)).kernel()));
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             fields.add("(" + e.getClass().getSimpleName() + ")");
         }

@@ -61,7 +61,7 @@ public final class ClassroomWorkflow {
         StringJoiner runners = new StringJoiner(",");
         for (int number = 1; number <= tests.size(); number++) {
             Lab.Test test = tests.get(number - 1);
-            String name = test.name().in(portuguese).replace('"', '\'');
+            String name = test.name().inLanguage(portuguese).replace('"', '\'');
             workflow.append(TEST.formatted(number, name, test.points(), portuguese ? " --lang pt" : ""));
             results.append(
                     "          TEST-%1$d_RESULTS: \"${{ steps.test-%1$d.outputs.result }}\"\n".formatted(number));

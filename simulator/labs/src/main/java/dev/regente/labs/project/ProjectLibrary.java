@@ -47,8 +47,8 @@ public final class ProjectLibrary {
 
     /** Writes the repository into the directory {@code repository}. */
     public static void write(Path repository, String version) throws IOException {
-        write(repository, "election-lib", version, Resources.location(Kernel.class));
-        write(repository, "simulator-core", version, Resources.location(Setting.class));
+        write(repository, "election-lib", version, Resources.findCodeLocation(Kernel.class));
+        write(repository, "simulator-core", version, Resources.findCodeLocation(Setting.class));
     }
 
     private static void write(Path repository, String name, String version, Path classes) throws IOException {
@@ -76,7 +76,7 @@ public final class ProjectLibrary {
     private static Map<String, byte[]> readSources(String name) {
         Map<String, byte[]> sources = new TreeMap<>();
         for (String type : SOURCES.get(name)) {
-            sources.put(type + ".java", Resources.bytes(ProjectLibrary.class, "/sources/" + type + ".java"));
+            sources.put(type + ".java", Resources.readBytes(ProjectLibrary.class, "/sources/" + type + ".java"));
         }
         return sources;
     }

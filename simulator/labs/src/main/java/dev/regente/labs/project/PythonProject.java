@@ -32,8 +32,8 @@ public final class PythonProject {
                     .replaceAll(
                             comment -> Matcher.quoteReplacement(comment.group(1) + texts.translate(comment.group(2))));
         }
-        String manual =
-                Resources.text(PythonProject.class, texts.portuguese() ? "/labs/python.pt-BR.md" : "/labs/python.md");
+        String manual = Resources.readText(
+                PythonProject.class, texts.portuguese() ? "/labs/python.pt-BR.md" : "/labs/python.md");
         Map<String, String> files = new LinkedHashMap<>();
         files.put(file, starter);
         files.put(
@@ -42,7 +42,7 @@ public final class PythonProject {
                         lab.readRequired(language + "README.md").replace("src/main/java/" + kernel + ".java", file)));
         // Links are removed, because the pages that they refer to are not part of the project.
         files.put("PYTHON.md", LINK.matcher(manual).replaceAll("$1"));
-        files.put(Python.PACKAGE, Python.packageText());
+        files.put(Python.PACKAGE, Python.readModuleSource());
         return files;
     }
 }

@@ -40,13 +40,16 @@ public record JavaSource(
                     for (int j = i + 1; depth == 0 && packageName.isEmpty() && j < tokens.size(); j++) {
                         if (tokens.get(j).equals(";")) {
                             packageName.append(String.join("", tokens.subList(i + 1, j)));
-                        } else if (!isName(tokens.get(j)) && !tokens.get(j).equals(".")) {
+                        } else if (!isIdentifierOrKeyword(tokens.get(j))
+                                && !tokens.get(j).equals(".")) {
                             break;
                         }
                     }
                 }
                 case "class", "interface", "enum", "record" -> {
-                    if (i + 1 < tokens.size() && isName(tokens.get(i + 1)) && startsDeclaration(tokens, i)) {
+                    if (i + 1 < tokens.size()
+                            && isIdentifierOrKeyword(tokens.get(i + 1))
+                            && startsDeclaration(tokens, i)) {
                         nested.add(tokens.get(i + 1));
                         if (depth == 0) {
                             types.add(tokens.get(i + 1));
@@ -70,7 +73,7 @@ public record JavaSource(
     }
 
     /** Returns whether a token is an identifier or a keyword. */
-    public static boolean isName(String token) {
+    public static boolean isIdentifierOrKeyword(String token) {
         return Character.isJavaIdentifierStart(token.charAt(0));
     }
 
@@ -97,7 +100,7 @@ public record JavaSource(
                 }
                 continue;
             } else if (text.startsWith("/*", i)) {
-                i = indexAfterOrEnd(text, text.indexOf("*/", i + 2), 2);
+                i = indexAfterMatchOrEnd(text, text.indexOf("*/", i + 2), 2);
                 continue;
             } else if (text.startsWith("\"\"\"", i)) {
                 end = findEndOfLiteral(text, i + 3, "\"\"\"", false);
@@ -117,7 +120,7 @@ public record JavaSource(
         return tokens;
     }
 
-    private static int indexAfterOrEnd(String text, int found, int length) {
+    private static int indexAfterMatchOrEnd(String text, int found, int length) {
         return found < 0 ? text.length() : found + length;
     }
 

@@ -44,7 +44,7 @@ public record PythonProgram(String kernel, Map<String, String> files) {
         // module name.
         String module = name.matches("[\\p{L}_]{1,20}\\.py") ? name : PythonSource.fileNameOf(kernel);
         return new PythonProgram(
-                kernel, PythonImports.of(module, main.text(), file -> readSibling(main, file, sources)));
+                kernel, PythonImports.collectSources(module, main.text(), file -> readSibling(main, file, sources)));
     }
 
     /**

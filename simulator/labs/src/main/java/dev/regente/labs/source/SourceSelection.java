@@ -79,7 +79,7 @@ public final class SourceSelection {
                 rejectReservedPackage(next);
                 seen.addAll(next.nested());
                 for (String name : next.tokens()) {
-                    if (JavaSource.isName(name) && seen.add(name)) {
+                    if (JavaSource.isIdentifierOrKeyword(name) && seen.add(name)) {
                         List<JavaSource> used = preferSameFolder(next, findFilesDeclaring(name));
                         if (!used.isEmpty()) {
                             waiting.add(chooseVersion(name, used, starters, texts));
@@ -97,7 +97,7 @@ public final class SourceSelection {
 
     /** Returns the candidates in the same folder as the referring file, or all candidates if none is there. */
     private static List<JavaSource> preferSameFolder(JavaSource referrer, List<JavaSource> files) {
-        return excludeUnlessAll(files, file -> !folderOf(file).equals(folderOf(referrer)));
+        return excludeUnlessNoneRemain(files, file -> !folderOf(file).equals(folderOf(referrer)));
     }
 
     private static String folderOf(JavaSource file) {
@@ -111,8 +111,8 @@ public final class SourceSelection {
     static <T extends SourceFile> T chooseVersion(
             String type, List<T> files, List<? extends SourceFile> starters, LocalizedTexts texts)
             throws UnusableSubmissionException {
-        List<T> left = excludeUnlessAll(files, file -> isStarter(file, starters));
-        left = excludeUnlessAll(left, SourceSelection::looksLikeBackup);
+        List<T> left = excludeUnlessNoneRemain(files, file -> isStarter(file, starters));
+        left = excludeUnlessNoneRemain(left, SourceSelection::looksLikeBackup);
         T first = left.get(0);
         if (left.stream().anyMatch(file -> !file.tokens().equals(first.tokens()))) {
             throw UnusableSubmissionException.forReview(texts.format("many-classes", type, formatNames(left)));
@@ -139,7 +139,7 @@ public final class SourceSelection {
     }
 
     /** Returns the files that do not match {@code removed}, or all files if every one matches. */
-    private static <T> List<T> excludeUnlessAll(List<T> files, Predicate<T> removed) {
+    private static <T> List<T> excludeUnlessNoneRemain(List<T> files, Predicate<T> removed) {
         List<T> left = new ArrayList<>(files);
         left.removeIf(removed);
         return left.isEmpty() ? files : left;

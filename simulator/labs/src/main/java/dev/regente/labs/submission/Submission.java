@@ -146,7 +146,7 @@ public record Submission(String id, String name, List<Path> files, boolean late,
     }
 
     /** Returns the base name of this submission's result file and feedback page. */
-    public String fileName() {
+    public String resultBaseName() {
         return (name + "-" + id).replaceAll("[^\\p{L}\\p{N}]+", "-");
     }
 

@@ -9,8 +9,10 @@ import java.util.stream.Collectors;
 
 /** Adapts the pages and hints of a lab, which are written for Java, to the names of Regente's Python package. */
 public final class PythonWording {
-    private static final String PAGE_NAMES = Resources.text(PythonWording.class, "/dev/regente/labs/python_names.txt");
-    private static final String HINT_NAMES = Resources.text(PythonWording.class, "/dev/regente/labs/python_hints.txt");
+    private static final String PAGE_NAMES =
+            Resources.readText(PythonWording.class, "/dev/regente/labs/python_names.txt");
+    private static final String HINT_NAMES =
+            Resources.readText(PythonWording.class, "/dev/regente/labs/python_hints.txt");
 
     private PythonWording() {}
 

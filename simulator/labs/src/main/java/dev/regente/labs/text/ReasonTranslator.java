@@ -113,7 +113,7 @@ public final class ReasonTranslator {
 
     private static List<Sentence> readSentences(String file) {
         List<Sentence> sentences = new ArrayList<>();
-        Iterator<String> lines = Resources.text(ReasonTranslator.class, "/dev/regente/labs/" + file)
+        Iterator<String> lines = Resources.readText(ReasonTranslator.class, "/dev/regente/labs/" + file)
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .iterator();

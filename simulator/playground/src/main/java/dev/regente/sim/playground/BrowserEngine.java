@@ -75,7 +75,7 @@ public final class BrowserEngine {
      */
     private static String measureSpeed(String nodes) {
         Conditions calm = Conditions.calm(Integer.parseInt(nodes));
-        Program heartbeats = HeartbeatSystem.program(calm.nodes().get(0), HEARTBEAT_NANOS);
+        Program heartbeats = HeartbeatSystem.createProgram(calm.nodes().get(0), HEARTBEAT_NANOS);
         Simulation simulation = new Simulation(calm, heartbeats, Choices.unrecorded(1)).eventLimit(Long.MAX_VALUE);
         long start = System.nanoTime();
         long nanos = 0;

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 class BrowserSpeedIT {
     @Test
     void heartbeatsAreCountedAsOnTheJvm() throws IOException {
-        Browser browser = SameRunsIT.engineIn(Browser.newVisitor("en"));
+        Browser browser = SameRunsIT.engineIn(Browser.startFreshSession("en"));
         for (int nodes : new int[] {100, 10_000}) {
             double best = 0;
             for (int i = 0; i < 4; i++) { // the first rounds are slower, because the browser still compiles
-                JsonNode run = new ObjectMapper()
-                        .readTree((String) browser.script("return regenteEngine.speed(arguments[0])", "" + nodes));
+                JsonNode run = new ObjectMapper().readTree((String)
+                        browser.executeScript("return regenteEngine.speed(arguments[0])", "" + nodes));
                 best = Math.max(
                         best,
                         run.get("events").asDouble() * 1e3 / run.get("nanos").asDouble());
@@ -39,16 +39,16 @@ class BrowserSpeedIT {
     void largeClustersPlayInRealTime(@TempDir Path folder) {
         Path page = folder.resolve("playground.html");
         SimCommand.commandLine().execute("playground", "--out", page.toString());
-        Browser browser = Browser.newVisitor("en");
+        Browser browser = Browser.startFreshSession("en");
         double share = 1;
         for (int nodes = 100; nodes <= 500 && share > 0.9; nodes += 100) {
             browser.open(page.toUri().toString());
             browser.await("!!window.playground && playground.ready");
-            browser.ask("(page => { page.setup.chosen.nodes = " + nodes
+            browser.evaluate("(page => { page.setup.chosen.nodes = " + nodes
                     + "; window.opened = page.open({yaml: page.setup.yaml()}).then(() => { window.isOpen = true; }); })"
                     + "(playground.page)");
             browser.await("window.isOpen && playground.page.run.film.nodes.length === " + nodes);
-            browser.ask("playground.page.play(true)");
+            browser.evaluate("playground.page.play(true)");
             playedShare(browser, 5); // at first the simulator also prepares the way back
             share = playedShare(browser, 10);
             System.out.printf("%d nodes: %.2f seconds of the run a second%n", nodes, share);
@@ -57,8 +57,9 @@ class BrowserSpeedIT {
 
     /** Waits for some seconds, and returns how many seconds of the run were shown in each. */
     private static double playedShare(Browser browser, int seconds) {
-        browser.ask("window.begin = [performance.now(), playground.time]");
+        browser.evaluate("window.begin = [performance.now(), playground.time]");
         browser.await("performance.now() - begin[0] > " + seconds * 1000);
-        return ((Number) browser.ask("(playground.time - begin[1]) / (performance.now() - begin[0])")).doubleValue();
+        return ((Number) browser.evaluate("(playground.time - begin[1]) / (performance.now() - begin[0])"))
+                .doubleValue();
     }
 }

@@ -28,7 +28,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
 
     private void load(String resource) throws IOException {
         try (InputStream script = NeverMisleadsIT.class.getResourceAsStream(resource)) {
-            browser.script(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+            browser.executeScript(new String(script.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 
@@ -38,12 +38,13 @@ class NeverMisleadsIT extends PlaygroundFixture {
     void randomControlsBreakNoScenario() throws IOException {
         int presses = Boolean.getBoolean("regente.long") ? 40 : 8;
         Random seeds = new Random(Long.getLong("regente.seed", 1));
-        browser.viewport(700, 560); // a small picture is drawn faster
+        browser.emulateViewport(700, 560); // a small picture is drawn faster
         openWithRandomVisitor();
         if (!Boolean.getBoolean("regente.long")) {
             // its messages circle without a pause: 50,000 events, which each change computes again
-            browser.script("const all = playground.page.dialogs.bundled, name = 'an-orphan-token-circles-for-ever';"
-                    + "all[name] = all[name].replace('latency: 1ms', 'latency: 20ms')");
+            browser.executeScript(
+                    "const all = playground.page.dialogs.bundled, name = 'an-orphan-token-circles-for-ever';"
+                            + "all[name] = all[name].replace('latency: 1ms', 'latency: 20ms')");
         }
         SoftAssertions all = new SoftAssertions();
         for (String name : BundledScenarios.names()) {
@@ -51,12 +52,12 @@ class NeverMisleadsIT extends PlaygroundFixture {
         }
         all.assertThat(visit("", seeds, 5 * presses)).as("the first cluster").isEmpty();
         all.assertAll();
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     private List<?> visit(String name, Random seeds, int presses) {
-        return (List<?>)
-                browser.ask("randomVisitor.visit('%s', %d, %d)".formatted(name, 1 + seeds.nextInt(1 << 30), presses));
+        return (List<?>) browser.evaluate(
+                "randomVisitor.visit('%s', %d, %d)".formatted(name, 1 + seeds.nextInt(1 << 30), presses));
     }
 
     @Test
@@ -66,7 +67,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
         showAt("page.run.film.end");
         browser.press(Keys.PAGE_DOWN, Keys.PAGE_DOWN, Keys.PAGE_DOWN);
         browser.awaitText("#said", "The run is over.");
-        assertThat(browser.ask("playground.time === playground.page.run.film.end"))
+        assertThat(browser.evaluate("playground.time === playground.page.run.film.end"))
                 .isEqualTo(true);
     }
 
@@ -79,12 +80,13 @@ class NeverMisleadsIT extends PlaygroundFixture {
     }
 
     private void readAfterEach(String actions) {
-        browser.ask("playground.page.openOwn()");
+        browser.evaluate("playground.page.openOwn()");
         for (String action : actions.split("; ")) {
             String[] words = action.split(" ");
-            browser.ask("playground.page.actions.change('kill', [{do: '%s', what: %s}])".formatted(words[0], words[1]));
+            browser.evaluate(
+                    "playground.page.actions.change('kill', [{do: '%s', what: %s}])".formatted(words[0], words[1]));
             computeAhead(2500);
-            assertThat((List<?>) browser.ask("randomVisitor.readOn()"))
+            assertThat((List<?>) browser.evaluate("randomVisitor.readOn()"))
                     .as("%s of %s", action, actions)
                     .isEmpty();
             assertThat(browser.text("#said")).isEmpty();
@@ -94,7 +96,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
 
     @Test
     void databaseShowsItsRowAndLeasesAndTimeoutsShrink() {
-        browser.viewport(1280, 720);
+        browser.emulateViewport(1280, 720);
         open(page());
         scenario("two-servers-and-a-database");
         String arc =
@@ -102,28 +104,28 @@ class NeverMisleadsIT extends PlaygroundFixture {
         showAt("2950");
         assertThat(browser.text("#rule")).contains("row", "No votes").doesNotContain("majority");
         assertThat(browser.text("[data-node='3'].database")).containsPattern("row: node 1, term 1\n(1.0|0.\\d) s left");
-        assertThat(browser.number(arc.formatted(1)))
+        assertThat(browser.evaluateLong(arc.formatted(1)))
                 .as("the follower's timeout")
                 .isBetween(50L, 99L);
-        long lease = browser.number(arc.formatted(0));
-        assertThat(browser.accessibilityViolations()).isEmpty();
-        browser.picture("database");
+        long lease = browser.evaluateLong(arc.formatted(0));
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        browser.saveScreenshot("database");
         showAt("3500");
-        assertThat(browser.number(arc.formatted(0)))
+        assertThat(browser.evaluateLong(arc.formatted(0)))
                 .as("the dead leader's lease")
                 .isBetween(101L, lease - 40);
-        browser.picture("database-waits");
+        browser.saveScreenshot("database-waits");
         showAt("4500");
         assertThat(browser.text("[data-node='3']")).contains("row: node 2, term 2");
         showAt("13100");
         assertThat(browser.text("#why")).contains("The database crashes");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     /** The elements that leave the window sideways, or on a desktop at all, and texts in a column of a few letters. */
     private Object misplaced() {
         browser.awaitFrame();
-        return browser.ask(
+        return browser.evaluate(
                 "[...document.querySelectorAll('header h1, header select, nav button, #theatre p, #stage [data-node] *, #choices,"
                         + " footer button, #said, #timeline, #story, dialog[open]')].filter(each => {"
                         + " const box = each.getBoundingClientRect(), letters = each.textContent.length;"
@@ -139,8 +141,8 @@ class NeverMisleadsIT extends PlaygroundFixture {
         open(page() + "?lang=" + language);
         load("/covered-notes.js");
         for (int[] size : new int[][] {{1280, 720}, {1920, 1080}, {375, 667}, {390, 844}, {667, 375}, {844, 390}}) {
-            browser.viewport(size[0], size[1]);
-            assertThat((List<?>) browser.ask("coveredNotes()"))
+            browser.emulateViewport(size[0], size[1]);
+            assertThat((List<?>) browser.evaluate("coveredNotes()"))
                     .as("%d x %d", size[0], size[1])
                     .isEmpty();
         }
@@ -150,46 +152,46 @@ class NeverMisleadsIT extends PlaygroundFixture {
     @CsvSource({"en, desktop", "pt, desktop", "en, phone", "pt, phone", "en, sideways", "pt, sideways"})
     void everythingFitsTheScreen(String language, String device) {
         if (device.equals("phone")) {
-            browser.phone(375, 667);
+            browser.emulatePhone(375, 667);
         } else if (device.equals("sideways")) {
-            browser.phone(667, 375);
+            browser.emulatePhone(667, 375);
         } else {
-            browser.viewport(1280, 720);
+            browser.emulateViewport(1280, 720);
         }
         String name = device + "-" + language;
         open(page() + "?lang=" + language);
         browser.awaitText("#purpose", language.equals("en") ? "elects a leader so that" : "elege um líder para que");
-        assertThat(List.of("#purpose", "#says", "#stage", "#play")).allMatch(browser::inWindow);
+        assertThat(List.of("#purpose", "#says", "#stage", "#play")).allMatch(browser::isInsideWindow);
         if (!device.equals("phone")) { // upright, it begins at the lower edge
-            assertThat(browser.inWindow("#timeline")).isTrue();
+            assertThat(browser.isInsideWindow("#timeline")).isTrue();
         }
         assertThat(misplaced()).isEqualTo(List.of());
-        browser.picture("first-" + name);
+        browser.saveScreenshot("first-" + name);
         setOption("algorithm", "database"); // it has the longest name
         browser.await("!!document.querySelector('.database') && playground.leaders.length === 1");
         assertThat(misplaced()).isEqualTo(List.of());
         assertThat(browser.count(".crowded")).as("notes without room").isZero();
-        browser.picture("database-" + name);
+        browser.saveScreenshot("database-" + name);
 
         challenge("two-leaders", ":");
-        browser.ask("playground.page.actions.change('kill', [{do: 'crash', what: 4}])");
-        browser.ask("playground.page.actions.cut([[1, 2]])");
+        browser.evaluate("playground.page.actions.change('kill', [{do: 'crash', what: 4}])");
+        browser.evaluate("playground.page.actions.cut([[1, 2]])");
         browser.await("!playground.page.changing && playground.page.run.course.over");
         redraw();
         browser.awaitText("#tries", language.equals("en") ? "Press Play" : "Aperte Continuar");
         assertThat(browser.text("#play")).isEqualTo(language.equals("en") ? "Play" : "Continuar");
-        browser.ask(
+        browser.evaluate(
                 "playground.page.chapter(1), playground.page.say(playground.page.words.elsewhere), playground.page.play(false)");
         assertThat(misplaced()).isEqualTo(List.of());
-        assertThat(browser.accessibilityViolations()).isEmpty();
-        browser.picture("challenge-" + name);
-        assertThat(List.of("#tries", "#stage")).allMatch(browser::inWindow);
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        browser.saveScreenshot("challenge-" + name);
+        assertThat(List.of("#tries", "#stage")).allMatch(browser::isInsideWindow);
 
         scenario("two-changes-of-members-elect-two-leaders");
         showAt("4500");
         browser.click("[data-node='3']");
         assertThat(misplaced()).isEqualTo(List.of());
-        assertThat(browser.tooWide()).isFalse();
-        browser.picture("menu-" + name);
+        assertThat(browser.isTooWide()).isFalse();
+        browser.saveScreenshot("menu-" + name);
     }
 }

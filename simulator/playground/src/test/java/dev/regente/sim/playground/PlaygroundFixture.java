@@ -24,15 +24,15 @@ abstract class PlaygroundFixture {
 
     @BeforeEach
     void visit() {
-        browser = Browser.newVisitor("en");
-        browser.screen(1440, 900);
+        browser = Browser.startFreshSession("en");
+        browser.resizeWindow(1440, 900);
         browser.reduceMotion(true);
     }
 
     /** The browser cannot clear the storage of files, in which the page keeps its language. */
     @AfterEach
     void forget() {
-        browser.script("if (location.protocol === 'file:') localStorage.clear()");
+        browser.executeScript("if (location.protocol === 'file:') localStorage.clear()");
     }
 
     /** The file that {@code sim playground} writes, made once. */
@@ -48,18 +48,18 @@ abstract class PlaygroundFixture {
     void open(String url) {
         browser.open(url);
         browser.await("!!window.playground && (playground.ready || !!playground.failed)");
-        assertThat(browser.ask("playground.failed || null")).isNull();
+        assertThat(browser.evaluate("playground.failed || null")).isNull();
         redraw();
     }
 
     /** Brings the page up to date, as its next frame would. */
     void redraw() {
-        browser.ask("playground.page.frame(0)");
+        browser.evaluate("playground.page.frame(0)");
     }
 
     /** Sets an option at the top of the page. */
     void setOption(String name, String value) {
-        browser.script(
+        browser.executeScript(
                 "arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new Event('change', {bubbles: true}))",
                 browser.find("#setup [name=" + name + "]"),
                 value);
@@ -67,14 +67,16 @@ abstract class PlaygroundFixture {
 
     /** Pauses the picture, so that nothing moves before it is clicked. */
     void pause() {
-        browser.ask("playground.page.play(false)");
+        browser.evaluate("playground.page.play(false)");
     }
 
     /** Clicks a button of the open panel, and waits until the run has changed. */
     void choose(String text) {
-        assertThat(browser.ask("(button => !button ? document.getElementById('choices').innerText : !button.click())("
-                        + "[...document.querySelectorAll('#choices button')].find(each => each.textContent === '" + text
-                        + "'))"))
+        assertThat(browser.evaluate(
+                        "(button => !button ? document.getElementById('choices').innerText : !button.click())("
+                                + "[...document.querySelectorAll('#choices button')].find(each => each.textContent === '"
+                                + text
+                                + "'))"))
                 .isEqualTo(true);
         browser.await("!playground.page.changing");
         redraw();
@@ -82,7 +84,7 @@ abstract class PlaygroundFixture {
 
     /** Returns the nodes that this element covers. */
     String nodesBehind(String css) {
-        return (String) browser.ask("(box => [...document.querySelectorAll('#stage [data-node]')].filter(node => {"
+        return (String) browser.evaluate("(box => [...document.querySelectorAll('#stage [data-node]')].filter(node => {"
                 + " const each = node.getBoundingClientRect(); return Math.min(each.right, box.right) > Math.max(each.left, box.left)"
                 + " && Math.min(each.bottom, box.bottom) > Math.max(each.top, box.top); }).map(node => node.dataset.node).join())"
                 + "(document.querySelector('" + css + "').getBoundingClientRect())");
@@ -126,7 +128,7 @@ abstract class PlaygroundFixture {
 
     /** Shows a moment that has been computed. */
     void showAt(String time) {
-        browser.ask("(page => { page.play(false); page.run.course.shown = page.time = " + time
+        browser.evaluate("(page => { page.play(false); page.run.course.shown = page.time = " + time
                 + "; page.tell(); page.show(); })(playground.page)");
     }
 

@@ -31,20 +31,20 @@ class PlaygroundIT extends PlaygroundFixture {
         open(page());
         assertThat(browser.text("#says")).isEqualTo("Node 5 leads");
         assertThat(browser.text("#tries")).contains("Click node 5");
-        assertThat(browser.accessibilityViolations()).isEmpty();
-        browser.picture("playground");
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        browser.saveScreenshot("playground");
 
         browser.click("[data-node='5']");
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         assertThat(nodesBehind("#choices")).isEmpty();
         choose("Kill it");
-        assertThat(browser.ask("playground.node(5).up")).isEqualTo(false);
-        assertThat(browser.ask("playground.page.playing"))
+        assertThat(browser.evaluate("playground.node(5).up")).isEqualTo(false);
+        assertThat(browser.evaluate("playground.page.playing"))
                 .as("a pause outlasts a change")
                 .isEqualTo(false);
         // it plays by the browser's frames; the page itself stops that, because what was seen too far is kept as an old
         // course
-        browser.script("""
+        browser.executeScript("""
                 const {page} = playground, look = () => {
                   if (playground.node(4).role !== 'seeking' && !playground.node(4).leads) return requestAnimationFrame(look);
                   window.played = page.playing && !page.choices.open;
@@ -53,98 +53,98 @@ class PlaygroundIT extends PlaygroundFixture {
                 look()""");
         browser.press(Keys.SPACE); // the focus is on node 5 again
         browser.await("'played' in window");
-        assertThat(browser.ask("played")).isEqualTo(true);
+        assertThat(browser.evaluate("played")).isEqualTo(true);
         playUntil("playground.leaders.join() === '4'");
         assertThat(browser.text("#says")).isEqualTo("Node 4 leads");
         assertThat(browser.text("#why"))
                 .contains("Node 5 has a higher number, but did not answer. 4 of 5 nodes vote for it");
         assertThat(browser.text("#story")).contains("Node 5 crashes", "Node 4 leads");
-        assertThat(String.valueOf(browser.ask("playground.thoughts.join('\\n')")))
+        assertThat(String.valueOf(browser.evaluate("playground.thoughts.join('\\n')")))
                 .contains("4: “May I lead?”", "1: “Yes, you have my vote”")
                 .containsPattern(
                         "4: (I could win, but 5 may lead for 0.\\d\\hs more|I have heard nothing from 5 for too long)");
 
-        browser.ask("playground.page.seek(playground.page.run.film.moments.findLast(time => time < playground.time"
+        browser.evaluate("playground.page.seek(playground.page.run.film.moments.findLast(time => time < playground.time"
                 + " && playground.page.run.film.node(4, time).role === 'seeking'))");
         browser.await("document.querySelectorAll('.thought').length > 0");
         browser.press("t");
         browser.await("document.querySelectorAll('.thought').length === 0");
         browser.press("t");
         browser.await("document.querySelectorAll('.thought').length > 0");
-        assertThat(browser.accessibilityViolations()).isEmpty();
-        assertThat(browser.ask("Thoughts.text(new Thoughts().reason({key: 'waits-for-two', votes: '1'}, 3))"))
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        assertThat(browser.evaluate("Thoughts.text(new Thoughts().reason({key: 'waits-for-two', votes: '1'}, 3))"))
                 .as("a kernel of one's own")
                 .isEqualTo("Waits for two (votes 1)");
         playUntil("playground.leaders.join() === '4'");
 
         // draws a line between 1, 2, 3 and 4, 5
-        browser.ask("playground.page.actions.cut([[1, 4], [1, 5], [2, 4], [2, 5], [3, 4], [3, 5]])");
+        browser.evaluate("playground.page.actions.cut([[1, 4], [1, 5], [2, 4], [2, 5], [3, 4], [3, 5]])");
         browser.await("!playground.page.changing");
         playUntil("playground.leaders.join() === '3'");
         browser.click("#heal");
         browser.await("!playground.page.changing");
 
         playUntil("page.run.film.underWay(page.time).some(each => each.kind !== 'lost')");
-        browser.ask("(each => playground.page.actions.chooseMessage(each.id, {x: 50, y: 50}))("
+        browser.evaluate("(each => playground.page.actions.chooseMessage(each.id, {x: 50, y: 50}))("
                 + "playground.page.run.film.underWay(playground.time).find(each => each.kind !== 'lost'))");
         assertThat(browser.text("#choices")).contains("“", "”");
         choose("Lose it");
 
-        long past = browser.number("Math.round(playground.time)");
+        long past = browser.evaluateLong("Math.round(playground.time)");
         playUntil("playground.time > " + (past + 900));
-        long later = browser.number("Math.round(playground.time)");
+        long later = browser.evaluateLong("Math.round(playground.time)");
         browser.press(Keys.ARROW_LEFT);
-        assertThat(browser.number("Math.round(playground.time)")).isLessThan(later);
-        browser.ask("playground.page.seek(" + past + ")");
+        assertThat(browser.evaluateLong("Math.round(playground.time)")).isLessThan(later);
+        browser.evaluate("playground.page.seek(" + past + ")");
         browser.click("[data-node='5']");
         choose("Start it again");
         browser.await("document.querySelectorAll('#timeline div button').length === 1"); // the old course stays visible
-        assertThat(browser.accessibilityViolations()).isEmpty();
-        browser.picture("playground-split");
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        browser.saveScreenshot("playground-split");
 
-        String recording = (String) browser.ask("playground.recording()");
+        String recording = (String) browser.evaluate("playground.recording()");
         RunFile run = RunFile.parse(recording);
         assertThat(run.moves()).hasSizeGreaterThan(10);
         assertThat(Replay.of(run, line -> {}).differences())
                 .as("the JVM repeats it")
                 .isEmpty();
 
-        String text = (String) browser.ask("playground.text()");
-        Path saved = Files.writeString(folder.resolve("saved.html"), (String) browser.ask("playground.file()"));
+        String text = (String) browser.evaluate("playground.text()");
+        Path saved = Files.writeString(folder.resolve("saved.html"), (String) browser.evaluate("playground.file()"));
         open(saved.toUri().toString());
-        assertThat(browser.ask("playground.node(5).up")).isEqualTo(true);
-        assertThat(browser.ask("playground.recording()")).isEqualTo(recording);
+        assertThat(browser.evaluate("playground.node(5).up")).isEqualTo(true);
+        assertThat(browser.evaluate("playground.recording()")).isEqualTo(recording);
 
         open(page());
         browser.click("[data-do='scenarios']");
-        browser.script("document.querySelector('#scenarios textarea').value = arguments[0]", text);
+        browser.executeScript("document.querySelector('#scenarios textarea').value = arguments[0]", text);
         browser.click("#open");
         browser.await("!document.querySelector('dialog[open]')");
-        assertThat(browser.ask("playground.recording()")).isEqualTo(recording);
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.evaluate("playground.recording()")).isEqualTo(recording);
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
     void scenariosOpenByNameAndErrorsInPastedTextAreShown() {
         open(page());
         browser.click("[data-do='scenarios']");
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.type("#scenarios textarea", "name: x\ncluster: { nodez: 5 }");
         browser.click("#open");
         browser.awaitText("#scenarios .bad", "nodez", "nodes");
         browser.click("[data-name='a-partition-makes-two-leaders']");
         browser.await("!document.querySelector('dialog[open]') && playground.page.run.course.over");
         assertThat(browser.text("h1")).isEqualTo("a partition makes two leaders");
-        browser.ask("playground.page.seek(6000)");
+        browser.evaluate("playground.page.seek(6000)");
         browser.awaitText("#why", "two leaders at once");
         assertThat(browser.text("#says")).isEqualTo("Nodes 2 and 5 lead");
         assertThat(browser.text("#story"))
                 .as("only what the reader has seen")
                 .contains("Node 2 leads too")
                 .doesNotContain("The partition heals", "At the end");
-        browser.ask("playground.page.seek(playground.page.run.film.end)");
+        browser.evaluate("playground.page.seek(playground.page.run.film.end)");
         browser.awaitText("#story", "The partition heals", "At the end node 5 leads");
-        browser.ask("playground.page.seek(6000)");
+        browser.evaluate("playground.page.seek(6000)");
         browser.awaitText("#why", "two leaders at once");
 
         browser.press("d");
@@ -153,16 +153,16 @@ class PlaygroundIT extends PlaygroundFixture {
                 "!!document.querySelector('#details iframe').contentDocument.getElementById('leave')?.textContent");
         assertThat(browser.find("header nav").isDisplayed()).as("two toolbars").isFalse();
         browser.ignoreErrors("'postMessage'"); // axe-core cannot ask the frames of a file
-        assertThat(browser.accessibilityViolations()).isEmpty();
-        assertThat(browser.number("document.querySelector('#details iframe').contentWindow.regente.size"))
-                .isEqualTo(browser.number("playground.page.run.film.at.length"));
-        browser.ask("document.querySelector('#details iframe').contentDocument.getElementById('leave').click()");
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        assertThat(browser.evaluateLong("document.querySelector('#details iframe').contentWindow.regente.size"))
+                .isEqualTo(browser.evaluateLong("playground.page.run.film.at.length"));
+        browser.evaluate("document.querySelector('#details iframe').contentDocument.getElementById('leave').click()");
         browser.await("!playground.page.details.open");
         browser.press("l");
         browser.awaitText("#why", "dois líderes ao mesmo tempo");
         assertThat(browser.text("h1")).isEqualTo("Uma partição leva a dois líderes");
         browser.press("l");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -174,18 +174,18 @@ class PlaygroundIT extends PlaygroundFixture {
                 "a-lost-coordinator-message-costs-another-election", "Node 2 begins another election");
         points.forEach((name, point) -> {
             scenario(name);
-            browser.script(
+            browser.executeScript(
                     "const page = playground.page; page.play(false); page.seek(PlaygroundDialogs.BEGIN[arguments[0]] || 0);"
                             + " page.playing = true; for (let shown = 0; shown < 10000; shown += 20) page.advance(20);"
                             + " page.play(false);",
                     name);
-            assertThat(browser.ask("playground.page.story.filter(each => each.time <= playground.time)"
+            assertThat(browser.evaluate("playground.page.story.filter(each => each.time <= playground.time)"
                             + ".map(each => each.text + each.why).join('\\n')"))
                     .as(name)
                     .asString()
                     .contains(point);
         });
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -201,20 +201,20 @@ class PlaygroundIT extends PlaygroundFixture {
         assertThat(browser.text("#story")).contains("Node 2 loses its vote", "Node 2 gets a vote");
 
         scenario("two-changes-of-members-elect-two-leaders");
-        browser.ask("playground.page.seek(4500)");
+        browser.evaluate("playground.page.seek(4500)");
         browser.awaitText("#why", "For node 5 the voters are 1, 2, 3, 4 and 5, for node 3 they are 1, 2 and 3");
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         setOption("rules", "all");
         awaitWholeStory("Node 5 has no vote after all");
         awaitWholeStory("At the end node 3 leads");
         setOption("rules", "missing");
         awaitWholeStory("two leaders at once");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     /** Acts on the cluster, and returns what the page answers before anything is played. */
     private String resultOf(String action) {
-        browser.ask("playground.page.actions." + action);
+        browser.evaluate("playground.page.actions." + action);
         browser.await("!playground.page.changing && playground.page.run.course.over");
         redraw();
         return browser.text("#tries");
@@ -228,41 +228,41 @@ class PlaygroundIT extends PlaygroundFixture {
         assertThat(resultOf("change('kill', [{do: 'crash', what: 5}])"))
                 .startsWith(
                         "Not yet: it never happens that two nodes lead at once. At the end node 4 leads. Press Play");
-        browser.ask("playground.page.actions.undo()");
+        browser.evaluate("playground.page.actions.undo()");
         assertThat(resultOf("change('freeze', [{do: 'pause', what: 5, other: 2000}])"))
                 .startsWith("Done in one move")
                 .endsWith("Press Play to watch.");
         playUntil("playground.leaders.length === 2");
         assertThat(browser.text("#tries")).startsWith("Done in one move").doesNotContain("Play");
-        String solution = (String) browser.ask("playground.text()");
+        String solution = (String) browser.evaluate("playground.text()");
 
         challenge("three-wins", "Let node 3 win");
         assertThat(resultOf("change('kill', [{do: 'crash', what: 4}])"))
                 .startsWith("Not yet: node 4 is killed, which is not allowed. Undo");
         awaitWholeStory("Node 4 is killed, which is not allowed");
         assertThat(browser.text("main")).doesNotContain("crashed(", "always");
-        browser.ask("playground.page.actions.undo()");
+        browser.evaluate("playground.page.actions.undo()");
         assertThat(resultOf("cut([[4, 1], [4, 2], [4, 3], [5, 1], [5, 2], [5, 3]])"))
                 .as("one line")
                 .startsWith("Done in one move");
 
         challenge("one-cut", "Stop the whole cluster");
         assertThat(resultOf("cut([[3, 4]])")).startsWith("Not yet: at 14 s a node still leads.");
-        browser.ask("playground.page.actions.undo()");
+        browser.evaluate("playground.page.actions.undo()");
         assertThat(resultOf("cut([[3, 4], [3, 5]])")).startsWith("Done in one move");
 
-        browser.script("Sharing.read(arguments[0]).then(run => playground.page.open(run))", solution);
+        browser.executeScript("Sharing.read(arguments[0]).then(run => playground.page.open(run))", solution);
         browser.await("playground.page.run.film.head.name.startsWith('Make two') && playground.page.run.course.over");
-        browser.ask("playground.page.seek(playground.page.run.film.end)");
+        browser.evaluate("playground.page.seek(playground.page.run.film.end)");
         browser.awaitText("#tries", "Done in one move");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     /** A broken rule ends the run before the task's own expectation is judged. */
     @Test
     void challengeThatBreaksARuleSaysWhichOne() {
         open(page());
-        browser.script("playground.page.open({yaml: arguments[0], whole: true})", """
+        browser.executeScript("playground.page.open({yaml: arguments[0], whole: true})", """
                 name: Stop node 1
                 seed: 1
                 until: 20s
@@ -273,31 +273,31 @@ class PlaygroundIT extends PlaygroundFixture {
         showAt("6000");
         assertThat(resultOf("cut([[1, 2], [1, 3]])"))
                 .startsWith("Not yet: a node without a majority starts a new term, which ends the run.");
-        browser.picture("broken-rule");
+        browser.saveScreenshot("broken-rule");
         browser.click("#language");
         browser.awaitText("#tries", "Ainda não: um nó sem maioria inicia um novo mandato, o que encerra a execução.");
         for (String name : Proposition.names()) {
-            assertThat(browser.ask("[0, 1, 2, 4].some(count => !ExpectationWords.property('" + name
+            assertThat(browser.evaluate("[0, 1, 2, 4].some(count => !ExpectationWords.property('" + name
                             + "(' + '1 '.repeat(count) + ')').includes('vale a condição'))"))
                     .as("words for %s", name)
                     .isEqualTo(true);
         }
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
     void keysAreIgnoredUntilThePageHasLoaded() {
-        browser.beforeEachPage("const post = Worker.prototype.postMessage, held = [];"
+        browser.runBeforeEachPage("const post = Worker.prototype.postMessage, held = [];"
                 + "Worker.prototype.postMessage = function (message) { held.push(() => post.call(this, message)); window.isHeld = true };"
                 + "window.release = () => { Worker.prototype.postMessage = post; held.forEach(send => send()) }");
         browser.open(page());
         browser.await("window.isHeld === true");
         browser.press(" 1hudlst?+", Keys.ARROW_LEFT, Keys.ARROW_RIGHT, Keys.PAGE_UP, Keys.PAGE_DOWN);
         browser.press(Keys.TAB, Keys.ARROW_DOWN, Keys.ENTER);
-        assertThat(browser.ask("document.activeElement === document.body")).isEqualTo(true);
-        browser.script("release()");
+        assertThat(browser.evaluate("document.activeElement === document.body")).isEqualTo(true);
+        browser.executeScript("release()");
         browser.await("playground.ready");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
         assertThat(browser.count("dialog[open]")).isZero();
         browser.press("l");
         browser.awaitText("#purpose", "elege um líder");
@@ -309,12 +309,12 @@ class PlaygroundIT extends PlaygroundFixture {
         setOption("algorithm", "raft-like");
         setOption("nodes", "100");
         browser.await("playground.page.run.film.nodes.length === 100 && playground.leaders.length === 1");
-        browser.ask("playground.frames.splice(0)");
-        browser.ask("playground.page.play(true)");
+        browser.evaluate("playground.frames.splice(0)");
+        browser.evaluate("playground.page.play(true)");
         browser.await("playground.frames.length > 40");
         pause();
         @SuppressWarnings("unchecked")
-        List<Number> frames = (List<Number>) browser.ask("[...playground.frames].sort((a, b) => a - b)");
+        List<Number> frames = (List<Number>) browser.evaluate("[...playground.frames].sort((a, b) => a - b)");
         double median = frames.get(frames.size() / 2).doubleValue();
         System.out.printf(
                 "100 nodes: a frame takes %.1f ms, 95%% less than %.1f ms%n",
@@ -323,27 +323,27 @@ class PlaygroundIT extends PlaygroundFixture {
             // holds only on an idle machine
             assertThat(median).isLessThan(33);
         }
-        browser.picture("playground-100");
+        browser.saveScreenshot("playground-100");
 
         setOption("algorithm", "bully");
         browser.await("playground.page.run.film.nodes.length === 100 && playground.leaders.join() === '100'");
-        browser.ask("playground.page.actions.change('kill', [{do: 'crash', what: 100}])");
+        browser.evaluate("playground.page.actions.change('kill', [{do: 'crash', what: 100}])");
         playUntil("playground.leaders.join() === '99'");
 
-        browser.screen(640, 450); // a small window, or a large zoom
+        browser.resizeWindow(640, 450); // a small window, or a large zoom
         open(page());
-        assertThat(browser.tooWide()).isFalse();
+        assertThat(browser.isTooWide()).isFalse();
         assertThat(nodesBehind("footer") + nodesBehind("#caption")).isEmpty();
 
-        browser.phone();
+        browser.emulatePhone();
         open(page());
-        assertThat(browser.tooWide()).isFalse();
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.isTooWide()).isFalse();
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.click("[data-node='5']");
-        browser.picture("playground-phone");
+        browser.saveScreenshot("playground-phone");
         choose("Kill it");
-        assertThat(browser.ask("playground.node(5).up")).isEqualTo(false);
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.evaluate("playground.node(5).up")).isEqualTo(false);
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     /** The folder that {@code sim playground --site} writes, on a server for files, as GitHub Pages is one. */
@@ -374,20 +374,20 @@ class PlaygroundIT extends PlaygroundFixture {
             browser.reduceMotion(false);
             open(address + "pt/");
             browser.awaitText("#says", "O nó 5 lidera");
-            assertThat(browser.ask("playground.page.playing")).isEqualTo(true);
+            assertThat(browser.evaluate("playground.page.playing")).isEqualTo(true);
             browser.reduceMotion(true);
             open(address + "?scenario=exercise-1&lang=en");
             assertThat(browser.text("h1")).isEqualTo("exercise 1");
-            assertThat((String) browser.ask("Sharing.link({})")).startsWith(address + "#");
+            assertThat((String) browser.evaluate("Sharing.link({})")).startsWith(address + "#");
             browser.open(address + "?scenario=nothing&lang=en");
             browser.awaitText("#loading", "there is no scenario nothing");
             browser.ignoreErrors("404");
-            assertThat(browser.consoleErrors()).isEmpty();
+            assertThat(browser.drainConsoleErrors()).isEmpty();
         } finally {
             server.stop(0);
         }
         open(site.resolve("index.html").toUri().toString());
-        assertThat((String) browser.ask("Sharing.link({})"))
+        assertThat((String) browser.evaluate("Sharing.link({})"))
                 .as("a link from a saved page leads to the published one")
                 .startsWith("https://me.example/elections/#");
     }
@@ -425,7 +425,7 @@ class PlaygroundIT extends PlaygroundFixture {
             open(server.url());
             browser.await("playground.page.run.course.over");
             pause();
-            browser.openCopy();
+            browser.duplicateTab();
             browser.await("!!window.playground && playground.ready && playground.page.run.course.over");
             pause();
             browser.await("!!document.querySelector(\"[data-node='5']\")");
@@ -440,12 +440,12 @@ class PlaygroundIT extends PlaygroundFixture {
             browser.awaitText("#said", "another window");
             browser.await("!playground.page.changing && playground.page.run.course.choices.length === 1");
             pause();
-            assertThat(browser.consoleErrors())
+            assertThat(browser.drainConsoleErrors())
                     .as("the browser notes the refusal, and nothing else")
                     .singleElement()
                     .asString()
                     .contains("409");
-            browser.ask("playground.recording()");
+            browser.evaluate("playground.recording()");
             try (var files = Files.list(folder.resolve("runs"))) {
                 Path saved = files.findFirst().orElseThrow();
                 assertThat(Replay.of(RunFile.parse(Files.readString(saved)), line -> {})

@@ -15,28 +15,28 @@ class PlaygroundPicturesIT extends PlaygroundFixture {
     @ParameterizedTest
     @CsvSource({"en, playground", "pt, playground.pt-BR"})
     void newLeaderAfterCrash(String language, String name) {
-        browser.viewport(1280, 800);
+        browser.emulateViewport(1280, 800);
         open(page() + "?lang=" + language);
         computeAhead(2000);
         showAt("1500");
-        browser.ask("playground.page.actions.change('kill', [{do: 'crash', what: 5}])");
+        browser.evaluate("playground.page.actions.change('kill', [{do: 'crash', what: 5}])");
         computeAhead(4000);
         // no message is in transit, so none covers a label
         showAt("page.run.film.at.find(time => time > page.run.film.reigns.at(-1).from + 300"
                 + " && !page.run.film.underWay(time + 40).length) + 40");
         browser.await("playground.page.run.course.shown >= playground.time");
         browser.awaitText("[data-node='4'].crowned", "4");
-        browser.picture(name);
+        browser.saveScreenshot(name);
     }
 
     @Test
     void database() {
-        browser.viewport(1280, 720);
+        browser.emulateViewport(1280, 720);
         open(page());
         scenario("two-servers-and-a-database");
         showAt("3400");
         browser.awaitText("[data-node='3']", "left");
-        browser.picture("lease-store");
+        browser.saveScreenshot("lease-store");
     }
 
     @Test
@@ -44,12 +44,12 @@ class PlaygroundPicturesIT extends PlaygroundFixture {
         Path html = folder.resolve("split.html");
         assertThat(SimCommand.commandLine().execute("run", "a-partition-makes-two-leaders", "--html", html.toString()))
                 .isZero();
-        browser.viewport(1280, 760);
+        browser.emulateViewport(1280, 760);
         browser.open(html.toUri().toString());
         browser.await("!!window.regente && regente.ready");
         browser.click("#chapters .two-leaders");
         browser.awaitText("#says", "two leaders");
         browser.await("document.querySelectorAll('.crowned').length === 2");
-        browser.picture("viewer");
+        browser.saveScreenshot("viewer");
     }
 }

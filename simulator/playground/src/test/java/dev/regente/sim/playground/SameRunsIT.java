@@ -33,7 +33,7 @@ class SameRunsIT {
     static Browser engineIn(Browser browser) throws IOException {
         try (InputStream script = BrowserEngine.class.getResourceAsStream("engine.js")) {
             browser.open("about:blank");
-            browser.script(
+            browser.executeScript(
                     "(0, eval)(arguments[0]); main([])", new String(script.readAllBytes(), StandardCharsets.UTF_8));
         }
         return browser;
@@ -51,8 +51,8 @@ class SameRunsIT {
                         .run()
                         .fingerprint()
                         .toString()));
-        Object found = engineIn(Browser.newVisitor("en"))
-                .script(
+        Object found = engineIn(Browser.startFreshSession("en"))
+                .executeScript(
                         "return Object.fromEntries(Object.entries(arguments[0]).map(([name, yaml]) =>"
                                 + " [name, JSON.parse(regenteEngine.fingerprint(yaml)).fingerprint]));",
                         scenarios);
@@ -71,8 +71,8 @@ class SameRunsIT {
                 "until: 5 minutes\n",
                 "faults:\n  - { at: 1s, crash: 9 }\n",
                 "system: sales\n");
-        Browser browser = engineIn(Browser.newVisitor("en"));
-        assertThat(browser.script("return arguments[0].map(text => regenteEngine.describe(text))", texts))
+        Browser browser = engineIn(Browser.startFreshSession("en"));
+        assertThat(browser.executeScript("return arguments[0].map(text => regenteEngine.describe(text))", texts))
                 .isEqualTo(texts.stream().map(RunSession::describe).toList());
     }
 }

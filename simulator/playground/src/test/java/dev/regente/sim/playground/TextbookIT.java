@@ -22,7 +22,7 @@ class TextbookIT extends PlaygroundFixture {
         browser.click("#to-textbook");
         settle();
         // keeps what the page would hand to the browser
-        browser.script(
+        browser.executeScript(
                 "window.saved = {}; Sharing.save = (name, text) => { saved[name] = text; }; Sharing.copy = text => { saved.link = text; }");
     }
 
@@ -48,7 +48,7 @@ class TextbookIT extends PlaygroundFixture {
 
     private String saved(String name) {
         browser.await("!!saved['" + name + "']");
-        return (String) browser.ask("saved['" + name + "']");
+        return (String) browser.evaluate("saved['" + name + "']");
     }
 
     @Test
@@ -62,8 +62,8 @@ class TextbookIT extends PlaygroundFixture {
         browser.press(Keys.ARROW_RIGHT);
         assertThat(browser.text("#book-caption")).isEqualTo("0 sends ELECTION [5,0] to 1.");
         assertThat(browser.text("#book-count")).isEqualTo("Messages: 2 sent (2 ELECTION)");
-        browser.picture("textbook");
-        assertThat(browser.accessibilityViolations()).isEmpty();
+        browser.saveScreenshot("textbook");
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
         act("last");
         assertThat(browser.text("#book-answer")).contains("Leader: 5; all running nodes agree.", "8 delivered");
 
@@ -75,7 +75,7 @@ class TextbookIT extends PlaygroundFixture {
                         .execute("run", scenario.toString(), "--lang", "en", "--svg", figure.toString()))
                 .isZero();
         assertThat(saved("ring.svg")).isEqualTo(Files.readString(figure));
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -100,7 +100,7 @@ class TextbookIT extends PlaygroundFixture {
 
     @Test
     void setupFitsOneLineOfALaptop() {
-        browser.screen(1366, 768);
+        browser.resizeWindow(1366, 768);
         enter();
         assertThat(browser.find("#textbook [data-act=leave]").getRect().y)
                 .isEqualTo(browser.find("#textbook [data-act=language]").getRect().y);
@@ -117,9 +117,9 @@ class TextbookIT extends PlaygroundFixture {
         browser.open("about:blank");
         open(link.replace("#", "?lang=pt#"));
         assertThat(browser.text("#book-caption")).contains("7 se recupera.");
-        browser.phone();
-        browser.picture("textbook-phone");
-        assertThat(browser.tooWide()).isFalse();
+        browser.emulatePhone();
+        browser.saveScreenshot("textbook-phone");
+        assertThat(browser.isTooWide()).isFalse();
         act("leave");
         assertThat(browser.find("#stage").isDisplayed()).isTrue();
     }
@@ -129,7 +129,7 @@ class TextbookIT extends PlaygroundFixture {
         enter();
         List<String> presets =
                 List.of("ring 6", "unordered 5", "worst 5", "best 5", "returns 5", "second 2", "longest 9", "bully 6");
-        assertThat(browser.number("Object.keys(Exercise.PRESETS).length")).isEqualTo(presets.size());
+        assertThat(browser.evaluateLong("Object.keys(Exercise.PRESETS).length")).isEqualTo(presets.size());
         for (String preset : presets) {
             String[] keyAndLeader = preset.split(" ", -1);
             select("preset", keyAndLeader[0]);
@@ -154,7 +154,7 @@ class TextbookIT extends PlaygroundFixture {
                 "0-1-2-3",
                 "0 -> 1 → 2;3",
                 "0, 1, ..., 3")) {
-            assertThat(browser.ask("Exercise.parseIds('" + ids + "').join()"))
+            assertThat(browser.evaluate("Exercise.parseIds('" + ids + "').join()"))
                     .as(ids)
                     .isEqualTo("0,1,2,3");
         }
@@ -164,7 +164,7 @@ class TextbookIT extends PlaygroundFixture {
         assertThat(browser.text("#book-problem")).contains("2 to 12 ids");
         typeIds("A B C");
         assertThat(browser.text("#book-problem")).contains("whole numbers");
-        browser.script(
+        browser.executeScript(
                 "playground.page.openTextbook({exercise: {...Exercise.PRESETS.bully, algorithm: 'class:Other'}})");
         browser.awaitText("#book-problem", "no valid exercise");
     }
@@ -181,9 +181,9 @@ class TextbookIT extends PlaygroundFixture {
         browser.open(html.toUri().toString());
         browser.awaitText("#chapters", "Node 3 leads");
         assertThat(browser.count("#scene [data-node='0']:not(.database)")).isOne();
-        browser.script("regente.player.seek(3.5)");
+        browser.executeScript("regente.player.seek(3.5)");
         browser.await("regente.player.stage.labels.some(label => label.text === 'ELECTION [3,0]')");
-        browser.picture("ring-story");
-        assertThat(browser.ask("regente.player.stage.options.links")).isEqualTo("ring");
+        browser.saveScreenshot("ring-story");
+        assertThat(browser.evaluate("regente.player.stage.options.links")).isEqualTo("ring");
     }
 }

@@ -8,7 +8,7 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.replica.Position;
-import dev.regente.sales.replica.ReplicaAsk;
+import dev.regente.sales.replica.ReplicaRequest;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ abstract class Application implements Kernel<Void> {
     /** Restores the data that {@link #withContent} added to {@code state}. */
     void restoreContent(Value.Rec state) {}
 
-    final Position position() {
+    final Position appliedPosition() {
         return applied;
     }
 
@@ -65,17 +65,17 @@ abstract class Application implements Kernel<Void> {
     }
 
     /** Converts a notice of this application to a request for the replica. */
-    static Optional<ReplicaAsk> toReplicaRequest(Notice notice) {
+    static Optional<ReplicaRequest> toReplicaRequest(Notice notice) {
         if (notice instanceof Durable durable) {
-            return Optional.of(new ReplicaAsk.Compact(durable.index()));
+            return Optional.of(new ReplicaRequest.Compact(durable.index()));
         }
         return notice instanceof TookOver taken
-                ? Optional.of(new ReplicaAsk.Installed(taken.position()))
+                ? Optional.of(new ReplicaRequest.Installed(taken.position()))
                 : Optional.empty();
     }
 
     /** Advances the applied position to {@code next}. Returns false if that entry was already applied. */
-    final boolean advance(Position next) {
+    final boolean advanceAppliedPosition(Position next) {
         if (next.index() <= applied.index()) {
             return false;
         }
@@ -88,7 +88,7 @@ abstract class Application implements Kernel<Void> {
     }
 
     /** Advances the applied position to the end of a snapshot. Returns false if the snapshot is not newer. */
-    final boolean install(Position position) {
+    final boolean advanceToSnapshot(Position position) {
         if (position.index() <= applied.index()) {
             return false;
         }

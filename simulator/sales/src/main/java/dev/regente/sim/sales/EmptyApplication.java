@@ -27,7 +27,7 @@ final class EmptyApplication extends Application {
             return List.of(new Program.Routed(PART, new Apply(new Position(committed.term(), committed.index()))));
         } else if (notice instanceof ReplicaNotice.SnapshotNeeded needed && world.isUp(needed.from())) {
             Position there =
-                    world.kernel(needed.from(), PART, EmptyApplication.class).position();
+                    world.kernel(needed.from(), PART, EmptyApplication.class).appliedPosition();
             return there.index() >= needed.base().index()
                     ? List.of(new Program.Routed(PART, new TakeOver(there)))
                     : List.of();
@@ -39,11 +39,11 @@ final class EmptyApplication extends Application {
     @Override
     void onRequest(Ask ask, Host<Void> host) {
         if (ask instanceof TakeOver taken) {
-            if (install(taken.position())) {
+            if (advanceToSnapshot(taken.position())) {
                 persist(new TookOver(taken.position()), host);
             }
-        } else if (advance(((Apply) ask).position())) {
-            persist(new Durable(position().index()), host);
+        } else if (advanceAppliedPosition(((Apply) ask).position())) {
+            persist(new Durable(appliedPosition().index()), host);
         }
     }
 }

@@ -1,9 +1,9 @@
 package dev.regente.sim.sales;
 
 import dev.regente.sales.domain.Sale;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaMessage;
 import dev.regente.sales.replica.ReplicaNotice;
+import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sim.core.RecordReader;
 import java.util.Map;
 import java.util.function.Function;
@@ -22,13 +22,13 @@ public final class FormerNames implements RecordReader {
             "Marked",
             ReplicaNotice.RequestRefused.class,
             "Refused",
-            ReplicaAsk.RestoredFromCopy.class,
+            ReplicaRequest.RestoredFromCopy.class,
             "Returned",
-            ReplicaAsk.RemindRestartedPeer.class,
+            ReplicaRequest.RemindRestartedPeer.class,
             "Remind");
 
     @Override
-    public Function<Object, Object[]> reader(Class<?> type) {
+    public Function<Object, Object[]> findComponentReader(Class<?> type) {
         return null;
     }
 

@@ -6,10 +6,10 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.replica.Entry;
 import dev.regente.sales.replica.Position;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaKernel;
 import dev.regente.sales.replica.ReplicaLog;
 import dev.regente.sales.replica.ReplicaNotice;
+import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
@@ -123,12 +123,12 @@ final class ReplicaChecker implements Checker {
         this.votersAreFixed = votersAreFixed;
     }
 
-    long lastCommitted() {
+    long lastCommittedIndex() {
         return committed.isEmpty() ? 0 : committed.lastKey();
     }
 
     /** Returns the acknowledged requests and their indexes. */
-    Map<Long, Long> acknowledged() {
+    Map<Long, Long> acknowledgedIndexByRequest() {
         return acknowledged;
     }
 
@@ -147,18 +147,19 @@ final class ReplicaChecker implements Checker {
     private void onReplicaEvent(Occurrence occurrence, World world) {
         NodeId node = occurrence.node();
         DiskContent disk = disks.computeIfAbsent(node, id -> new DiskContent());
-        if (occurrence.event() instanceof Event.Asked<?> asked && asked.ask() instanceof ReplicaAsk.ConfirmRead read) {
+        if (occurrence.event() instanceof Event.Asked<?> asked
+                && asked.ask() instanceof ReplicaRequest.ConfirmRead read) {
             acknowledgedBefore.put(read.request(), lastAcknowledged);
         }
         ReplicaKernel kernel = world.kernel(node, PART, ReplicaKernel.class);
         if (occurrence.kind() == Occurrence.Kind.STARTED) {
             readDisk(node, world);
-            disk.published = kernel.published();
-            disk.commit = kernel.published();
+            disk.published = kernel.publishedIndex();
+            disk.commit = kernel.publishedIndex();
         }
         if (occurrence.kind() == Occurrence.Kind.DURABLE && !disk.pending.isEmpty()) {
             long from = disk.apply((Value.Rec) disk.pending.poll().record());
-            checkCopies(from, world);
+            checkDurableOnMajority(from, world);
         }
         for (Occurrence.Written written : occurrence.written()) {
             disk.pending.add(written);
@@ -171,7 +172,7 @@ final class ReplicaChecker implements Checker {
                                 + ", although it had reported entries up to index " + disk.published + " as committed");
             }
         }
-        while (disk.commit < kernel.commit()) {
+        while (disk.commit < kernel.commitIndex()) {
             disk.commit++;
             if (disk.commit <= kernel.log().base().index()) {
                 continue;
@@ -179,7 +180,7 @@ final class ReplicaChecker implements Checker {
             onCommitted(node, disk.commit, new Fact(kernel.log().entry(disk.commit), kernel.term()), world);
         }
         if (occurrence.event() instanceof Event.Asked<?> asked
-                && asked.ask() instanceof ReplicaAsk.Installed installed
+                && asked.ask() instanceof ReplicaRequest.Installed installed
                 && installed.position().index() > disk.published) {
             onInstalled(node, installed.position(), world);
             disk.published = installed.position().index();
@@ -211,7 +212,7 @@ final class ReplicaChecker implements Checker {
                             + known.entry());
         } else if (known == null || fact.by() < known.by()) {
             committed.put(index, fact);
-            checkCopies(index, fact, world);
+            checkDurableOnMajority(index, fact, world);
             for (NodeId other : world.nodes()) {
                 if (world.isUp(other)) {
                     checkNoLoss(other, index, fact, world);
@@ -278,7 +279,7 @@ final class ReplicaChecker implements Checker {
 
     private void checkNoLoss(NodeId node, long index, Fact fact, World world) {
         ReplicaKernel kernel = world.kernel(node, PART, ReplicaKernel.class);
-        if (kernel.serves() && kernel.term() >= fact.by()) {
+        if (kernel.isServing() && kernel.term() >= fact.by()) {
             ReplicaLog log = kernel.log();
             boolean cutOff = index <= log.base().index();
             if (log.lastIndex() < index
@@ -301,16 +302,16 @@ final class ReplicaChecker implements Checker {
         disk.pending.clear();
         disk.promised = 0;
         world.disk(node).durable(PART, ReplicaLog.STORE).forEach(record -> disk.apply((Value.Rec) record));
-        checkCopies(1, world);
+        checkDurableOnMajority(1, world);
     }
 
-    private void checkCopies(long from, World world) {
+    private void checkDurableOnMajority(long from, World world) {
         if (from != Long.MAX_VALUE) {
-            committed.tailMap(from, true).forEach((index, fact) -> checkCopies(index, fact, world));
+            committed.tailMap(from, true).forEach((index, fact) -> checkDurableOnMajority(index, fact, world));
         }
     }
 
-    private void checkCopies(long index, Fact fact, World world) {
+    private void checkDurableOnMajority(long index, Fact fact, World world) {
         int count = 0;
         for (NodeId node : world.nodes()) {
             DiskContent disk = disks.get(node);

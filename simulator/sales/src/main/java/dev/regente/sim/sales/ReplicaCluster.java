@@ -5,9 +5,9 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.replica.Position;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaKernel;
+import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sales.replica.ReplicaRule;
 import dev.regente.sim.explore.kernel.ExploredCluster;
 import dev.regente.sim.explore.kernel.NodeState;
@@ -66,7 +66,7 @@ final class ReplicaCluster implements ExploredCluster {
     }
 
     @Override
-    public Kernel<?> kernel(NodeId node, boolean restarted) {
+    public Kernel<?> createKernel(NodeId node, boolean restarted) {
         return new ReplicaKernel(roster, node, config, 0, Position.START, removed);
     }
 
@@ -76,7 +76,7 @@ final class ReplicaCluster implements ExploredCluster {
     }
 
     @Override
-    public boolean reportsLinks() {
+    public boolean reportsConnectionChanges() {
         return false;
     }
 
@@ -94,12 +94,12 @@ final class ReplicaCluster implements ExploredCluster {
     private record RequestsSoFar(long values, Map<Integer, Integer> given) {}
 
     @Override
-    public Object application() {
+    public Object initialApplicationState() {
         return new RequestsSoFar(0, Map.of());
     }
 
     @Override
-    public List<Asking> asks(Object application, int node, NodeState state) {
+    public List<Asking> listRequests(Object application, int node, NodeState state) {
         List<Asking> all = new ArrayList<>();
         RequestsSoFar asked = (RequestsSoFar) application;
         Value.Rec kernel = (Value.Rec) state.kernel();
@@ -113,16 +113,16 @@ final class ReplicaCluster implements ExploredCluster {
             if (holder == null && token > promised) {
                 Map<Integer, Integer> more = new TreeMap<>(asked.given());
                 more.put(token, node);
-                all.add(new Asking(new ReplicaAsk.Lead(token), new RequestsSoFar(asked.values(), more)));
+                all.add(new Asking(new ReplicaRequest.Lead(token), new RequestsSoFar(asked.values(), more)));
             } else if (holder != null && holder == node && token == promised && token != leads) {
                 // The election may give the token again to a restarted process.
-                all.add(new Asking(new ReplicaAsk.Lead(token), asked));
+                all.add(new Asking(new ReplicaRequest.Lead(token), asked));
             }
         }
         long next = asked.values() + 1;
         if (next <= values && kernel.rec("coordinator").text("phase").equals("SERVING")) {
             Value.Bytes payload = Value.of(("v" + next).getBytes(StandardCharsets.UTF_8));
-            all.add(new Asking(new ReplicaAsk.Propose(next, payload), new RequestsSoFar(next, asked.given())));
+            all.add(new Asking(new ReplicaRequest.Propose(next, payload), new RequestsSoFar(next, asked.given())));
         }
         return all;
     }

@@ -35,13 +35,13 @@ final class ReplicaStateChecks implements StateChecks {
     private record NodeSummary(long serves, List<Entry> log, ReplicaChecker.DiskContent disk, boolean excused) {}
 
     @Override
-    public Object begin() {
+    public Object initialMemory() {
         return new CommitHistory(Map.of());
     }
 
     /** Returns whether a step commits or publishes an entry, and so may change the history of committed entries. */
     @Override
-    public boolean concerns(Step step) {
+    public boolean affectsMemory(Step step) {
         return readCommitIndex(step.after()) > readCommitIndex(step.before())
                 || step.notices().stream().anyMatch(ReplicaNotice.Committed.class::isInstance);
     }
@@ -71,7 +71,7 @@ final class ReplicaStateChecks implements StateChecks {
      * order and without gaps.
      */
     @Override
-    public BrokenProperty check(Step step) {
+    public BrokenProperty checkStep(Step step) {
         long published = step.before().kernel() == null
                 ? 0
                 : readSharedState(step.before()).num("published");
@@ -102,7 +102,7 @@ final class ReplicaStateChecks implements StateChecks {
      * {@code NoDouble}.
      */
     @Override
-    public Object after(Object memory, Step step, Consumer<BrokenProperty> broken) {
+    public Object updateMemory(Object memory, Step step, Consumer<BrokenProperty> broken) {
         Map<Long, Fact> committed = new TreeMap<>(((CommitHistory) memory).committed());
         if (step.after().kernel() != null) {
             List<Entry> log = readLog(step.after());
@@ -151,10 +151,10 @@ final class ReplicaStateChecks implements StateChecks {
 
     /** Extracts from a node's state what is needed to check the properties of the whole cluster. */
     @Override
-    public Object fact(NodeState node, Kernel<?> kernel) {
+    public Object extractFact(NodeState node, Kernel<?> kernel) {
         ReplicaChecker.DiskContent disk = new ReplicaChecker.DiskContent();
         node.durable(ReplicaLog.STORE).forEach(record -> disk.apply((Value.Rec) record));
-        boolean serves = kernel instanceof ReplicaKernel replica && replica.serves();
+        boolean serves = kernel instanceof ReplicaKernel replica && replica.isServing();
         return new NodeSummary(
                 serves ? readTerm(node) : 0,
                 serves ? readLog(node) : List.of(),
@@ -167,7 +167,7 @@ final class ReplicaStateChecks implements StateChecks {
      * of them ({@code Copies}).
      */
     @Override
-    public List<BrokenProperty> judge(Object memory, List<Object> facts) {
+    public List<BrokenProperty> checkState(Object memory, List<Object> facts) {
         for (Map.Entry<Long, Fact> each : ((CommitHistory) memory).committed().entrySet()) {
             int index = (int) (long) each.getKey();
             Fact fact = each.getValue();

@@ -57,11 +57,11 @@ final class SalesApplication extends Application {
         if (ask instanceof Look look) {
             host.publish(new Shown(look.request(), book.read(look.sale())));
         } else if (ask instanceof TakeOver taken) {
-            if (install(taken.position())) {
+            if (advanceToSnapshot(taken.position())) {
                 book.restore(taken.book());
                 persist(new TookOver(taken.position()), host);
             }
-        } else if (advance(((Apply) ask).position())) {
+        } else if (advanceAppliedPosition(((Apply) ask).position())) {
             applyEntry((Apply) ask, host);
         }
     }

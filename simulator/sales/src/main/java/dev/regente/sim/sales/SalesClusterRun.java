@@ -15,9 +15,9 @@ import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.sales.log.ReplicaWiring;
 import dev.regente.sales.replica.Position;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaKernel;
+import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sales.replica.ReplicaRule;
 import dev.regente.sales.replica.VotingStatus;
 import dev.regente.sim.core.Choices;
@@ -25,7 +25,7 @@ import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.election.ElectionClaims;
-import dev.regente.sim.election.MemberOperator;
+import dev.regente.sim.election.MembershipOperator;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Scenario;
@@ -50,7 +50,7 @@ abstract class SalesClusterRun implements Program, SystemRun {
     private static final long HOLD_DOWN_NANOS = 3_000_000_000L;
 
     final Scenario scenario;
-    final MemberOperator operator;
+    final MembershipOperator operator;
     private final Set<ReplicaRule> removed;
     boolean hasFixedMembers;
     Simulation world;
@@ -60,7 +60,7 @@ abstract class SalesClusterRun implements Program, SystemRun {
         this.scenario = scenario;
         this.removed = removed;
         this.hasFixedMembers = !scenario.changesMembers();
-        this.operator = new MemberOperator(scenario, false, (leader, next) -> findReplica(world, leader)
+        this.operator = new MembershipOperator(scenario, false, (leader, next) -> findReplica(world, leader)
                 .findMembershipChangeBlocker(next)
                 .isEmpty());
     }
@@ -73,9 +73,9 @@ abstract class SalesClusterRun implements Program, SystemRun {
     public final List<Part<?>> parts(NodeId node) {
         List<Value> applied = world.disk(node).durable(Application.PART, Application.STORE);
         ElectionSettings settings = ElectionSettings.of(
-                        node, MemberOperator.settings(scenario, node), SafetyLevel.TOKENS)
+                        node, MembershipOperator.initialRoster(scenario, node), SafetyLevel.TOKENS)
                 .withPreemption(PreemptionPolicy.afterStable(HOLD_DOWN_NANOS))
-                .withDraining(true)
+                .withTransferConsent(true)
                 .withStagger(scenario.cluster().staggers());
         return List.of(
                 new Part<>(ELECTION, new ElectionKernel(settings, BullyNominator::new)),
@@ -86,7 +86,7 @@ abstract class SalesClusterRun implements Program, SystemRun {
     private ReplicaKernel createReplica(NodeId node, List<Value> applied) {
         long index = Application.readAppliedPosition(applied).index();
         Position installed = Application.readInstalledPosition(applied);
-        Roster members = MemberOperator.settings(scenario, node);
+        Roster members = MembershipOperator.initialRoster(scenario, node);
         return new ReplicaKernel(
                 members,
                 node,
@@ -103,7 +103,8 @@ abstract class SalesClusterRun implements Program, SystemRun {
     @Override
     public final List<Routed> route(NodeId node, String part, Notice notice) {
         if (notice instanceof ElectionNotice.MembersChanged change) {
-            return routeToReplica(new ReplicaAsk.Members(change.configuration().roster(node), change.isFirstDisk()));
+            return routeToReplica(
+                    new ReplicaRequest.Members(change.configuration().toRoster(node), change.isFirstDisk()));
         }
         if (part.equals(ELECTION)) {
             ElectionEvent event = ElectionEvent.of(notice, node, 0, 0);
@@ -119,7 +120,7 @@ abstract class SalesClusterRun implements Program, SystemRun {
         return requests.isEmpty() ? routeApplicationNotice(notice) : requests;
     }
 
-    static List<Routed> routeToReplica(ReplicaAsk ask) {
+    static List<Routed> routeToReplica(ReplicaRequest ask) {
         return List.of(new Routed(REPLICA, ask));
     }
 
@@ -130,13 +131,13 @@ abstract class SalesClusterRun implements Program, SystemRun {
 
     @Override
     public final List<NodeId> voters(World world) {
-        return operator.wantedVoters(world);
+        return operator.targetVoters(world);
     }
 
     @Override
     public final void changeMembers(Simulation simulation, List<NodeId> voters) {
         hasFixedMembers = false;
-        operator.want(simulation, voters);
+        operator.startChangeTo(simulation, voters);
     }
 
     @Override
@@ -162,7 +163,7 @@ abstract class SalesClusterRun implements Program, SystemRun {
      */
     @Override
     public final Optional<Map<String, Set<Assumption>>> claims() {
-        return Optional.of(ElectionClaims.of(SafetyLevel.TOKENS));
+        return Optional.of(ElectionClaims.forSafetyLevel(SafetyLevel.TOKENS));
     }
 
     @Override
@@ -176,7 +177,7 @@ abstract class SalesClusterRun implements Program, SystemRun {
      */
     static List<NodeId> findServingNodes(World seen) {
         return seen.nodes().stream()
-                .filter(node -> seen.isUp(node) && findReplica(seen, node).serves())
+                .filter(node -> seen.isUp(node) && findReplica(seen, node).isServing())
                 .toList();
     }
 

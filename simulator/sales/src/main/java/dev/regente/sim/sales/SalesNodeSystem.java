@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * The system under test that scenarios select with the name {@code sales-nodes}. It simulates complete sales nodes; see
- * {@link SalesNodes}.
+ * {@link SalesNodesRun}.
  */
 public final class SalesNodeSystem implements SystemUnderTest {
 
@@ -36,6 +36,6 @@ public final class SalesNodeSystem implements SystemUnderTest {
 
     @Override
     public SystemRun open(Scenario scenario) {
-        return new SalesNodes(scenario, removed);
+        return new SalesNodesRun(scenario, removed);
     }
 }

@@ -6,8 +6,8 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaNotice;
+import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Occurrence;
@@ -41,7 +41,7 @@ final class ServiceClients implements Checker {
     /**
      * How long before the end of the run the auditor starts to read. The nodes must have agreed on a leader by then.
      */
-    private static final long AUDIT_BEFORE_END = SalesNodes.FAULT_FREE_NANOS - SalesNodes.AGREED_NANOS;
+    private static final long AUDIT_BEFORE_END = SalesNodesRun.FAULT_FREE_NANOS - SalesNodesRun.AGREED_NANOS;
 
     private final long untilNanos;
     private final Predicate<NodeId> readsLocally;
@@ -86,7 +86,7 @@ final class ServiceClients implements Checker {
     }
 
     /** Returns the result of the check at the end of the run, or null if the run has not ended. */
-    SalesHistory.Judgement judgement() {
+    SalesHistory.Judgement checkResult() {
         return judgement;
     }
 
@@ -116,13 +116,13 @@ final class ServiceClients implements Checker {
     // ---- choosing requests
 
     private void sendNextRequest(Client client) {
-        if (client.planned.isEmpty() && sim.now() >= untilNanos - SalesNodes.FAULT_FREE_NANOS) {
+        if (client.planned.isEmpty() && sim.now() >= untilNanos - SalesNodesRun.FAULT_FREE_NANOS) {
             return;
         }
-        sendAttempt(client, client.planned.isEmpty() ? drawOperation() : client.planned.poll());
+        sendAttempt(client, client.planned.isEmpty() ? pickRandomOperation() : client.planned.poll());
     }
 
-    private Operation drawOperation() {
+    private Operation pickRandomOperation() {
         // In each second all clients use the same three sales, and in the next second they move on to three others.
         String sale = "sale-" + sim.now() / SECOND + "-" + draw.choose(3);
         long cents = 1L + (sale.hashCode() & 0xffff) + (draw.choose(8) == 7 ? 1 : 0);
@@ -150,11 +150,11 @@ final class ServiceClients implements Checker {
             known.add(operation.sale());
         }
         NodeId node = SalesClusterRun.chooseNode(sim, draw);
-        sim.at(sim.now() + drawLatency(), s -> onRequestArrived(request, operation, node));
+        sim.at(sim.now() + pickRandomLatency(), s -> onRequestArrived(request, operation, node));
         sim.at(sim.now() + TIMEOUT, s -> onUnknownOutcome(request));
     }
 
-    private long drawLatency() {
+    private long pickRandomLatency() {
         return draw.between(100, 3_000) * MICRO;
     }
 
@@ -163,18 +163,18 @@ final class ServiceClients implements Checker {
                 ? sim.ask(node, SalesApplication.PART, new SalesApplication.Look(request, operation.sale()))
                 : sim.ask(node, SalesClusterRun.REPLICA, toReplicaRequest(request, operation));
         if (!taken) {
-            sim.at(sim.now() + drawLatency(), s -> onNotDone(request));
+            sim.at(sim.now() + pickRandomLatency(), s -> onNotDone(request));
         }
     }
 
     private static Ask toReplicaRequest(long request, Operation operation) {
         if (operation.isRead()) {
-            return new ReplicaAsk.ConfirmRead(request);
+            return new ReplicaRequest.ConfirmRead(request);
         }
         Command command = operation.request() == Request.RECORD
                 ? SimulatedSales.createRecordCommand(operation.sale(), operation.cents())
                 : SimulatedSales.createVoidCommand(operation.sale());
-        return new ReplicaAsk.Propose(request, CommandCodec.encode(command));
+        return new ReplicaRequest.Propose(request, CommandCodec.encode(command));
     }
 
     // ---- answers
@@ -183,11 +183,11 @@ final class ServiceClients implements Checker {
     public void after(Occurrence occurrence, World world) {
         for (Notice notice : occurrence.notices()) {
             if (notice instanceof SalesApplication.Decided decided) {
-                deliver(() -> onAnswer(decided.request(), decided.decision()));
+                deliverOrDropResponse(() -> onAnswer(decided.request(), decided.decision()));
             } else if (notice instanceof SalesApplication.Shown shown) {
-                deliver(() -> onAnswer(shown.request(), shown.view()));
+                deliverOrDropResponse(() -> onAnswer(shown.request(), shown.view()));
             } else if (notice instanceof ReplicaNotice.RequestRefused refused) {
-                deliver(
+                deliverOrDropResponse(
                         refused.surelyNotDone()
                                 ? () -> onNotDone(refused.request())
                                 : () -> onUnknownOutcome(refused.request()));
@@ -199,9 +199,9 @@ final class ServiceClients implements Checker {
      * Delivers a response later, or loses it. No response is lost after the faults have ended, so that the auditor can
      * finish.
      */
-    private void deliver(Runnable answer) {
-        if (sim.now() >= untilNanos - SalesNodes.FAULT_FREE_NANOS || draw.choose(16) != 15) {
-            sim.at(sim.now() + drawLatency(), s -> answer.run());
+    private void deliverOrDropResponse(Runnable answer) {
+        if (sim.now() >= untilNanos - SalesNodesRun.FAULT_FREE_NANOS || draw.choose(16) != 15) {
+            sim.at(sim.now() + pickRandomLatency(), s -> answer.run());
         }
     }
 
@@ -237,12 +237,12 @@ final class ServiceClients implements Checker {
         Operation operation = attempt.operation();
         answers++;
         if (operation.request() == Request.TOTAL) {
-            history.add(SaleCall.totalling(
+            history.add(SaleCall.ofTotal(
                     attempt.client().name, view.count(), view.cents(), attempt.startNanos(), sim.now()));
         } else {
             Optional<Answer> there = view.sale().map(sale -> sale.voided().isPresent() ? Answer.VOIDED : Answer.STANDS);
             long cents = view.sale().map(sale -> sale.amount().value()).orElse(SaleCall.UNKNOWN_AMOUNT);
-            history.add(SaleCall.looking(
+            history.add(SaleCall.ofRead(
                     attempt.client().name,
                     operation.sale(),
                     there.orElse(Answer.ABSENT),
@@ -259,9 +259,9 @@ final class ServiceClients implements Checker {
         answers += answer == Answer.NONE ? 0 : 1;
         history.add(
                 operation.request() == Request.RECORD
-                        ? SaleCall.recording(
+                        ? SaleCall.ofRecord(
                                 client, operation.sale(), operation.cents(), answer, attempt.startNanos(), sim.now())
-                        : SaleCall.voiding(client, operation.sale(), answer, attempt.startNanos(), sim.now()));
+                        : SaleCall.ofVoid(client, operation.sale(), answer, attempt.startNanos(), sim.now()));
     }
 
     /** Repeats a request that certainly had no effect; the history does not contain the failed attempt. */
@@ -306,7 +306,7 @@ final class ServiceClients implements Checker {
 
     @Override
     public void atEnd(World world) {
-        judgement = history.judge();
+        judgement = history.checkLinearizability();
         if (judgement.outcome() == SalesHistory.Outcome.VIOLATED) {
             world.violation("Linearizable", null, String.join("\n", judgement.faults()));
         } else if (!audited) {

@@ -58,7 +58,7 @@ class SimulatedSales {
     private void clear() {
         state = new InMemoryState();
         machine = new SalesMachine(state);
-        Command.Seed shop = DemoData.seed("hash");
+        Command.Seed shop = DemoData.createFixedDateSeed("hash");
         machine.apply(0, new Command.Seed(shop.users(), shop.chains(), shop.stores(), List.of()));
         ids.clear();
     }

@@ -5,9 +5,9 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.replica.Position;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaKernel;
+import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sales.replica.ReplicaRule;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
@@ -120,7 +120,7 @@ final class WorstCaseElectionRun implements Program, SystemRun {
 
         @Override
         public void atEnd(World seen) {
-            if (lastRequest == 0 || !checker.acknowledged().containsKey(lastRequest)) {
+            if (lastRequest == 0 || !checker.acknowledgedIndexByRequest().containsKey(lastRequest)) {
                 seen.violation(
                         "Progress",
                         null,
@@ -128,15 +128,15 @@ final class WorstCaseElectionRun implements Program, SystemRun {
                                 + ") was never acknowledged");
             }
             for (NodeId node : seen.nodes()) {
-                long published = seen.kernel(node, PART, ReplicaKernel.class).published();
+                long published = seen.kernel(node, PART, ReplicaKernel.class).publishedIndex();
                 long applied = seen.kernel(node, EmptyApplication.PART, EmptyApplication.class)
-                        .position()
+                        .appliedPosition()
                         .index();
-                if (published != checker.lastCommitted() || applied != published) {
+                if (published != checker.lastCommittedIndex() || applied != published) {
                     seen.violation(
                             "Converged",
                             node,
-                            "at the end of the run " + checker.lastCommitted()
+                            "at the end of the run " + checker.lastCommittedIndex()
                                     + " log entries are committed, but the node has reported " + published
                                     + " as committed and applied " + applied);
                 }
@@ -155,7 +155,7 @@ final class WorstCaseElectionRun implements Program, SystemRun {
         }
         draw = simulation.choices().stream("workload/storm");
         simulation.at(0, this::runNextAction);
-        simulation.at(untilNanos() - FAULT_FREE_NANOS, this::startFaultFreePhase);
+        simulation.at(runEndNanos() - FAULT_FREE_NANOS, this::startFaultFreePhase);
     }
 
     /** Attaches the simulation without scheduling the workload, for tests that inject their own events. */
@@ -169,7 +169,7 @@ final class WorstCaseElectionRun implements Program, SystemRun {
     }
 
     /** Returns the simulated time at which the run ends. */
-    long untilNanos() {
+    long runEndNanos() {
         return faultPhaseEndNanos() + 2 * mix.maxFaultMicros() * MICRO + FAULT_FREE_NANOS;
     }
 
@@ -181,8 +181,8 @@ final class WorstCaseElectionRun implements Program, SystemRun {
     }
 
     private void performRandomAction(Simulation sim) {
-        NodeId node = drawNode();
-        switch (drawAction()) {
+        NodeId node = pickRandomNode();
+        switch (pickRandomAction()) {
             case NEW_TOKEN -> giveToken(sim, highest + 1 + draw.choose(2), node);
             case ANY_TOKEN -> {
                 boolean recent = draw.choose(2) == 0;
@@ -191,44 +191,46 @@ final class WorstCaseElectionRun implements Program, SystemRun {
                         : 1 + draw.choose((int) highest + 1);
                 giveToken(sim, token, node);
             }
-            case END_LEAD -> endLead(sim, node);
+            case END_LEAD -> revokeLeadership(sim, node);
             case PROPOSE -> propose(sim);
-            case READ -> sim.ask(SalesClusterRun.chooseNode(sim, draw), PART, new ReplicaAsk.ConfirmRead(++requests));
-            case HAND_OFF -> sim.ask(SalesClusterRun.chooseNode(sim, draw), PART, new ReplicaAsk.PrepareHandOff(node));
+            case READ ->
+                sim.ask(SalesClusterRun.chooseNode(sim, draw), PART, new ReplicaRequest.ConfirmRead(++requests));
+            case HAND_OFF ->
+                sim.ask(SalesClusterRun.chooseNode(sim, draw), PART, new ReplicaRequest.PrepareHandOff(node));
             case CRASH -> {
                 sim.crash(node, draw.choose(2) == 1);
                 failed.remove(node);
-                sim.at(sim.now() + drawDuration(), s -> s.restart(node));
+                sim.at(sim.now() + pickRandomDuration(), s -> s.restart(node));
             }
             case ISOLATE -> isolate(sim, node);
             case CUT -> {
-                NodeId to = drawNode();
+                NodeId to = pickRandomNode();
                 if (!to.equals(node)) {
                     sim.cut(node, to);
-                    sim.at(sim.now() + drawDuration(), s -> s.heal(node, to));
+                    sim.at(sim.now() + pickRandomDuration(), s -> s.heal(node, to));
                 }
             }
             case SLOW_DISK -> {
                 sim.slowDisk(node, draw.between(1, 50_000) * MICRO);
-                sim.at(sim.now() + drawDuration(), s -> s.slowDisk(node, 0));
+                sim.at(sim.now() + pickRandomDuration(), s -> s.slowDisk(node, 0));
             }
             case FAIL_DISK -> {
                 sim.failDisk(node);
                 failed.add(node);
             }
-            case PAUSE -> sim.pause(node, drawDuration());
+            case PAUSE -> sim.pause(node, pickRandomDuration());
             case RETURN_DISK -> {
                 // Always restore the same node's disk. Restoring several could legitimately lose entries.
                 NodeId returning = sim.nodes().get(0);
                 sim.crash(returning, false);
                 failed.remove(returning);
                 sim.returnDisk(returning, draw.between(MILLI, SECOND / 2), false);
-                sim.at(sim.now() + drawDuration() / 4, s -> s.restart(returning));
+                sim.at(sim.now() + pickRandomDuration() / 4, s -> s.restart(returning));
             }
         }
     }
 
-    private RandomWorkload.Action drawAction() {
+    private RandomWorkload.Action pickRandomAction() {
         int sum = mix.weights().values().stream().mapToInt(Integer::intValue).sum();
         int rest = draw.choose(sum);
         for (Map.Entry<RandomWorkload.Action, Integer> act : mix.weights().entrySet()) {
@@ -240,11 +242,11 @@ final class WorstCaseElectionRun implements Program, SystemRun {
         throw new AssertionError("Expected at least one action with a positive weight");
     }
 
-    private NodeId drawNode() {
+    private NodeId pickRandomNode() {
         return world.nodes().get(draw.choose(world.nodes().size()));
     }
 
-    private long drawDuration() {
+    private long pickRandomDuration() {
         return draw.between(0, mix.maxFaultMicros()) * MICRO;
     }
 
@@ -254,15 +256,15 @@ final class WorstCaseElectionRun implements Program, SystemRun {
      */
     private void giveToken(Simulation sim, long token, NodeId node) {
         highest = Math.max(highest, token);
-        sim.ask(holders.computeIfAbsent(token, unused -> node), PART, new ReplicaAsk.Lead(token));
+        sim.ask(holders.computeIfAbsent(token, unused -> node), PART, new ReplicaRequest.Lead(token));
     }
 
-    private void endLead(Simulation sim, NodeId node) {
+    private void revokeLeadership(Simulation sim, NodeId node) {
         if (sim.isUp(node)) {
             sim.ask(
                     node,
                     PART,
-                    new ReplicaAsk.EndLead(
+                    new ReplicaRequest.EndLead(
                             sim.kernel(node, PART, ReplicaKernel.class).term()));
         }
     }
@@ -274,7 +276,7 @@ final class WorstCaseElectionRun implements Program, SystemRun {
 
     private void propose(Simulation sim, NodeId node, long value) {
         byte[] payload = ("v" + value + "#" + ++requests).getBytes(StandardCharsets.UTF_8);
-        sim.ask(node, PART, new ReplicaAsk.Propose(requests, Value.of(payload)));
+        sim.ask(node, PART, new ReplicaRequest.Propose(requests, Value.of(payload)));
     }
 
     private void isolate(Simulation sim, NodeId node) {
@@ -282,7 +284,7 @@ final class WorstCaseElectionRun implements Program, SystemRun {
         others.remove(node);
         List<List<NodeId>> groups = List.of(List.of(node), others);
         sim.partition(groups);
-        sim.at(sim.now() + drawDuration(), s -> s.healPartition(groups));
+        sim.at(sim.now() + pickRandomDuration(), s -> s.healPartition(groups));
     }
 
     // ---- the fault-free phase
@@ -294,7 +296,7 @@ final class WorstCaseElectionRun implements Program, SystemRun {
             sim.slowDisk(node, 0);
             sim.restart(node);
         }
-        NodeId last = drawNode();
+        NodeId last = pickRandomNode();
         sim.at(sim.now() + SECOND, s -> giveToken(s, highest + 1, chooseVotingNode(s, last)));
         sim.at(sim.now() + 3 * SECOND, s -> {
             propose(s, holders.get(highest), ++values);
@@ -307,11 +309,11 @@ final class WorstCaseElectionRun implements Program, SystemRun {
      * that must catch up first.
      */
     private static NodeId chooseVotingNode(Simulation sim, NodeId node) {
-        return sim.kernel(node, PART, ReplicaKernel.class).votes()
+        return sim.kernel(node, PART, ReplicaKernel.class).canVote()
                 ? node
                 : sim.nodes().stream()
                         .filter(each ->
-                                sim.kernel(each, PART, ReplicaKernel.class).votes())
+                                sim.kernel(each, PART, ReplicaKernel.class).canVote())
                         .findFirst()
                         .orElse(node);
     }

@@ -82,10 +82,7 @@ class ReplicaExploreMutantsTest {
             boolean disk = this == LOST_DISK_STAYS_OUT;
             String all = bounds + (wrong && !disk ? " without=" + rule() : "");
             return ReplicaExplorable.open(
-                    Bounds.parse(all).withDefaultsFrom(new ReplicaExplorable().standard()),
-                    wrong && disk,
-                    entries(),
-                    holders);
+                    Bounds.parse(all).or(new ReplicaExplorable().standard()), wrong && disk, entries(), holders);
         }
 
         /** A seed that finds it soon. */

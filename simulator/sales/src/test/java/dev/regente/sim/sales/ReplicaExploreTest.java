@@ -25,8 +25,7 @@ class ReplicaExploreTest {
     private static final Limits LIMITS = Limits.defaults().withThreads(2);
 
     private static KernelModel model(String bounds, boolean rejoins) {
-        return ReplicaExplorable.open(
-                Bounds.parse(bounds).withDefaultsFrom(new ReplicaExplorable().standard()), rejoins, 1);
+        return ReplicaExplorable.open(Bounds.parse(bounds).or(new ReplicaExplorable().standard()), rejoins, 1);
     }
 
     private static SearchResult<SystemState> search(KernelModel model, int depth) {

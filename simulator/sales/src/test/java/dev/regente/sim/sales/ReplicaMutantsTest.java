@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaMessage;
+import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sales.replica.ReplicaRule;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
@@ -95,9 +95,9 @@ class ReplicaMutantsTest {
         List<List<NodeId>> withoutSecond = List.of(List.of(nodes.get(1)), List.of(nodes.get(0), nodes.get(2)));
         List<List<NodeId>> withoutThird = List.of(List.of(nodes.get(2)), List.of(nodes.get(0), nodes.get(1)));
         String part = ReplicaChecker.PART;
-        run.at(100 * MILLI, s -> s.ask(nodes.get(2), part, new ReplicaAsk.Lead(1)));
+        run.at(100 * MILLI, s -> s.ask(nodes.get(2), part, new ReplicaRequest.Lead(1)));
         run.at(1_000 * MILLI, s -> s.partition(withoutSecond));
-        run.at(1_200 * MILLI, s -> s.ask(nodes.get(2), part, new ReplicaAsk.Propose(1, Value.of(new byte[] {1}))));
+        run.at(1_200 * MILLI, s -> s.ask(nodes.get(2), part, new ReplicaRequest.Propose(1, Value.of(new byte[] {1}))));
         run.at(2_000 * MILLI, s -> {
             s.crash(nodes.get(0), false);
             s.returnDisk(nodes.get(0), 900 * MILLI, true);
@@ -114,7 +114,7 @@ class ReplicaMutantsTest {
             s.healPartition(withoutSecond);
             s.partition(withoutThird);
         });
-        run.at(2_400 * MILLI, s -> s.ask(nodes.get(1), part, new ReplicaAsk.Lead(2)));
+        run.at(2_400 * MILLI, s -> s.ask(nodes.get(1), part, new ReplicaRequest.Lead(2)));
         run.run(5_000 * MILLI);
         return run.violations();
     }

@@ -6,9 +6,9 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.replica.Position;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaKernel;
+import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sales.replica.ReplicaRule;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
@@ -42,8 +42,8 @@ class ReplicaTracesTest {
                 "Node 1 gets token 1, promises, adopts, opens, serves; then one proposal is committed and acknowledged.",
                 40,
                 run -> {
-                    ask(run, 5, N1, new ReplicaAsk.Lead(1));
-                    ask(run, 25, N1, new ReplicaAsk.Propose(71, SALE));
+                    ask(run, 5, N1, new ReplicaRequest.Lead(1));
+                    ask(run, 25, N1, new ReplicaRequest.Propose(71, SALE));
                 });
     }
 
@@ -55,10 +55,10 @@ class ReplicaTracesTest {
                 60,
                 run -> {
                     run.cut(N1, N3);
-                    ask(run, 5, N1, new ReplicaAsk.Lead(1));
-                    ask(run, 25, N1, new ReplicaAsk.Propose(71, SALE));
+                    ask(run, 5, N1, new ReplicaRequest.Lead(1));
+                    ask(run, 25, N1, new ReplicaRequest.Propose(71, SALE));
                     run.at(35 * MILLI, world -> world.crash(N1, true));
-                    ask(run, 40, N3, new ReplicaAsk.Lead(2));
+                    ask(run, 40, N3, new ReplicaRequest.Lead(2));
                 });
     }
 
@@ -69,10 +69,10 @@ class ReplicaTracesTest {
                 "Node 1 serves term 1 and does not hear that node 2 got token 2. Its proposal is refused by those who promised.",
                 50,
                 run -> {
-                    ask(run, 5, N1, new ReplicaAsk.Lead(1));
+                    ask(run, 5, N1, new ReplicaRequest.Lead(1));
                     run.at(20 * MILLI, world -> world.cut(N2, N1));
-                    ask(run, 21, N2, new ReplicaAsk.Lead(2));
-                    ask(run, 40, N1, new ReplicaAsk.Propose(71, SALE));
+                    ask(run, 21, N2, new ReplicaRequest.Lead(2));
+                    ask(run, 40, N1, new ReplicaRequest.Propose(71, SALE));
                 });
     }
 
@@ -86,10 +86,10 @@ class ReplicaTracesTest {
                 ReplicaRule.ACK_AFTER_MAJORITY,
                 60,
                 run -> {
-                    ask(run, 5, N1, new ReplicaAsk.Lead(1));
+                    ask(run, 5, N1, new ReplicaRequest.Lead(1));
                     run.at(20 * MILLI, world -> world.partition(List.of(List.of(N1), List.of(N2, N3))));
-                    ask(run, 25, N1, new ReplicaAsk.Propose(71, SALE));
-                    ask(run, 30, N2, new ReplicaAsk.Lead(2));
+                    ask(run, 25, N1, new ReplicaRequest.Propose(71, SALE));
+                    ask(run, 30, N2, new ReplicaRequest.Lead(2));
                 });
     }
 
@@ -102,10 +102,10 @@ class ReplicaTracesTest {
                 60,
                 run -> {
                     run.cut(N1, N3);
-                    ask(run, 5, N1, new ReplicaAsk.Lead(1));
-                    ask(run, 25, N1, new ReplicaAsk.Propose(71, SALE));
+                    ask(run, 5, N1, new ReplicaRequest.Lead(1));
+                    ask(run, 25, N1, new ReplicaRequest.Propose(71, SALE));
                     run.at(35 * MILLI, world -> world.crash(N1, true));
-                    ask(run, 40, N3, new ReplicaAsk.Lead(2));
+                    ask(run, 40, N3, new ReplicaRequest.Lead(2));
                 });
     }
 
@@ -118,14 +118,14 @@ class ReplicaTracesTest {
                 80,
                 run -> {
                     run.cut(N1, N3);
-                    ask(run, 5, N1, new ReplicaAsk.Lead(1));
+                    ask(run, 5, N1, new ReplicaRequest.Lead(1));
                     run.at(20 * MILLI, world -> world.slowDisk(N2, 100 * MILLI));
-                    ask(run, 25, N1, new ReplicaAsk.Propose(71, SALE));
+                    ask(run, 25, N1, new ReplicaRequest.Propose(71, SALE));
                     run.at(35 * MILLI, world -> world.crash(N1, true));
                     run.at(36 * MILLI, world -> world.crash(N2, true));
                     run.at(37 * MILLI, world -> world.slowDisk(N2, 0));
                     run.at(38 * MILLI, world -> world.restart(N2));
-                    ask(run, 45, N3, new ReplicaAsk.Lead(2));
+                    ask(run, 45, N3, new ReplicaRequest.Lead(2));
                 });
     }
 
@@ -137,10 +137,10 @@ class ReplicaTracesTest {
                 ReplicaRule.REFUSE_SMALLER_TERM,
                 60,
                 run -> {
-                    ask(run, 5, N1, new ReplicaAsk.Lead(1));
+                    ask(run, 5, N1, new ReplicaRequest.Lead(1));
                     run.at(20 * MILLI, world -> world.cut(N2, N1));
-                    ask(run, 21, N2, new ReplicaAsk.Lead(2));
-                    ask(run, 40, N1, new ReplicaAsk.Propose(71, SALE));
+                    ask(run, 21, N2, new ReplicaRequest.Lead(2));
+                    ask(run, 40, N1, new ReplicaRequest.Propose(71, SALE));
                 });
     }
 
@@ -158,7 +158,7 @@ class ReplicaTracesTest {
                 .isEmpty();
     }
 
-    private static void ask(Simulation run, long atMillis, NodeId node, ReplicaAsk ask) {
+    private static void ask(Simulation run, long atMillis, NodeId node, ReplicaRequest ask) {
         run.at(atMillis * MILLI, world -> world.ask(node, ReplicaChecker.PART, ask));
     }
 

@@ -3,9 +3,9 @@ package dev.regente.sim.sales;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaKernel;
 import dev.regente.sales.replica.ReplicaNotice;
+import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.run.ScenarioRun;
@@ -28,7 +28,7 @@ class SupersededReplicaTest {
                 long number = random.nextLong();
                 run.at(
                         random.nextLong(scenario.untilNanos() - WorstCaseElectionRun.FAULT_FREE_NANOS),
-                        s -> s.ask(cloned, ReplicaChecker.PART, new ReplicaAsk.RestoredFromCopy(number)));
+                        s -> s.ask(cloned, ReplicaChecker.PART, new ReplicaRequest.RestoredFromCopy(number)));
             }
             run.watch((occurrence, world) -> lostVotes[0] += (int) occurrence.notices().stream()
                     .filter(new ReplicaNotice.Eligible(false, ReplicaNotice.Eligible.RETURNED)::equals)
@@ -36,7 +36,7 @@ class SupersededReplicaTest {
             run.run(scenario.untilNanos());
             assertThat(run.violations()).as("seed %d", seed).isEmpty();
             assertThat(run.kernel(cloned, ReplicaChecker.PART, ReplicaKernel.class)
-                            .votes())
+                            .canVote())
                     .as("seed %d", seed)
                     .isTrue();
         }

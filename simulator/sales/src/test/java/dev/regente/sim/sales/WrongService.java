@@ -10,7 +10,7 @@ import dev.regente.sim.scenario.Scenario;
 import java.util.List;
 
 /** The simulated sales service with one deliberate bug; see {@link ServiceMutant}. */
-final class WrongService extends SalesService {
+final class WrongService extends SalesServiceRun {
     private final ServiceMutant mutant;
 
     private WrongService(Scenario scenario, ServiceMutant mutant) {

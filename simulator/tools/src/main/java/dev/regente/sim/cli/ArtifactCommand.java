@@ -62,7 +62,7 @@ final class ArtifactCommand extends SimSubcommand {
                     "the sweep ran on a build with uncommitted changes, so others cannot get this version; commit them,"
                             + " and run the sweep again"));
         }
-        out().println(merge.runs() + " runs of " + merge.name() + ": " + out
+        out().println(merge.runCount() + " runs of " + merge.name() + ": " + out
                 + "; its README.md says how to repeat them");
         return HELD;
     }

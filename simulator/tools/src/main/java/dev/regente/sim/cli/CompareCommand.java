@@ -4,7 +4,7 @@ import dev.regente.sim.experiment.PairedComparison;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
-import dev.regente.sim.sweep.Fairness;
+import dev.regente.sim.sweep.ComparisonFairness;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -80,12 +80,13 @@ final class CompareCommand extends SimSubcommand {
         }
         Scenario first = loadScenario(a, both, onlyA);
         Scenario second = loadScenario(b, both, onlyB);
-        warnIfNotRepeatable(first, second);
+        warnIfNonDeterministic(first, second);
         warnIfOrderingAddsLatency(first, second);
-        if (Fairness.benefitsFromClosedConnections(first) && Fairness.waitsForTimeout(second)) {
-            printWarnings(List.of(Fairness.formatWarning("A", "B")));
-        } else if (Fairness.benefitsFromClosedConnections(second) && Fairness.waitsForTimeout(first)) {
-            printWarnings(List.of(Fairness.formatWarning("B", "A")));
+        if (ComparisonFairness.benefitsFromClosedConnections(first) && ComparisonFairness.waitsForTimeout(second)) {
+            printWarnings(List.of(ComparisonFairness.formatWarning("A", "B")));
+        } else if (ComparisonFairness.benefitsFromClosedConnections(second)
+                && ComparisonFairness.waitsForTimeout(first)) {
+            printWarnings(List.of(ComparisonFairness.formatWarning("B", "A")));
         }
         PairedComparison comparison;
         try (ProgressLine line = new ProgressLine(err())) {

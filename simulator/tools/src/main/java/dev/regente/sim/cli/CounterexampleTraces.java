@@ -36,7 +36,7 @@ final class CounterexampleTraces {
         if (replay.finding() == null) {
             throw new IllegalArgumentException(String.join("; ", replay.differences()));
         }
-        String bounds = target.bounds().toText();
+        String bounds = target.bounds().text();
         return ExploredTrace.of(
                 name + (bounds.isEmpty() ? "" : " (" + bounds + ")"), Counterexample.of(model, replay.finding()));
     }

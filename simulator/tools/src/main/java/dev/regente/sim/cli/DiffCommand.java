@@ -51,12 +51,12 @@ final class DiffCommand extends SimSubcommand {
                     "the runs cannot be compared: one numbers its nodes from 0 and the other from 1; give both scenarios cluster.from-zero: true");
         }
         RunDiff diff = new RunDiff(replayEvents(one), replayEvents(other));
-        Consumer<String> out = line -> out().println(labels.text(line));
+        Consumer<String> out = line -> out().println(labels.relabelText(line));
         if (!diff.nodesInOnlyOneRun().isEmpty()) {
             out.accept(
                     "ignoring nodes that are in only one of the runs: " + String.join(", ", diff.nodesInOnlyOneRun()));
         }
-        Optional<RunDiff.Divergence> divergence = diff.first();
+        Optional<RunDiff.Divergence> divergence = diff.findFirstDivergence();
         if (divergence.isEmpty()) {
             out.accept("both runs have the same events, with the same causes");
             return HELD;
@@ -65,8 +65,8 @@ final class DiffCommand extends SimSubcommand {
         out.accept(at.same() + " events are the same in both; then the runs diverge on " + at.place() + ":");
         out.accept("  A " + formatEventNumber(at.here()) + at.lineHere());
         out.accept("  B " + formatEventNumber(at.there()) + at.lineThere());
-        printUniqueEvents("A", diff.onlyInFirst(), out);
-        printUniqueEvents("B", diff.onlyInSecond(), out);
+        printUniqueEvents("A", diff.eventsOnlyInFirstRun(), out);
+        printUniqueEvents("B", diff.eventsOnlyInSecondRun(), out);
         return VIOLATED;
     }
 

@@ -1,6 +1,6 @@
 package dev.regente.sim.cli;
 
-import dev.regente.sim.jvm.KernelLine;
+import dev.regente.sim.jvm.KernelStackFrames;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;
@@ -47,7 +47,7 @@ final class EarlyExitHook {
             Runtime.getRuntime().halt(SimSubcommand.FAILED);
         }
         traces.stream()
-                .flatMap(trace -> KernelLine.findInStackTrace(trace).stream())
+                .flatMap(trace -> KernelStackFrames.findInStackTrace(trace).stream())
                 .findFirst()
                 .ifPresent(line -> {
                     err.println("stopped while a kernel was at " + line);
@@ -66,7 +66,7 @@ final class EarlyExitHook {
                 return Arrays.stream(trace, i, trace.length)
                         .filter(frame -> !frame.getClassName().startsWith("java."))
                         .findFirst()
-                        .map(KernelLine::formatFrame);
+                        .map(KernelStackFrames::formatFrame);
             }
         }
         return Optional.empty();

@@ -60,7 +60,7 @@ final class ExperimentCommand extends SimSubcommand {
                     err.flush();
                 },
                 attachments::put));
-        String version = RunFile.thisProgram() == null ? "" : ", version " + RunFile.thisProgram();
+        String version = RunFile.currentProgramVersion() == null ? "" : ", version " + RunFile.currentProgramVersion();
         int heading = body.indexOf('\n') + 1;
         String page = body.substring(0, heading) + "\nMade by `" + formatCommandLine() + "`" + version + ".\n"
                 + body.substring(heading);

@@ -140,10 +140,10 @@ final class ExploreCommand extends SimSubcommand {
         @Override
         public CommandSpec transform(CommandSpec command) {
             for (Bound bound : Bound.values()) {
-                command.addOption(OptionSpec.builder("--" + bound.optionName())
+                command.addOption(OptionSpec.builder("--" + bound.word())
                         .type(String.class)
                         .arity("1")
-                        .paramLabel(bound.valuePlaceholder())
+                        .paramLabel(bound.form())
                         .description(bound.description())
                         .build());
             }
@@ -162,8 +162,8 @@ final class ExploreCommand extends SimSubcommand {
     private Bounds parseBounds() {
         StringBuilder given = new StringBuilder(network == null ? "" : "network=" + network);
         for (Bound bound : Bound.values()) {
-            String value = optionValue("--" + bound.optionName());
-            given.append(value == null ? "" : " " + bound.optionName() + "=" + value);
+            String value = optionValue("--" + bound.word());
+            given.append(value == null ? "" : " " + bound.word() + "=" + value);
         }
         without.forEach(rule -> given.append(" without=").append(rule));
         return Bounds.parse(given.toString());
@@ -233,7 +233,7 @@ final class ExploreCommand extends SimSubcommand {
     }
 
     private static void printResult(ExploreTarget target, SearchResult<?> result, Strategy order, PrintWriter out) {
-        String within = target.bounds().toText();
+        String within = target.bounds().text();
         out.printf(
                 Locale.ROOT,
                 "%s%s: %,d generated, %,d distinct, depth %d, %.2f s, %,.0f generated/s%n",
@@ -244,11 +244,11 @@ final class ExploreCommand extends SimSubcommand {
                 result.depth(),
                 result.nanos() / 1e9,
                 result.statesPerSecond());
-        if (target.model().skippedActionCount() > 0) {
+        if (target.model().beyondBounds() > 0) {
             out.printf(
                     Locale.ROOT,
                     "at the bound: %,d kinds of steps were skipped because they exceed a bound%n",
-                    target.model().skippedActionCount());
+                    target.model().beyondBounds());
         }
         if (order == Strategy.BFS) {
             // This is an upper bound on the probability that two different states had the same hash.
@@ -309,7 +309,7 @@ final class ExploreCommand extends SimSubcommand {
             ExploreTarget target, SearchResult<?> result, Strategy order, List<ExploreFile> found) {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
         report.put("name", target.name());
-        report.put("bounds", target.bounds().toText());
+        report.put("bounds", target.bounds().text());
         report.put("strategy", order.optionValue());
         report.put("generated", result.generated());
         report.put("distinct", result.distinct());

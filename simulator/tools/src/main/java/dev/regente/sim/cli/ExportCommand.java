@@ -56,8 +56,8 @@ final class ExportCommand extends SimSubcommand {
         Path trace = Files.createTempFile("regente", ".jsonl");
         try {
             try (ViewFiles files = new ViewFiles(recorded.scenario(), null, trace)) {
-                Replay.Result again = Replay.of(new ScenarioRun(recorded.scenario()), recorded, files.watchers());
-                files.end(again.outcome());
+                Replay.Result again = Replay.of(new ScenarioRun(recorded.scenario()), recorded, files.checkers());
+                files.finish(again.outcome());
                 printWarnings(again.differences());
             }
             return TraceFile.read(trace);

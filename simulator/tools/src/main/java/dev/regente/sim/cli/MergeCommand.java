@@ -46,7 +46,7 @@ final class MergeCommand extends SimSubcommand {
     }
 
     static List<String> findWarnings(Merge merge) {
-        return merge.hasSeveralPrograms()
+        return merge.hasShardsFromDifferentBuilds()
                 ? List.of(
                         "the shards come from different builds of the program, whose results may differ; each row has its"
                                 + " version under \"regente\"")
@@ -111,6 +111,6 @@ final class MergeCommand extends SimSubcommand {
         merge.writeJsonLines(rows);
         merge.writeCsv(table);
         merge.summarize().forEach(line -> out.println("  " + line));
-        out.println(merge.runs() + " runs of " + merge.name() + ": " + rows + " and " + table);
+        out.println(merge.runCount() + " runs of " + merge.name() + ": " + rows + " and " + table);
     }
 }

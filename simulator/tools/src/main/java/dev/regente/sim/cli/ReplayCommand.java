@@ -11,7 +11,7 @@ import dev.regente.sim.replay.Replay;
 import dev.regente.sim.replay.StopCondition;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
-import dev.regente.sim.run.Stepper;
+import dev.regente.sim.run.ScenarioStepper;
 import dev.regente.sim.scenario.Scenario;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -116,10 +116,10 @@ final class ReplayCommand extends SimSubcommand {
 
     private int replayStepwise(RunFile recorded, PrintWriter out) throws IOException {
         Choices choices = Choices.replay(recorded.choices());
-        Stepper run = new Stepper(recorded.scenario(), choices);
+        ScenarioStepper run = new ScenarioStepper(recorded.scenario(), choices);
         Trace.Tail tail = new Trace.Tail(LINES_BEFORE);
         if (until != null) {
-            Predicate<Stepper> place = StopCondition.parse(until);
+            Predicate<ScenarioStepper> place = StopCondition.parse(until);
             boolean reached = false;
             while (!reached && run.step()) {
                 reached = place.test(run);
@@ -133,7 +133,7 @@ final class ReplayCommand extends SimSubcommand {
             } else {
                 StepConsole.printFinalResults(run, out);
                 out.println(until + " is not reached: the run is over after event "
-                        + run.last().index());
+                        + run.lastEvent().index());
             }
         }
         if (step) {
@@ -144,7 +144,7 @@ final class ReplayCommand extends SimSubcommand {
                 .filter(where -> !run.isOver() || !where.contains("the recording ends"))
                 .ifPresent(where -> out.println("replay differs from the recording: it diverged " + where + "; "
                         + Replay.describeLikelyCause(recorded)));
-        return run.held() ? HELD : VIOLATED;
+        return run.hasPassedSoFar() ? HELD : VIOLATED;
     }
 
     private int replayWithChangedChoices(RunFile recorded, PrintWriter out) throws IOException {
@@ -183,7 +183,7 @@ final class ReplayCommand extends SimSubcommand {
         int[] number = {0};
         ExploreFile.Replay<S> replay = counterexample.replay(model, (step, state) -> {
             out.println(number[0]++ + "  " + step);
-            List<String> now = model.describeState(state);
+            List<String> now = model.show(state);
             now.stream().filter(line -> !before.contains(line)).forEach(line -> out.println("     " + line));
             before.clear();
             before.addAll(now);

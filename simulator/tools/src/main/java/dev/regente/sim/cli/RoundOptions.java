@@ -38,7 +38,7 @@ final class RoundOptions {
     private String language;
 
     /** Returns whether {@code --steps} or {@code --svg} was given. */
-    boolean isGiven() {
+    boolean isRequested() {
         return steps || svg != null;
     }
 
@@ -51,7 +51,7 @@ final class RoundOptions {
         if (language != null && !language.matches("(en|pt)([-_][A-Za-z]+)?")) {
             throw new IllegalArgumentException("--lang must be en or pt, not \"" + language + "\"");
         }
-        if ((range != null && !isGiven()) || (!nodes.isEmpty() && svg == null)) {
+        if ((range != null && !isRequested()) || (!nodes.isEmpty() && svg == null)) {
             throw new IllegalArgumentException("--rounds requires --steps or --svg, and --nodes requires --svg");
         }
         if (range != null
@@ -67,9 +67,9 @@ final class RoundOptions {
         }
         if (svg != null) {
             ViewFiles.checkWritable("--svg", svg);
-            Figure.nodes(
+            Figure.selectNodes(
                     scenario.cluster().ids().stream()
-                            .map(NodeLabels.of(scenario)::label)
+                            .map(NodeLabels.of(scenario)::labelOf)
                             .toList(),
                     nodes);
         }
@@ -86,9 +86,9 @@ final class RoundOptions {
     /** Prints the rounds if {@code --steps} was given. Returns whether they were printed. */
     boolean printRoundsIfRequested(Rounds rounds, PrintWriter out) {
         if (steps) {
-            for (Round round : rounds.part(parseFirstRound(), parseLastRound())) {
-                out.println(createCaptions().heading(round));
-                createCaptions().sentences(round).forEach(sentence -> out.println("  " + sentence));
+            for (Round round : rounds.range(parseFirstRound(), parseLastRound())) {
+                out.println(createCaptions().formatHeading(round));
+                createCaptions().describeRound(round).forEach(sentence -> out.println("  " + sentence));
             }
             if (rounds.cutShort() && parseLastRound() > rounds.all().size()) {
                 out.println("the run goes on after round " + rounds.all().size() + "; --trace shows all of it");
@@ -102,8 +102,9 @@ final class RoundOptions {
         if (svg == null) {
             return;
         }
-        Files.writeString(svg, new Figure(rounds, createCaptions(), nodes).of(parseFirstRound(), parseLastRound()));
-        int count = rounds.part(parseFirstRound(), parseLastRound()).size();
+        Files.writeString(
+                svg, new Figure(rounds, createCaptions(), nodes).drawRounds(parseFirstRound(), parseLastRound()));
+        int count = rounds.range(parseFirstRound(), parseLastRound()).size();
         if (count > Figure.SLIDE_PANELS) {
             String cut = count > Figure.MAX_PANELS ? "only the first " + Figure.MAX_PANELS + " of " : "";
             err.println(svg + " has " + cut + count + " rounds; for a slide, choose a part, like --rounds "

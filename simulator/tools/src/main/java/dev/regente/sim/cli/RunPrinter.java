@@ -7,7 +7,7 @@ import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
-import dev.regente.sim.scenario.SimilarWord;
+import dev.regente.sim.scenario.SpellingSuggestions;
 import dev.regente.sim.scenario.Units;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class RunPrinter {
     static void printMetrics(ScenarioRun.Outcome outcome, PrintWriter out) {
         outcome.traffic().byType().forEach((type, count) -> out.printf("  %-18s %s%n", type, count));
         NodeLabels.of(outcome.scenario())
-                .report(outcome.report())
+                .relabelReport(outcome.report())
                 .forEach((key, value) -> printMetric(key, value, out));
     }
 
@@ -54,8 +54,8 @@ final class RunPrinter {
      */
     static void printVerdict(ScenarioRun.Outcome outcome, Optional<String> problem, PrintWriter out) {
         NodeLabels labels = NodeLabels.of(outcome.scenario());
-        Consumer<String> print = line -> out.println(labels.text(line));
-        outcome.scenario().faults().forEach(fault -> warnIfUnmatched(fault, outcome.traffic(), labels, out));
+        Consumer<String> print = line -> out.println(labels.relabelText(line));
+        outcome.scenario().faults().forEach(fault -> warnIfMessageTypeNeverSent(fault, outcome.traffic(), labels, out));
         describeIneffectiveParts(outcome.scenario()).forEach(print);
         outcome.missedFaults().stream()
                 // Faults scheduled after the end of the run were already reported above.
@@ -104,13 +104,13 @@ final class RunPrinter {
     /**
      * Warns if a fault applies to a message type that was never sent, which usually means that the type is misspelled.
      */
-    private static void warnIfUnmatched(Fault fault, Traffic traffic, NodeLabels labels, PrintWriter out) {
+    private static void warnIfMessageTypeNeverSent(Fault fault, Traffic traffic, NodeLabels labels, PrintWriter out) {
         if (fault instanceof Fault.Match match && match.messages().type() != null) {
             String type = match.messages().type();
             List<String> sent = List.copyOf(traffic.byType().keySet());
             if (sent.stream().noneMatch(type::equalsIgnoreCase)) {
-                out.println("match " + labels.numbersIn(match.messages().toString()) + " matched no message: no " + type
-                        + " was sent" + SimilarWord.hint(type, sent));
+                out.println("match " + labels.relabelNumbers(match.messages().toString()) + " matched no message: no "
+                        + type + " was sent" + SpellingSuggestions.formatSuggestion(type, sent));
             }
         }
     }
@@ -128,8 +128,8 @@ final class RunPrinter {
         goals.leaderAt().stream().filter(each -> each.atNanos() > end).forEach(each -> late.add(each.toString()));
         goals.holdsAt().stream().filter(each -> each.atNanos() > end).forEach(each -> late.add(each.toString()));
         List<String> lines = new ArrayList<>();
-        late.forEach(
-                each -> lines.add("never reached: " + each + "; the run ends at " + Units.duration(end) + " (until)"));
+        late.forEach(each ->
+                lines.add("never reached: " + each + "; the run ends at " + Units.formatDuration(end) + " (until)"));
         if (!scenario.workload().app().equals("register")) {
             Stream.concat(goals.always().stream(), goals.sometimes().stream())
                     .filter(each -> each.name().contains("stale-write"))

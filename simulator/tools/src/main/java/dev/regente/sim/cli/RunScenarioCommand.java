@@ -79,23 +79,23 @@ final class RunScenarioCommand extends SimSubcommand {
         PrintWriter out = out();
         ScenarioRun run = new ScenarioRun(scenario);
         byRound.validate(scenario, "-".equals(json));
-        warnIfNotRepeatable(scenario);
+        warnIfNonDeterministic(scenario);
         warnIfOrderingAddsLatency(scenario);
         Choices choices = Choices.seeded(scenario.seed());
         Timeline timeline = new Timeline(scenario);
-        RoundRecorder rounds = byRound.isGiven() ? new RoundRecorder(scenario) : null;
+        RoundRecorder rounds = byRound.isRequested() ? new RoundRecorder(scenario) : null;
         AnswerRecorder answers =
-                byRound.isGiven() || AnswerRecorder.isExercise(scenario) ? new AnswerRecorder(scenario) : null;
+                byRound.isRequested() || AnswerRecorder.isExercise(scenario) ? new AnswerRecorder(scenario) : null;
         ScenarioRun.Outcome outcome = view.runAndWriteFiles(scenario, out, watchers -> {
             List<Checker> all = new ArrayList<>(watchers);
             Stream.of(timeline, rounds, answers).filter(Objects::nonNull).forEach(all::add);
             return run.run(choices, all);
         });
-        Answer answer = answers == null ? null : answers.answer();
+        Answer answer = answers == null ? null : answers.computeAnswer();
         if (json != null) {
             Map<String, Object> report = RunReport.of(outcome);
             if (answer != null) {
-                report.put("answer", answer.report());
+                report.put("answer", answer.toReportMap());
             }
             writeJson(json, report);
         }
@@ -106,9 +106,10 @@ final class RunScenarioCommand extends SimSubcommand {
             }
             RunPrinter.printMetrics(outcome, out);
             if (answer != null) {
-                byRound.createCaptions().answer(answer).forEach(out::println);
+                byRound.createCaptions().describeResult(answer).forEach(out::println);
             }
-            RunPrinter.printVerdict(outcome, Optional.ofNullable(answer).flatMap(new Captions(false)::problem), out);
+            RunPrinter.printVerdict(
+                    outcome, Optional.ofNullable(answer).flatMap(new Captions(false)::describeProblem), out);
         }
         if (rounds != null) {
             byRound.writeFigureIfRequested(rounds.rounds(), err());

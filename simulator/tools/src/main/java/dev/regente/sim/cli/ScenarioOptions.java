@@ -23,7 +23,7 @@ final class ScenarioOptions {
     private List<String> settings = new ArrayList<>();
 
     /** Returns true if {@code --seed} or {@code --set} was given. */
-    boolean isGiven() {
+    boolean hasOverrides() {
         return seed != null || !settings.isEmpty();
     }
 
@@ -52,7 +52,7 @@ final class ScenarioOptions {
      * assume that the result takes them into account.
      */
     static void warnOfUnusedKeys(Scenario scenario, PrintWriter err, List<String> keys) {
-        List<String> given = ScenarioFormat.given(scenario, keys);
+        List<String> given = ScenarioFormat.findNonDefaultKeys(scenario, keys);
         if (!given.isEmpty()) {
             err.println("not used by this command: " + String.join(", ", given));
         }

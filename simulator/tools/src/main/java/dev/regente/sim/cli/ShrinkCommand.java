@@ -68,7 +68,7 @@ final class ShrinkCommand extends SimSubcommand {
                     .continueWhile(() -> System.nanoTime() - begun < timeLimitNanos)
                     .withProgressListener(progress -> {
                         progress.best().ifPresent(best -> {
-                            save(best, target);
+                            saveUnchecked(best, target);
                             saved.set(true);
                         });
                         line.show(() -> String.format(
@@ -84,7 +84,7 @@ final class ShrinkCommand extends SimSubcommand {
             Runtime.getRuntime().removeShutdownHook(stopped);
         }
         PrintWriter to = out();
-        to.println("broken: " + NodeLabels.of(recorded.scenario()).text(result.property()));
+        to.println("broken: " + NodeLabels.of(recorded.scenario()).relabelText(result.property()));
         to.println("before: " + result.before());
         to.println("after:  " + result.after());
         to.println(
@@ -99,7 +99,7 @@ final class ShrinkCommand extends SimSubcommand {
         return HELD;
     }
 
-    private static void save(RunFile best, Path target) {
+    private static void saveUnchecked(RunFile best, Path target) {
         try {
             RunFiles.save(best, target);
         } catch (IOException e) {

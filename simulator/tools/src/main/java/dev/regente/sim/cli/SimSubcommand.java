@@ -3,10 +3,10 @@ package dev.regente.sim.cli;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.sim.algorithm.Algorithms;
 import dev.regente.sim.core.Latency;
-import dev.regente.sim.determinism.OwnKernel;
+import dev.regente.sim.determinism.UserKernelChecks;
 import dev.regente.sim.files.RunFiles;
-import dev.regente.sim.jvm.HandlerWatch;
-import dev.regente.sim.process.NamedPrograms;
+import dev.regente.sim.jvm.HandlerWatchdog;
+import dev.regente.sim.process.KernelProgramRegistry;
 import dev.regente.sim.replay.LauncherCommand;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.replay.Shrinker;
@@ -76,21 +76,21 @@ abstract class SimSubcommand implements Callable<Integer> {
     @Override
     public final Integer call() {
         EarlyExitHook watch = new EarlyExitHook(err());
-        try (NamedPrograms programs = NamedPrograms.open(kernels)) {
+        try (KernelProgramRegistry programs = KernelProgramRegistry.open(kernels)) {
             try {
-                int status = HandlerWatch.call(this::run);
+                int status = HandlerWatchdog.call(this::run);
                 printWarnings(programs.describeUnusedPrograms());
                 return status;
             } finally {
                 printWarnings(programs.warnings());
             }
         } catch (ScenarioException | IllegalArgumentException e) {
-            err().println(PlainText.lines(String.valueOf(e.getMessage())));
+            err().println(PlainText.sanitizeKeepingLines(String.valueOf(e.getMessage())));
         } catch (IOException e) {
-            err().println(PlainText.lines(describeIoError(e)));
+            err().println(PlainText.sanitizeKeepingLines(describeIoError(e)));
         } catch (UncheckedIOException e) {
-            err().println(PlainText.lines(describeIoError(e.getCause())));
-        } catch (HandlerWatch.NoReturn e) {
+            err().println(PlainText.sanitizeKeepingLines(describeIoError(e.getCause())));
+        } catch (HandlerWatchdog.NoReturn e) {
             err().println(e.getMessage());
             return FAILED;
         } catch (OutOfMemoryError e) {
@@ -159,11 +159,11 @@ abstract class SimSubcommand implements Callable<Integer> {
     }
 
     /** Warns if a scenario uses a user-written kernel whose byte code may make runs non-deterministic. */
-    final void warnIfNotRepeatable(Scenario... scenarios) {
+    final void warnIfNonDeterministic(Scenario... scenarios) {
         printWarnings(Stream.of(scenarios)
-                .flatMap(each -> OwnKernel.findClass(each).stream())
+                .flatMap(each -> UserKernelChecks.findClass(each).stream())
                 .distinct()
-                .flatMap(kernel -> OwnKernel.findWarnings(kernel).stream())
+                .flatMap(kernel -> UserKernelChecks.findWarnings(kernel).stream())
                 .toList());
     }
 
@@ -172,7 +172,7 @@ abstract class SimSubcommand implements Callable<Integer> {
      * class path if the scenario uses a user-written kernel.
      */
     static String formatShellCommand(Scenario scenario, String name, Path file) {
-        return formatShellCommand(Algorithms.namesKernelClass(scenario.cluster()), name, file);
+        return formatShellCommand(Algorithms.usesKernelClass(scenario.cluster()), name, file);
     }
 
     /**
@@ -182,7 +182,7 @@ abstract class SimSubcommand implements Callable<Integer> {
     static String formatShellCommand(boolean ownKernel, String name, Path file) {
         String classes = ownKernel ? Objects.requireNonNullElse(System.getenv("REGENTE_CLASSPATH"), "") : "";
         return LauncherCommand.of(
-                toAbsoluteClassPath(classes), NamedPrograms.appendKernelOptions("sim", name, file.toString()));
+                toAbsoluteClassPath(classes), KernelProgramRegistry.appendKernelOptions("sim", name, file.toString()));
     }
 
     /** Makes the paths of a class path absolute. */
@@ -258,12 +258,13 @@ abstract class SimSubcommand implements Callable<Integer> {
         List<String> broken = Shrinker.findViolatedProperties(replayed.outcome());
         String chosen;
         try {
-            chosen = Shrinker.chooseProperty(wanted == null ? null : labels.property(wanted), replayed.outcome());
+            chosen =
+                    Shrinker.chooseProperty(wanted == null ? null : labels.propertyWithIds(wanted), replayed.outcome());
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(labels.text(e.getMessage()), e);
+            throw new IllegalArgumentException(labels.relabelText(e.getMessage()), e);
         }
         if (wanted == null && broken.size() > 1) {
-            err().println("this run violates several properties: " + labels.text(String.join(", ", broken))
+            err().println("this run violates several properties: " + labels.relabelText(String.join(", ", broken))
                     + "; using the first; choose another with --property");
         }
         return chosen;

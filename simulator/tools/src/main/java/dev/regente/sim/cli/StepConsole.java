@@ -6,7 +6,7 @@ import dev.regente.election.recording.FlatState;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.replay.Branch;
-import dev.regente.sim.run.Stepper;
+import dev.regente.sim.run.ScenarioStepper;
 import dev.regente.sim.scenario.NodeLabels;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /** An interactive console for stepping through a run. It reads one command per line from standard input. */
-record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
+record StepConsole(ScenarioStepper run, BufferedReader in, PrintWriter out) {
     private static final String HELP =
             "enter = next event, n = next election, v = next violation or finding, s NODE = state of a node and what its last"
                     + " event changed, c = choices made at this event, q = quit";
@@ -42,8 +42,8 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
     private void handleCommand(String command) {
         switch (command.isEmpty() ? ' ' : command.charAt(0)) {
             case ' ' -> stepUntil(() -> true, "");
-            case 'n' -> stepUntil(run::elects, "no more elections");
-            case 'v' -> stepUntil(() -> !run.broken().isEmpty(), "no more violations");
+            case 'n' -> stepUntil(run::lastEventElectedLeader, "no more elections");
+            case 'v' -> stepUntil(() -> !run.violationsOfLastEvent().isEmpty(), "no more violations");
             case 's' -> printState(command.substring(1).strip());
             case 'c' -> printChoices();
             default -> out.println("\"" + command + "\" is not a command: " + HELP);
@@ -63,31 +63,34 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
             printEvent(run, out);
         } else {
             printFinalResults(run, out);
-            out.println(none.isEmpty() || !run.broken().isEmpty() ? "the run is over" : none + ": the run is over");
+            out.println(
+                    none.isEmpty() || !run.violationsOfLastEvent().isEmpty()
+                            ? "the run is over"
+                            : none + ": the run is over");
         }
     }
 
     /** Prints the current event and its violations. */
-    static void printEvent(Stepper run, PrintWriter out) {
+    static void printEvent(ScenarioStepper run, PrintWriter out) {
         out.println(formatEvent(run));
-        run.broken().forEach(each -> out.println(run.labels().text("BROKEN: " + each)));
+        run.violationsOfLastEvent().forEach(each -> out.println(run.labels().relabelText("BROKEN: " + each)));
     }
 
     /** Formats the most recent event of the run, preceded by its number. */
-    static String formatEvent(Stepper run) {
-        Occurrence event = run.last();
+    static String formatEvent(ScenarioStepper run) {
+        Occurrence event = run.lastEvent();
         return String.format(
                 Locale.ROOT,
                 "%6d %s",
                 event.index(),
-                run.labels().text(Trace.line(event).strip()));
+                run.labels().relabelText(Trace.line(event).strip()));
     }
 
     /** Prints the violations and expectations that are known only at the end of a run. */
-    static void printFinalResults(Stepper run, PrintWriter out) {
-        run.broken().forEach(each -> out.println(run.labels().text("BROKEN: " + each)));
+    static void printFinalResults(ScenarioStepper run, PrintWriter out) {
+        run.violationsOfLastEvent().forEach(each -> out.println(run.labels().relabelText("BROKEN: " + each)));
         RunPrinter.printExpectations(
-                run.expectations(), line -> out.println(run.labels().text(line)));
+                run.expectationResults(), line -> out.println(run.labels().relabelText(line)));
     }
 
     private void printChoices() {
@@ -99,19 +102,19 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
         String number = text.startsWith("n") ? text.substring(1) : text;
         NodeLabels labels = run.labels();
         NodeId node = run.simulation().nodes().stream()
-                .filter(each -> number.equals("" + labels.label(each)))
+                .filter(each -> number.equals("" + labels.labelOf(each)))
                 .findFirst()
                 .orElse(null);
         if (node == null) {
             out.println("s needs a node's number, like s 1; the nodes are "
-                    + labels.text(
+                    + labels.relabelText(
                             run.simulation().nodes().stream().limit(20).toList().toString()));
             return;
         }
 
         Map<String, String> now = flattenState(run.state(node));
         Map<String, String> before = flattenState(run.stateBefore(node));
-        Map<String, String> change = FlatState.change(before, now);
+        Map<String, String> change = FlatState.diff(before, now);
         out.println("n" + number
                 + (now.isEmpty() ? " has not started" : run.simulation().isUp(node) ? ":" : " is down; it was:"));
         now.forEach((path, value) -> out.println((change.containsKey(path) ? "* " : "  ") + path + " = " + value
@@ -128,7 +131,7 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
         parts.forEach((part, state) -> FlatState.of(state)
                 .forEach((path, value) -> flat.put(
                         parts.size() == 1 ? path : part + "." + path,
-                        run.labels().state(path, value))));
+                        run.labels().relabelStateValue(path, value))));
         return flat;
     }
 }

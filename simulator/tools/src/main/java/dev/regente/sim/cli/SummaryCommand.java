@@ -1,10 +1,10 @@
 package dev.regente.sim.cli;
 
 import dev.regente.sim.scenario.ScenarioSetting;
-import dev.regente.sim.scenario.SimilarWord;
+import dev.regente.sim.scenario.SpellingSuggestions;
 import dev.regente.sim.stats.Chart;
 import dev.regente.sim.stats.ResultTable;
-import dev.regente.sim.stats.RunSummary;
+import dev.regente.sim.stats.SweepSummary;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -91,28 +91,28 @@ final class SummaryCommand extends SimSubcommand {
         if (!logarithmic.matches("x?y?")) {
             throw new IllegalArgumentException("--log must be x, y or xy, not " + logarithmic);
         }
-        RunSummary summary = RunSummary.of(file);
+        SweepSummary summary = SweepSummary.of(file);
         Map<String, List<String>> wanted = new LinkedHashMap<>();
         for (String each : where) {
             ScenarioSetting only = ScenarioSetting.parse(each);
             wanted.computeIfAbsent(only.key(), key -> new ArrayList<>()).add(only.value());
         }
-        wanted.forEach(summary::keepOnly);
+        wanted.forEach(summary::retainPoints);
         for (String each : names) {
             ScenarioSetting renamed = ScenarioSetting.parse(each);
             int end = renamed.value().lastIndexOf('=');
             if (end < 0) {
                 throw new IllegalArgumentException("--name must be AXIS=VALUE=NAME, not " + each);
             }
-            summary.rename(
+            summary.setDisplayName(
                     renamed.key(),
                     renamed.value().substring(0, end),
                     renamed.value().substring(end + 1));
         }
         for (String metric : metrics) {
             if (!summary.listMetrics().contains(metric)) {
-                throw new IllegalArgumentException(
-                        "no run has a value of " + metric + SimilarWord.hint(metric, summary.listMetrics()));
+                throw new IllegalArgumentException("no run has a value of " + metric
+                        + SpellingSuggestions.formatSuggestion(metric, summary.listMetrics()));
             }
         }
         ResultTable table = summary.toTable(metrics);

@@ -82,7 +82,7 @@ final class SweepCommand extends SimSubcommand {
         warnIfOrderingAddsLatency(plan.createScenario(0));
         ScenarioOptions.warnOfUnusedKeys(source.scenario(forAll), err(), List.of("seed"));
         Shard part = Shard.parse(shard);
-        String stem = PlainText.fileName(plan.name()) + "-" + plan.digest();
+        String stem = PlainText.toFileName(plan.name()) + "-" + plan.digest();
         Path file = out.resolve(stem + "." + part.number() + "-of-" + part.of() + ".shard");
         SweepRunner runner = new SweepRunner(plan, part, file, out.resolve("failures"), keep, parallelism);
         long begun = System.nanoTime();

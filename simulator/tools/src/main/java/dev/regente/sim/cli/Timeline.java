@@ -58,13 +58,13 @@ final class Timeline implements Checker {
             case CRASHED -> {
                 leaders.remove(o.node());
                 addLine(o, formatNode(o.node()) + " crashes");
-                updateGroups(o, world);
+                updatePartitions(o, world);
             }
             case STARTED -> {
                 if (o.atNanos() > 0) {
                     addLine(o, formatNode(o.node()) + " starts again");
                 }
-                updateGroups(o, world);
+                updatePartitions(o, world);
             }
             case PAUSED -> addLine(o, formatNode(o.node()) + " is paused");
             case RESUMED -> {
@@ -72,7 +72,7 @@ final class Timeline implements Checker {
                         isActiveLeader(o, o.node(), world) ? " and leads" + describeOtherLeaders(o, world) : "";
                 addLine(o, formatNode(o.node()) + " resumes" + leading);
             }
-            case NETWORK -> updateGroups(o, world);
+            case NETWORK -> updatePartitions(o, world);
             case DISK -> {
                 if (o.detail().startsWith("disk returns")) {
                     addLine(o, formatNode(o.node()) + ": " + o.detail());
@@ -113,7 +113,7 @@ final class Timeline implements Checker {
     }
 
     private String formatNode(NodeId node) {
-        return "node " + labels.label(node);
+        return "node " + labels.labelOf(node);
     }
 
     private void addLine(Occurrence o, String text) {
@@ -125,7 +125,7 @@ final class Timeline implements Checker {
     }
 
     /** Finds the groups of connected running nodes, and adds a line if the network splits or heals. */
-    private void updateGroups(Occurrence o, World world) {
+    private void updatePartitions(Occurrence o, World world) {
         if (world.nodes().size() > MAX_NODES) {
             return;
         }
@@ -159,7 +159,7 @@ final class Timeline implements Checker {
     }
 
     private List<Integer> toNodeNumbers(List<NodeId> nodes) {
-        return nodes.stream().map(labels::label).sorted().toList();
+        return nodes.stream().map(labels::labelOf).sorted().toList();
     }
 
     void print(PrintWriter out) {

@@ -52,8 +52,8 @@ final class TwinCommand extends SimSubcommand {
         }
         DeterminismChecks checks = new DeterminismChecks(changes.loadScenario(scenarioName, err(), "expect"));
         boolean same = printResult(checks.scanByteCode());
-        same &= printResult(checks.twin());
-        same &= printResult(checks.handlers((int) Math.round(handlers * 10_000)));
+        same &= printResult(checks.compareTwoRuns());
+        same &= printResult(checks.compareRepeatedHandlers((int) Math.round(handlers * 10_000)));
         for (Path java : javas.isEmpty() ? List.of(Path.of(System.getProperty("java.home"))) : javas) {
             same &= printResult(checks.compareWithOtherJvm(java));
         }

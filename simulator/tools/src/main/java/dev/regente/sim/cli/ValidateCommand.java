@@ -64,14 +64,14 @@ final class ValidateCommand extends SimSubcommand {
     @Override
     int run() throws IOException {
         boolean isRecorded = name.endsWith(".run");
-        if (isRecorded && (seeds != null || changes.isGiven())) {
+        if (isRecorded && (seeds != null || changes.hasOverrides())) {
             throw new IllegalArgumentException(name + " is a recorded run; --seed, --seeds and --set need a scenario");
         }
         RunFile recorded = isRecorded ? loadRunFile(Path.of(name)) : null;
         Scenario scenario = isRecorded ? recorded.scenario() : changes.loadScenario(name, err());
         Mapping mapping = mappingFile == null ? Mapping.of(scenario) : Mapping.read(mappingFile);
         Tlc tlc = Tlc.find(tlcJar);
-        warnIfNotRepeatable(scenario);
+        warnIfNonDeterministic(scenario);
         TraceValidation validation = new TraceValidation(mapping);
         if (isRecorded) {
             addRecordedRun(validation, recorded);
@@ -92,7 +92,7 @@ final class ValidateCommand extends SimSubcommand {
         try (ProgressLine progress = new ProgressLine(err())) {
             verdicts = runTlc(validation, tlc, progress);
         }
-        return printVerdicts(mapping, verdicts, validation.extraSteps());
+        return printVerdicts(mapping, verdicts, validation.usedExtraSteps());
     }
 
     private void addRecordedRun(TraceValidation validation, RunFile recorded) {
@@ -150,7 +150,9 @@ final class ValidateCommand extends SimSubcommand {
         int incomplete = 0;
         boolean violated = false;
         for (TraceValidation.Verdict verdict : verdicts) {
-            List<String> lines = verdict.lines().stream().map(PlainText::lines).toList();
+            List<String> lines = verdict.lines().stream()
+                    .map(PlainText::sanitizeKeepingLines)
+                    .toList();
             if (verdict.result() == TraceValidation.Result.REJECTED) {
                 out.println(verdict.name() + ": REJECTED at " + lines.get(0));
                 if (++rejected <= EXPLAINED_RUNS) {
@@ -191,7 +193,7 @@ final class ValidateCommand extends SimSubcommand {
         }
         if (!extraSteps.isEmpty()) {
             out.println("steps that are not in the model's Next action, but that the mapping declares: "
-                    + PlainText.lines(extraSteps));
+                    + PlainText.sanitizeKeepingLines(extraSteps));
         }
         return rejected > 0 || violated ? VIOLATED : incomplete > 0 ? INVALID_INPUT : HELD;
     }

@@ -59,13 +59,13 @@ final class ViewOptions {
         boolean printed = PRINTED.equals(trace);
         Path file = trace == null || printed ? null : Path.of(trace);
         try (ViewFiles files = new ViewFiles(scenario, html, file)) {
-            List<Checker> watchers = new ArrayList<>(files.watchers());
+            List<Checker> watchers = new ArrayList<>(files.checkers());
             if (printed) {
                 watchers.add(
-                        new Trace(line -> out.println(NodeLabels.of(scenario).text(line))));
+                        new Trace(line -> out.println(NodeLabels.of(scenario).relabelText(line))));
             }
             ScenarioRun.Outcome outcome = run.apply(watchers);
-            files.end(outcome);
+            files.finish(outcome);
             return outcome;
         }
     }

@@ -66,7 +66,7 @@ final class WhyCommand extends SimSubcommand {
         }
         PrintWriter out = out();
         out.println("share of " + runs + " runs in which "
-                + NodeLabels.of(recorded.scenario()).text(curve.property())
+                + NodeLabels.of(recorded.scenario()).relabelText(curve.property())
                 + " is broken when the run continues at random from each event:");
         for (FailureCurve.Point point : curve.points()) {
             Interval interval = point.failed().confidenceInterval();
@@ -75,10 +75,10 @@ final class WhyCommand extends SimSubcommand {
                     "%7d %12.6f s %5.0f %% (%3.0f to %3.0f) %s%n",
                     point.event(),
                     point.atNanos() / 1e9,
-                    100 * point.share(),
+                    100 * point.failureRate(),
                     100 * interval.low(),
                     100 * interval.high(),
-                    "#".repeat((int) Math.round(BAR_WIDTH * point.share())));
+                    "#".repeat((int) Math.round(BAR_WIDTH * point.failureRate())));
         }
         if (curve.critical().isEmpty()) {
             out.println("the failure rate never rises: the scenario itself causes the failure, not a random choice");
@@ -87,9 +87,9 @@ final class WhyCommand extends SimSubcommand {
                     Locale.ROOT,
                     "critical event: %d, from %.0f %% to %.0f %%%n%s%n",
                     curve.before().event(),
-                    100 * curve.before().share(),
-                    100 * curve.after().share(),
-                    NodeLabels.of(recorded.scenario()).text(curve.critical()));
+                    100 * curve.before().failureRate(),
+                    100 * curve.after().failureRate(),
+                    NodeLabels.of(recorded.scenario()).relabelText(curve.critical()));
         }
         if (curve.always() >= 0) {
             out.println(

@@ -33,7 +33,7 @@ public record DeterminismChecks(Scenario scenario) {
      * Runs the scenario twice in this JVM with the same seed, and compares the two runs event by
      * event.
      */
-    public Result twin() {
+    public Result compareTwoRuns() {
         return new Result(
                 "twin run",
                 new ScenarioRun(scenario).twin().stream().map(Object::toString).toList());
@@ -45,7 +45,7 @@ public record DeterminismChecks(Scenario scenario) {
      *
      * @param ppm the share of events to handle twice, in parts per million
      */
-    public Result handlers(int ppm) {
+    public Result compareRepeatedHandlers(int ppm) {
         Simulation simulation = new ScenarioRun(scenario)
                 .prepare(Choices.unrecorded(scenario.seed()))
                 .handlersTwice(ppm, createProgram())
@@ -88,7 +88,7 @@ public record DeterminismChecks(Scenario scenario) {
             program.parts(node).forEach(part -> kernels.add(part.kernel().getClass()));
         }
         List<String> problems = new ArrayList<>();
-        kernels.forEach(kernel -> KernelLint.of(kernel).forEach(finding -> problems.add(finding.toString())));
+        kernels.forEach(kernel -> KernelLint.scan(kernel).forEach(finding -> problems.add(finding.toString())));
         return new Result("kernels' byte code", problems);
     }
 }

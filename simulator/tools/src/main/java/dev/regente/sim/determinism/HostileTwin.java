@@ -3,7 +3,7 @@ package dev.regente.sim.determinism;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.TwinRun;
-import dev.regente.sim.process.NamedPrograms;
+import dev.regente.sim.process.KernelProgramRegistry;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
@@ -52,7 +52,7 @@ public record HostileTwin(Path javaHome) {
     // The variable "programs" is never read, but it must stay open so that the run can find the --kernel programs.
     @SuppressWarnings("try")
     public static void main(String[] args) throws IOException {
-        try (NamedPrograms programs = NamedPrograms.open(List.of(args))) {
+        try (KernelProgramRegistry programs = KernelProgramRegistry.open(List.of(args))) {
             printEvents();
         }
     }
@@ -154,7 +154,7 @@ public record HostileTwin(Path javaHome) {
                 "-cp",
                 System.getProperty("java.class.path"),
                 HostileTwin.class.getName()));
-        command.addAll(NamedPrograms.options());
+        command.addAll(KernelProgramRegistry.currentKernelOptions());
         return command;
     }
 }

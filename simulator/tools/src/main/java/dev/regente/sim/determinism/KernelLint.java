@@ -71,7 +71,7 @@ public final class KernelLint {
      * Returns the findings in the kernel class and in all classes that it uses directly or indirectly, except those of
      * the JDK and the kernel API.
      */
-    public static List<Finding> of(Class<?> kernel) {
+    public static List<Finding> scan(Class<?> kernel) {
         KernelLint lint = new KernelLint(kernel.getClassLoader());
         lint.scanReachableClasses(kernel);
         lint.hashes.values().forEach(each -> {
@@ -90,7 +90,7 @@ public final class KernelLint {
     }
 
     /**
-     * Computes a digest of the byte code of the classes that {@link #of} scans. The digest is the same on every
+     * Computes a digest of the byte code of the classes that {@link #scan} scans. The digest is the same on every
      * machine.
      */
     public static String computeDigest(Class<?> kernel) {

@@ -44,7 +44,7 @@ public final class UnsavedFields {
      *
      * @param fresh a new kernel for the same node, into which this method restores the saved state
      */
-    public static List<String> of(Kernel<?> kernel, Kernel<?> fresh) {
+    public static List<String> find(Kernel<?> kernel, Kernel<?> fresh) {
         fresh.restore(kernel.save());
         return new UnsavedFields().findDifferences("", kernel, fresh);
     }

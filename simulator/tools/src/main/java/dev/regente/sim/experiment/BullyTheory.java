@@ -17,7 +17,7 @@ record BullyTheory(Comparison table, long seed) {
     private static final String MODIFIED = "bully-grant";
 
     /** Adds the comparison rows, for clusters of up to {@code largest} nodes. */
-    void compare(int largest) {
+    void addComparisons(int largest) {
         table.startSection("Bully as textbooks have it");
         for (int n = 3; n <= 16; n++) {
             for (int i = 1; i <= n; i++) {
@@ -27,10 +27,11 @@ record BullyTheory(Comparison table, long seed) {
         for (int n = 32; n <= largest; n *= 2) {
             IdealCluster crashed = IdealCluster.of(BULLY, n).withDownNodes(List.of(n));
             table.forAlgorithm(BULLY, n)
-                    .addExact(
+                    .addExactValue(
                             "n crashed, 1 starts: sent", Theory.bullySentMessages(n, 1), countSentMessages(crashed, 1));
             table.forAlgorithm(BULLY, n)
-                    .addExact("n crashed, all start: sent", Theory.bullySentMessages(n, 1), countSentMessages(crashed));
+                    .addExactValue(
+                            "n crashed, all start: sent", Theory.bullySentMessages(n, 1), countSentMessages(crashed));
         }
         for (int n : new int[] {5, 8, 12}) {
             for (int i = 1; i < n; i++) {
@@ -41,37 +42,39 @@ record BullyTheory(Comparison table, long seed) {
         for (int n : new int[] {3, 5, 8, 16, 32, 64}) {
             IdealCluster crashed = IdealCluster.of(PUBLISHED, n).withDownNodes(List.of(n));
             table.forAlgorithm(PUBLISHED, n)
-                    .addExact("n crashed, n-1 elects: 1 + 6(n-2)", 1 + 6 * (n - 2), countSentMessages(crashed, n - 1));
+                    .addExactValue(
+                            "n crashed, n-1 elects: 1 + 6(n-2)", 1 + 6 * (n - 2), countSentMessages(crashed, n - 1));
             table.forAlgorithm(PUBLISHED, n)
-                    .addExact("n crashed, all elect: 1 + 8(n-2)", 1 + 8 * (n - 2), countSentMessages(crashed));
+                    .addExactValue("n crashed, all elect: 1 + 8(n-2)", 1 + 8 * (n - 2), countSentMessages(crashed));
         }
         for (int n : new int[] {3, 5, 8, 16, 32}) {
             IdealCluster up = IdealCluster.of(MODIFIED, n);
             for (int i = 1; i < n; i++) {
                 double sent = countSentMessages(up.withDownNodes(List.of(n)), i);
                 table.forAlgorithm(MODIFIED, n)
-                        .addExact("n crashed, " + i + " starts: sent", Theory.modifiedBullyMessages(n, i), sent);
+                        .addExactValue("n crashed, " + i + " starts: sent", Theory.modifiedBullyMessages(n, i), sent);
             }
             table.forAlgorithm(MODIFIED, n)
-                    .addExact("nobody down, 1 starts: 3n-2", 3 * n - 2, countSentMessages(up, 1));
+                    .addExactValue("nobody down, 1 starts: 3n-2", 3 * n - 2, countSentMessages(up, 1));
         }
     }
 
     private void compareSingleStarter(int n, int i) {
         IdealCluster up = IdealCluster.of(BULLY, n).withStarters(List.of(i));
         table.forAlgorithm(BULLY, n)
-                .addExact(
+                .addExactValue(
                         "nobody down, " + i + " starts: sent",
                         Theory.bullyMessagesWithoutCrash(n, i),
                         countSentMessages(up));
         if (i < n) {
             Measured run = up.withDownNodes(List.of(n)).run(seed);
             String what = "n crashed, " + i + " starts: ";
-            table.forAlgorithm(BULLY, n).addExact(what + "sent", Theory.bullySentMessages(n, i), run.totalMessages());
             table.forAlgorithm(BULLY, n)
-                    .addExact(what + "delivered", Theory.bullyDeliveredMessages(n, i), run.deliveredMessages());
+                    .addExactValue(what + "sent", Theory.bullySentMessages(n, i), run.totalMessages());
             table.forAlgorithm(BULLY, n)
-                    .addExact(what + "last told at", i < n - 1 ? 5 : 4, run.readNumber("agreedAtMillis"));
+                    .addExactValue(what + "delivered", Theory.bullyDeliveredMessages(n, i), run.deliveredMessages());
+            table.forAlgorithm(BULLY, n)
+                    .addExactValue(what + "last told at", i < n - 1 ? 5 : 4, run.readNumber("agreedAtMillis"));
         }
     }
 
@@ -86,7 +89,7 @@ record BullyTheory(Comparison table, long seed) {
                 .withTiming(new Latency.Uniform(0, 5 * MILLI), 10 * MILLI);
         String what = "random delays, " + lowest + " is the lowest of several starters: sent";
         double sent = world.run(seed + lowest).totalMessages();
-        table.forAlgorithm(BULLY, n).addExact(what, Theory.bullySentMessages(n, lowest), sent);
+        table.forAlgorithm(BULLY, n).addExactValue(what, Theory.bullySentMessages(n, lowest), sent);
     }
 
     private double countSentMessages(IdealCluster world) {

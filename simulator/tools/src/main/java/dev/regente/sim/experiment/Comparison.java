@@ -54,7 +54,7 @@ final class Comparison {
     record RowWriter(List<Row> rows, String section, String algorithm, int nodes) {
 
         /** Adds a row for an exact theoretical value, which the measurement must equal. */
-        void addExact(String what, double theory, double measured) {
+        void addExactValue(String what, double theory, double measured) {
             boolean agrees = Math.abs(theory - measured) <= 1e-6 * Math.max(1, Math.abs(theory));
             add(what, theory, new Interval(measured, measured, measured), 1, agrees);
         }

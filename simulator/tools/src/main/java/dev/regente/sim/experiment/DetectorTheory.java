@@ -39,7 +39,7 @@ record DetectorTheory(Comparison table, long seed, int runs) {
     private static final double DELAY = 0.02;
     private static final int BATCHES = 50;
 
-    void compare() {
+    void addComparisons() {
         table.startSection("Failure detector NFD-S: eta 1, loss 1 %, delays exponential of mean 0.02");
         for (double bound : new double[] {1.05, 1.25, 1.5, 2.0, 2.05}) {
             compareNfdS(bound);
@@ -64,7 +64,7 @@ record DetectorTheory(Comparison table, long seed, int runs) {
         Scenario scenario = world.toScenario();
         return new Simulation(
                 scenario.conditions().with(new Conditions.Network(world.latency(), lossPpm, 0, 0, 1, true)),
-                new PaperAlgorithm("detector", "detector", Map.of(), false, false, kernel).program(scenario),
+                new PaperAlgorithm("detector", "detector", Map.of(), false, false, kernel).createProgram(scenario),
                 Choices.unrecorded(seed));
     }
 
@@ -194,11 +194,11 @@ record DetectorTheory(Comparison table, long seed, int runs) {
                 createSimulation(IdealCluster.of("all-to-all", n), setting -> new AllToAll(setting, ETA), 0, seed);
         everybody.run(periods * ETA + ETA / 2);
         double sent = everybody.traffic().byType().get("HEARTBEAT").sent();
-        table.forAlgorithm("all-to-all", n).addExact("heartbeats a period, n(n-1)", n * (n - 1), sent / periods);
+        table.forAlgorithm("all-to-all", n).addExactValue("heartbeats a period, n(n-1)", n * (n - 1), sent / periods);
         // Count from the third period on, because opening the connections causes additional heartbeats at the start.
         double beats = countMessages(n, 2 + periods) - countMessages(n, 2);
         table.forAlgorithm("bully, classic", n)
-                .addExact("messages a period, n-1: the leader's only", n - 1, beats / periods);
+                .addExactValue("messages a period, n-1: the leader's only", n - 1, beats / periods);
     }
 
     private double countMessages(int nodes, int periods) {

@@ -12,17 +12,17 @@ import dev.regente.sim.stats.RunReport;
 record Measured(ScenarioRun.Outcome outcome) {
     /** Returns the number of messages sent to elect a leader and to announce it. */
     double totalMessages() {
-        return (double) RunReport.count(outcome, Traffic.Count::sent, Purpose.ELECTION, Purpose.ANNOUNCE);
+        return (double) RunReport.countMessages(outcome, Traffic.Count::sent, Purpose.ELECTION, Purpose.ANNOUNCE);
     }
 
     /** Returns the number of messages sent to elect a leader, without the announcements. */
     double electionMessages() {
-        return (double) RunReport.count(outcome, Traffic.Count::sent, Purpose.ELECTION);
+        return (double) RunReport.countMessages(outcome, Traffic.Count::sent, Purpose.ELECTION);
     }
 
     /** Returns how many of the {@link #totalMessages} reached a running node. */
     double deliveredMessages() {
-        return (double) RunReport.count(outcome, Traffic.Count::delivered, Purpose.ELECTION, Purpose.ANNOUNCE);
+        return (double) RunReport.countMessages(outcome, Traffic.Count::delivered, Purpose.ELECTION, Purpose.ANNOUNCE);
     }
 
     /** Returns a numeric value from the run's report, such as {@code electedAtMillis}. */

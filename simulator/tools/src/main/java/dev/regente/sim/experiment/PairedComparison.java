@@ -93,7 +93,7 @@ public record PairedComparison(List<Pair> pairs) {
         for (int i = 0; i < a.size(); i++) {
             product += (a.get(i) - meanA) * (b.get(i) - meanB);
         }
-        double deviations = a.deviation() * b.deviation();
+        double deviations = a.standardDeviation() * b.standardDeviation();
         return deviations == 0 ? Double.NaN : product / (a.size() - 1) / deviations;
     }
 
@@ -121,7 +121,7 @@ public record PairedComparison(List<Pair> pairs) {
             row.replaceAll(value -> value instanceof Double number && number.isNaN() ? null : value);
             table.addRow(row.toArray());
         }
-        return table.withColumn("regente", RunFile.thisProgram());
+        return table.withColumn("regente", RunFile.currentProgramVersion());
     }
 
     /** Returns a table of the raw measurements, with one row per pair and metric. */
@@ -132,6 +132,6 @@ public record PairedComparison(List<Pair> pairs) {
                     .forEach(name -> table.addRow(
                             pair.seed(), name, pair.a().get(name), pair.b().get(name)));
         }
-        return table.withColumn("regente", RunFile.thisProgram());
+        return table.withColumn("regente", RunFile.currentProgramVersion());
     }
 }

@@ -30,19 +30,19 @@ record RandomizedElectionTheory(Comparison table, long seed, int runs) {
     private static final String RAFT = "raft-like";
     private static final String VIEW_CHANGE = "view-change";
 
-    void compare() {
+    void addComparisons() {
         table.startSection("Nodes without ids");
         for (int n : new int[] {3, 4, 5, 6, 8}) {
             for (int k : new int[] {2, 3, 4, 8}) {
                 Sample rounds = sampleRounds(
                         n, setting -> new SynchronousRing(setting, SynchronousRing.Rule.LARGEST_UNIQUE, k));
                 table.forAlgorithm(ITAI_RODEH, n)
-                        .addMean("numbers 1.." + k + ": mean rounds", Theory.itaiRodehRounds(n, k), rounds);
+                        .addMean("numbers 1.." + k + ": mean rounds", Theory.itaiRodehMeanRounds(n, k), rounds);
             }
         }
         for (int n : new int[] {2, 3, 4, 5, 8, 10, 16}) {
             Sample rounds = sampleRounds(n, setting -> new SynchronousRing(setting, SynchronousRing.Rule.VOLUNTEER, 2));
-            table.forAlgorithm(VOLUNTEERS, n).addMean("mean rounds", Theory.volunteerRounds(n), rounds);
+            table.forAlgorithm(VOLUNTEERS, n).addMean("mean rounds", Theory.volunteerElectionMeanRounds(n), rounds);
         }
         table.startSection("Raft: votes that split, and times");
         for (int[] nd : new int[][] {{3, 1}, {5, 1}, {5, 2}, {7, 1}, {7, 3}, {9, 2}, {9, 3}, {9, 4}}) {
@@ -56,7 +56,7 @@ record RandomizedElectionTheory(Comparison table, long seed, int runs) {
             double sent = world.withTiming(Latency.fixed(MILLI), 100 * MILLI)
                     .run(seed)
                     .totalMessages();
-            table.forAlgorithm(RAFT, n).addExact("one down, no split: 3n-4 messages", 3 * n - 4, sent);
+            table.forAlgorithm(RAFT, n).addExactValue("one down, no split: 3n-4 messages", 3 * n - 4, sent);
         }
         table.startSection("Viewstamped replication: the view change");
         for (int n : new int[] {3, 5, 7, 9, 16, 33}) {
@@ -66,9 +66,9 @@ record RandomizedElectionTheory(Comparison table, long seed, int runs) {
                     .run(seed);
             int messages = (n - 1) * (n - 1) + 2 * n - 3;
             table.forAlgorithm(VIEW_CHANGE, n)
-                    .addExact("leader down: (n-1)^2 + 2n-3 messages", messages, run.totalMessages());
+                    .addExactValue("leader down: (n-1)^2 + 2n-3 messages", messages, run.totalMessages());
             table.forAlgorithm(VIEW_CHANGE, n)
-                    .addExact("leader down: the next one leads", 2, run.readNumber("finalLeader"));
+                    .addExactValue("leader down: the next one leads", 2, run.readNumber("finalLeader"));
         }
     }
 
@@ -77,8 +77,8 @@ record RandomizedElectionTheory(Comparison table, long seed, int runs) {
         Scenario scenario = IdealCluster.of("rounds", n).toScenario();
         Sample rounds = new Sample();
         for (int i = 0; i < runs; i++) {
-            Simulation run =
-                    new Simulation(scenario.conditions(), algorithm.program(scenario), Choices.unrecorded(seed + i));
+            Simulation run = new Simulation(
+                    scenario.conditions(), algorithm.createProgram(scenario), Choices.unrecorded(seed + i));
             run.run(scenario.untilNanos());
             rounds.add((double) run.kernel(NodeId.of(1), SimulatedAlgorithm.PART, AlgorithmKernel.class)
                     .phases());

@@ -48,7 +48,7 @@ record RingTheory(Comparison table, long seed, int runs) {
      * @param enumerated the largest ring size for which every order of the ids is run
      * @param largest the largest ring size for which random orders are sampled
      */
-    void compare(int enumerated, int largest) {
+    void addComparisons(int enumerated, int largest) {
         table.startSection("Rings: every order of up to " + enumerated + " nodes, all start");
         for (int n = 3; n <= enumerated; n++) {
             compareAllOrders(n);
@@ -61,7 +61,7 @@ record RingTheory(Comparison table, long seed, int runs) {
         }
         table.startSection("Rings: some start, or some are down");
         for (int n : new int[] {3, 5, 8, 16, 64}) {
-            comparePartialStarts(n);
+            compareSubsetsOfStarters(n);
         }
         table.startSection("Rings: times");
         for (int n : new int[] {3, 5, 8, 16, 32, 64, 128, 256}) {
@@ -90,16 +90,17 @@ record RingTheory(Comparison table, long seed, int runs) {
             hirschberg.add(run(HIRSCHBERG_SINCLAIR, ids).electionMessages());
             phases.add(run("dkr", ids).readNumber("phases"));
         }
-        table.forAlgorithm(CHANG_ROBERTS, n).addExact("best: 2n-1", 2 * n - 1, chang.min());
+        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("best: 2n-1", 2 * n - 1, chang.min());
         table.forAlgorithm(CHANG_ROBERTS, n)
-                .addExact("mean: n H(n)", Theory.changRobertsMeanMessages(n, n), chang.mean());
-        table.forAlgorithm(CHANG_ROBERTS, n).addExact("worst: n(n+1)/2", n * (n + 1) / 2.0, chang.max());
+                .addExactValue("mean: n H(n)", Theory.changRobertsMeanMessages(n, n), chang.mean());
+        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("worst: n(n+1)/2", n * (n + 1) / 2.0, chang.max());
         table.forAlgorithm(HIRSCHBERG_SINCLAIR, n)
-                .addExact("mean, by windows", Theory.hirschbergSinclairMeanMessages(n), hirschberg.mean());
-        table.forAlgorithm("dkr", n).addExact("most phases: floor(lg n)", Math.getExponent((double) n), phases.max());
-        checkFormula(n, rings, "dkr", "2nP + 2n", ring -> 2L * n * Theory.countPhases(ring) + 2L * n);
-        checkFormula(n, rings, "peterson", "2nP + 2n", ring -> 2L * n * Theory.countPhases(ring) + 2L * n);
-        checkFormula(n, rings, "franklin", "2nP + 3n", ring -> 2L * n * Theory.countPhases(ring) + 3L * n);
+                .addExactValue("mean, by windows", Theory.hirschbergSinclairMeanMessages(n), hirschberg.mean());
+        table.forAlgorithm("dkr", n)
+                .addExactValue("most phases: floor(lg n)", Math.getExponent((double) n), phases.max());
+        checkFormula(n, rings, "dkr", "2nP + 2n", ring -> 2L * n * Theory.countLocalMaximaPhases(ring) + 2L * n);
+        checkFormula(n, rings, "peterson", "2nP + 2n", ring -> 2L * n * Theory.countLocalMaximaPhases(ring) + 2L * n);
+        checkFormula(n, rings, "franklin", "2nP + 3n", ring -> 2L * n * Theory.countLocalMaximaPhases(ring) + 3L * n);
         // This formula includes the n messages that announce the leader.
         checkFormula(
                 n, rings, "peterson-alternating", "n(k+2)", ring -> n * (Theory.countAlternatingPhases(ring) + 2.0));
@@ -109,7 +110,7 @@ record RingTheory(Comparison table, long seed, int runs) {
             int n, List<int[]> rings, String algorithm, String formula, ToDoubleFunction<int[]> messages) {
         Predicate<int[]> differs = ring ->
                 run(algorithm, Arrays.stream(ring).boxed().toList()).totalMessages() != messages.applyAsDouble(ring);
-        table.forAlgorithm(algorithm, n).addExact("rings that do not take " + formula, 0, (double)
+        table.forAlgorithm(algorithm, n).addExactValue("rings that do not take " + formula, 0, (double)
                 rings.stream().filter(differs).count());
     }
 
@@ -163,40 +164,42 @@ record RingTheory(Comparison table, long seed, int runs) {
         return sample;
     }
 
-    private void comparePartialStarts(int n) {
+    private void compareSubsetsOfStarters(int n) {
         List<Integer> half = idRange(1, (n + 1) / 2);
         int k = half.size();
         IdealCluster leLann = IdealCluster.of("le-lann", n);
         table.forAlgorithm("le-lann", n)
-                .addExact("all start: n^2", n * n, leLann.run(seed).totalMessages());
+                .addExactValue("all start: n^2", n * n, leLann.run(seed).totalMessages());
         table.forAlgorithm("le-lann", n)
-                .addExact(
+                .addExactValue(
                         "k start: kn",
                         k * n,
                         leLann.withStarters(half).run(seed).totalMessages());
         Measured one = runWithSingleStarter(LIST, n, 2);
-        table.forAlgorithm(LIST, n).addExact("one starts: 2n", 2 * n, one.totalMessages());
+        table.forAlgorithm(LIST, n).addExactValue("one starts: 2n", 2 * n, one.totalMessages());
         table.forAlgorithm(LIST, n)
-                .addExact("one starts: ids carried, n(n+1)/2", n * (n + 1) / 2.0, one.readNumber("idsCarried"));
+                .addExactValue("one starts: ids carried, n(n+1)/2", n * (n + 1) / 2.0, one.readNumber("idsCarried"));
         table.forAlgorithm(LIST, n)
-                .addExact("all start: 2n^2", 2 * n * n, run(LIST, idRange(1, n)).totalMessages());
+                .addExactValue(
+                        "all start: 2n^2", 2 * n * n, run(LIST, idRange(1, n)).totalMessages());
         Measured down = IdealCluster.of(LIST, n)
                 .withDownNodes(List.of(n))
                 .withStarters(List.of(1))
                 .run(seed);
-        table.forAlgorithm(LIST, n).addExact("n down, one starts: 2n attempts", 2 * n, down.totalMessages());
+        table.forAlgorithm(LIST, n).addExactValue("n down, one starts: 2n attempts", 2 * n, down.totalMessages());
         table.forAlgorithm(LIST, n)
-                .addExact("n down, one starts: delivered, 2(n-1)", 2 * (n - 1), down.deliveredMessages());
+                .addExactValue("n down, one starts: delivered, 2(n-1)", 2 * (n - 1), down.deliveredMessages());
         Sample every = new Sample();
         idRange(1, n)
                 .forEach(
                         i -> every.add(runWithSingleStarter(CHANG_ROBERTS, n, i).totalMessages()));
-        table.forAlgorithm(CHANG_ROBERTS, n).addExact("one starts: best, 2n", 2 * n, every.min());
-        table.forAlgorithm(CHANG_ROBERTS, n).addExact("one starts: mean, (5n-1)/2", (5.0 * n - 1) / 2, every.mean());
-        table.forAlgorithm(CHANG_ROBERTS, n).addExact("one starts: worst, 3n-1", 3 * n - 1, every.max());
+        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("one starts: best, 2n", 2 * n, every.min());
+        table.forAlgorithm(CHANG_ROBERTS, n)
+                .addExactValue("one starts: mean, (5n-1)/2", (5.0 * n - 1) / 2, every.mean());
+        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("one starts: worst, 3n-1", 3 * n - 1, every.max());
         Measured alone = runWithSingleStarter(STARTERS, n, 2);
-        table.forAlgorithm(STARTERS, n).addExact("one starts: 2n", 2 * n, alone.totalMessages());
-        table.forAlgorithm(STARTERS, n).addExact("one starts: it wins", 2, alone.readNumber("finalLeader"));
+        table.forAlgorithm(STARTERS, n).addExactValue("one starts: 2n", 2 * n, alone.totalMessages());
+        table.forAlgorithm(STARTERS, n).addExactValue("one starts: it wins", 2, alone.readNumber("finalLeader"));
         Sample some = new Sample();
         Random random = new Random(seed + n);
         List<Integer> order = new ArrayList<>(idRange(1, n));
@@ -212,17 +215,17 @@ record RingTheory(Comparison table, long seed, int runs) {
     private void compareElectionTimes(int n) {
         Measured chang = run(CHANG_ROBERTS, idRange(1, n));
         table.forAlgorithm(CHANG_ROBERTS, n)
-                .addExact("all start: elected at, n", n, chang.readNumber("electedAtMillis"));
+                .addExactValue("all start: elected at, n", n, chang.readNumber("electedAtMillis"));
         table.forAlgorithm(CHANG_ROBERTS, n)
-                .addExact("all start: last told at, 2n-1", 2 * n - 1, chang.readNumber("agreedAtMillis"));
+                .addExactValue("all start: last told at, 2n-1", 2 * n - 1, chang.readNumber("agreedAtMillis"));
         double worst = runWithSingleStarter(CHANG_ROBERTS, n, 1).readNumber("electedAtMillis");
-        table.forAlgorithm(CHANG_ROBERTS, n).addExact("worst single starter: elected at, 2n-1", 2 * n - 1, worst);
+        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("worst single starter: elected at, 2n-1", 2 * n - 1, worst);
         int levels = 32 - Integer.numberOfLeadingZeros(n - 1);
         double hirschberg = run(HIRSCHBERG_SINCLAIR, idRange(1, n)).readNumber("electedAtMillis");
         String what = "elected at, 2(2^ceil(lg n)-1) + n";
-        table.forAlgorithm(HIRSCHBERG_SINCLAIR, n).addExact(what, 2 * ((1 << levels) - 1) + n, hirschberg);
+        table.forAlgorithm(HIRSCHBERG_SINCLAIR, n).addExactValue(what, 2 * ((1 << levels) - 1) + n, hirschberg);
         double list = runWithSingleStarter(LIST, n, 1).readNumber("agreedAtMillis");
-        table.forAlgorithm(LIST, n).addExact("one starts: last told at, 2n-1", 2 * n - 1, list);
+        table.forAlgorithm(LIST, n).addExactValue("one starts: last told at, 2n-1", 2 * n - 1, list);
     }
 
     /** Creates a chart of the mean number of messages in random rings, both theoretical and simulated. */

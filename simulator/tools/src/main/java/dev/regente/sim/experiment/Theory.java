@@ -80,7 +80,7 @@ public final class Theory {
     // ------------------------------------------------------------------ nodes without ids
 
     /** Returns the mean number of rounds of synchronous Itai-Rodeh, if n nodes draw numbers from 1 to k. */
-    public static double itaiRodehRounds(int n, int k) {
+    public static double itaiRodehMeanRounds(int n, int k) {
         return 1 / (1 - probabilityOfNoUniqueNumber(n, k));
     }
 
@@ -114,7 +114,7 @@ public final class Theory {
      * probability 1/m, and only the volunteers continue: M(1) = 0 and M(m) = 1 + sum over v of P(v) M(v), if v of m
      * nodes volunteer with probability P(v). A round is repeated if none or all volunteer.
      */
-    public static double volunteerRounds(int n) {
+    public static double volunteerElectionMeanRounds(int n) {
         double[] rounds = new double[n + 1];
         for (int m = 2; m <= n; m++) {
             BinomialDistribution volunteers = BinomialDistribution.of(m, 1.0 / m);
@@ -215,7 +215,7 @@ public final class Theory {
      * Counts the phases until one id is left in the ring, if each phase keeps only the ids that are larger than both
      * neighbours.
      */
-    public static int countPhases(int[] ring) {
+    public static int countLocalMaximaPhases(int[] ring) {
         int[] left = ring;
         int phases = 0;
         while (left.length > 1) {

@@ -19,13 +19,13 @@ public final class TheoryExperiment implements Experiment {
         long seed = settings.seed();
         int runs = settings.runsOr(1_000);
         Comparison comparison = new Comparison();
-        new BullyTheory(comparison, seed).compare(512);
+        new BullyTheory(comparison, seed).addComparisons(512);
         settings.progress().accept("Bully: " + comparison.rows().size() + " rows");
-        new RingTheory(comparison, seed, runs).compare(9, 4096);
+        new RingTheory(comparison, seed, runs).addComparisons(9, 4096);
         settings.progress().accept("rings: " + comparison.rows().size() + " rows");
-        new RandomizedElectionTheory(comparison, seed, 10 * runs).compare();
+        new RandomizedElectionTheory(comparison, seed, 10 * runs).addComparisons();
         settings.progress().accept("chances: " + comparison.rows().size() + " rows");
-        new DetectorTheory(comparison, seed, runs).compare();
+        new DetectorTheory(comparison, seed, runs).addComparisons();
         List<Comparison.Row> differing = comparison.findMismatches();
         differing.forEach(row -> settings.progress().accept("differs: " + row));
         settings.attachments().accept("theory.csv", comparison.toTable().toCsv());

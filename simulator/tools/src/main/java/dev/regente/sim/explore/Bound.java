@@ -66,7 +66,7 @@ public enum Bound {
     }
 
     /** Returns the placeholder for the accepted values in the command's help, such as {@code N|any}. */
-    public String valuePlaceholder() {
+    public String form() {
         return valuePlaceholder;
     }
 
@@ -76,14 +76,14 @@ public enum Bound {
     }
 
     /** Returns the name of this bound in options, files and messages, in lower case with hyphens. */
-    public String optionName() {
+    public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns the bound whose {@link #optionName} is {@code word}. */
+    /** Returns the bound whose {@link #word} is {@code word}. */
     static Bound of(String word) {
         for (Bound bound : values()) {
-            if (bound.optionName().equals(word)) {
+            if (bound.word().equals(word)) {
                 return bound;
             }
         }

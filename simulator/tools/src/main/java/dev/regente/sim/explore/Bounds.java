@@ -32,13 +32,13 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
         numbers.forEach((bound, number) -> {
             if (number < -1 || number > MAX) {
                 throw new IllegalArgumentException(
-                        bound.optionName() + " must be from 0 to " + MAX + ", or any, not " + number);
+                        bound.word() + " must be from 0 to " + MAX + ", or any, not " + number);
             }
             if (bound == Bound.SLOW_DISK && number != 0 && number != 1) {
-                throw new IllegalArgumentException(bound.optionName() + " must be 0 or 1, not " + number);
+                throw new IllegalArgumentException(bound.word() + " must be 0 or 1, not " + number);
             }
             if (number < 0 && NEVER_ANY.contains(bound)) {
-                throw new IllegalArgumentException(bound.optionName() + " must be 0 or more; 'any' is not allowed");
+                throw new IllegalArgumentException(bound.word() + " must be 0 or more; 'any' is not allowed");
             }
         });
         without = List.copyOf(without);
@@ -57,7 +57,7 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
     }
 
     /** Returns these bounds, with unset values taken from {@code others}. */
-    public Bounds withDefaultsFrom(Bounds others) {
+    public Bounds or(Bounds others) {
         Map<Bound, Integer> all = new TreeMap<>(others.numbers);
         all.putAll(numbers);
         return new Bounds(
@@ -76,9 +76,9 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
     }
 
     /** Formats the explicitly set bounds on one line, such as {@code crashes=1 network=set}. */
-    public String toText() {
+    public String text() {
         List<String> words = new ArrayList<>();
-        numbers.forEach((bound, number) -> words.add(bound.optionName() + "=" + (number < 0 ? "any" : number)));
+        numbers.forEach((bound, number) -> words.add(bound.word() + "=" + (number < 0 ? "any" : number)));
         if (network != null) {
             words.add("network=" + network.name().toLowerCase(Locale.ROOT));
         }
@@ -86,7 +86,7 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
         return String.join(" ", words);
     }
 
-    /** Parses the result of {@link #toText}. */
+    /** Parses the result of {@link #text}. */
     public static Bounds parse(String text) {
         Map<Bound, Integer> numbers = new TreeMap<>();
         Network network = null;

@@ -4,8 +4,8 @@ import dev.regente.sim.explore.search.Action;
 import dev.regente.sim.explore.search.BrokenProperty;
 import dev.regente.sim.explore.search.Finding;
 import dev.regente.sim.explore.search.Model;
+import dev.regente.sim.run.KeyedLineReader;
 import dev.regente.sim.run.RunFile;
-import dev.regente.sim.run.TextLines;
 import dev.regente.sim.scenario.Scenario;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -76,7 +76,8 @@ public record ExploreFile(
         while (model.hash(model.initial().get(begin)) != model.hash(finding.start())) {
             begin++;
         }
-        return new ExploreFile(system, scenario, bounds, finding.violation().toString(), begin, finding.words(model));
+        return new ExploreFile(
+                system, scenario, bounds, finding.violation().toString(), begin, finding.describeSteps(model));
     }
 
     /** Returns the name of the violated property. */
@@ -131,7 +132,7 @@ public record ExploreFile(
             taken.add(step);
             state = step.outcome().state();
             listener.accept(steps.get(i), state);
-            broken = model.findViolation(step.outcome());
+            broken = model.violation(step.outcome());
         }
         String now = broken == null ? "none" : broken.toString();
         // The descriptions are not compared, because another release may word them differently.
@@ -178,14 +179,15 @@ public record ExploreFile(
     /** Returns the content of the file. */
     public String toText() {
         List<String> lines = new ArrayList<>();
-        lines.add(NAME + format + (RunFile.thisProgram() == null ? "" : " " + RunFile.thisProgram()));
+        lines.add(
+                NAME + format + (RunFile.currentProgramVersion() == null ? "" : " " + RunFile.currentProgramVersion()));
         if (scenario.isEmpty()) {
             lines.add("system " + system);
         } else {
             lines.add("scenario " + scenario.size());
             lines.addAll(scenario);
         }
-        lines.add("bounds " + bounds.toText());
+        lines.add("bounds " + bounds.text());
         lines.add("violation " + violation);
         lines.add("begin " + begin);
         lines.addAll(steps);
@@ -206,17 +208,18 @@ public record ExploreFile(
 
     /** Parses the result of {@link #toText}. */
     public static ExploreFile parse(String text) {
-        TextLines lines = new TextLines(text.lines().toList());
-        int format = lines.follows(NAME + 1) ? 1 : NEWEST;
-        lines.value(NAME + format);
-        boolean own = lines.follows("scenario");
-        List<String> scenario = own ? lines.block(lines.count("scenario")) : List.of();
-        String system = own ? "" : lines.value("system");
-        Bounds bounds = Bounds.parse(lines.value("bounds"));
-        String violation = lines.value("violation");
-        int begin = lines.count("begin");
-        List<String> steps =
-                lines.rest().stream().filter(line -> !line.isBlank()).toList();
+        KeyedLineReader lines = new KeyedLineReader(text.lines().toList());
+        int format = lines.nextLineStartsWith(NAME + 1) ? 1 : NEWEST;
+        lines.readValue(NAME + format);
+        boolean own = lines.nextLineStartsWith("scenario");
+        List<String> scenario = own ? lines.readLines(lines.readNumber("scenario")) : List.of();
+        String system = own ? "" : lines.readValue("system");
+        Bounds bounds = Bounds.parse(lines.readValue("bounds"));
+        String violation = lines.readValue("violation");
+        int begin = lines.readNumber("begin");
+        List<String> steps = lines.readRemainingLines().stream()
+                .filter(line -> !line.isBlank())
+                .toList();
         return new ExploreFile(system, scenario, bounds, violation, begin, steps, format);
     }
 }

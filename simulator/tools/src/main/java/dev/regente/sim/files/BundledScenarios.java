@@ -20,6 +20,6 @@ public final class BundledScenarios {
     }
 
     private static String readResource(String file) {
-        return Resources.text(BundledScenarios.class, FOLDER + file).replace("\r\n", "\n");
+        return Resources.readText(BundledScenarios.class, FOLDER + file).replace("\r\n", "\n");
     }
 }

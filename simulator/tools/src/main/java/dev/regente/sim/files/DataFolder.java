@@ -42,7 +42,7 @@ public final class DataFolder implements DataFiles {
     @Override
     public List<Long> times(String file, String column, String unit) {
         return times.computeIfAbsent(List.of(file, "" + column, "" + unit), key -> {
-            MeasuredTimes reader = new MeasuredTimes(file, column, unit);
+            LatencyFileParser reader = new LatencyFileParser(file, column, unit);
             List<Long> nanos = reader.parse(readCached(file));
             notes.put(key.toString(), file + ": " + reader.summarize(nanos));
             return nanos;
@@ -52,7 +52,7 @@ public final class DataFolder implements DataFiles {
     @Override
     public List<Topology.Link> links(String file) {
         return links.computeIfAbsent(file, name -> {
-            LinkList reader = new LinkList(name);
+            LinkListParser reader = new LinkListParser(name);
             List<Topology.Link> read = reader.parse(readCached(name));
             notes.put(name, name + ": " + reader.summarize(read));
             return read;

@@ -15,7 +15,7 @@ public final class Directories {
      * Lists a directory and all its contents recursively. Each directory comes after its contents, which is the order
      * needed for deleting them.
      */
-    public static List<Path> contentFirst(Path directory) throws IOException {
+    public static List<Path> listBottomUp(Path directory) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
             return all.sorted(Comparator.reverseOrder()).toList();
         }
@@ -24,7 +24,7 @@ public final class Directories {
     /** Deletes a directory and all its contents. Does nothing if the directory does not exist. */
     public static void delete(Path directory) throws IOException {
         if (Files.exists(directory)) {
-            for (Path file : contentFirst(directory)) {
+            for (Path file : listBottomUp(directory)) {
                 Files.deleteIfExists(file);
             }
         }

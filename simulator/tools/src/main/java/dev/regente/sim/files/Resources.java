@@ -19,7 +19,7 @@ public final class Resources {
      *
      * @throws IllegalStateException if this build is missing the resource
      */
-    public static byte[] bytes(Class<?> owner, String name) {
+    public static byte[] readBytes(Class<?> owner, String name) {
         try (InputStream in = owner.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IllegalStateException("this build is missing the resource " + name);
@@ -31,12 +31,12 @@ public final class Resources {
     }
 
     /** Reads a resource and decodes it as UTF-8. */
-    public static String text(Class<?> owner, String name) {
-        return new String(bytes(owner, name), StandardCharsets.UTF_8);
+    public static String readText(Class<?> owner, String name) {
+        return new String(readBytes(owner, name), StandardCharsets.UTF_8);
     }
 
     /** Returns the jar or directory that contains a class. */
-    public static Path location(Class<?> type) {
+    public static Path findCodeLocation(Class<?> type) {
         try {
             return Path.of(
                     type.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -5,7 +5,7 @@ import dev.regente.sim.algorithm.paper.TextbookBully;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.ScenarioSetting;
-import dev.regente.sim.scenario.SimilarWord;
+import dev.regente.sim.scenario.SpellingSuggestions;
 import dev.regente.sim.scenario.YamlTree;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
@@ -50,7 +50,7 @@ public record ScenarioSource(String name, String text, DataFolder files) {
             return read(nameOrFile, file);
         }
         String text = BundledScenarios.find(nameOrFile).orElseThrow(() -> {
-            String meant = SimilarWord.of(nameOrFile, BundledScenarios.names())
+            String meant = SpellingSuggestions.findClosest(nameOrFile, BundledScenarios.names())
                     .map(near -> "; did you mean " + near + "?")
                     .orElse("");
             return new ScenarioException("\"" + nameOrFile + "\" is neither a file nor a bundled scenario" + meant
@@ -160,7 +160,7 @@ public record ScenarioSource(String name, String text, DataFolder files) {
         if (!cluster.settings().isEmpty()
                 && !onlyForm
                 && !cluster.algorithm().equals("raft-like")
-                && !Algorithms.namesOwnKernel(cluster)) {
+                && !Algorithms.usesUserKernel(cluster)) {
             warnings.add(name
                     + " ignores the key \"cluster.settings\"; only raft-like and kernels of your own (class:..., process:...) read it,"
                     + " and bully without heartbeat reads its entry \"form\"");

@@ -3,7 +3,7 @@ package dev.regente.sim.jvm;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.KernelClasses;
 import dev.regente.sim.algorithm.paper.Setting;
-import dev.regente.sim.process.NamedPrograms;
+import dev.regente.sim.process.KernelProgramRegistry;
 import dev.regente.sim.scenario.ScenarioException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -17,7 +17,7 @@ import java.util.function.Function;
 public final class ClassPathKernels implements KernelClasses {
 
     @Override
-    public Function<Setting, Kernel<?>> find(String name) {
+    public Function<Setting, Kernel<?>> findKernelClass(String name) {
         Class<?> type;
         try {
             type = Class.forName(name, true, findClassLoader());
@@ -56,7 +56,7 @@ public final class ClassPathKernels implements KernelClasses {
 
     @Override
     public Function<Setting, Kernel<?>> findProgram(String name) {
-        return NamedPrograms.findAndStart(name)::kernel;
+        return KernelProgramRegistry.findAndStart(name)::createKernel;
     }
 
     private static ClassLoader findClassLoader() {

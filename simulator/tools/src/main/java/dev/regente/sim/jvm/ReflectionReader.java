@@ -13,7 +13,7 @@ public final class ReflectionReader implements RecordReader {
     private static final MethodType READ = MethodType.methodType(Object.class, Object.class);
 
     @Override
-    public Function<Object, Object[]> reader(Class<?> type) {
+    public Function<Object, Object[]> findComponentReader(Class<?> type) {
         RecordComponent[] components = type.getRecordComponents();
         MethodHandle[] accessors = new MethodHandle[components.length];
         try {
@@ -29,7 +29,7 @@ public final class ReflectionReader implements RecordReader {
     }
 
     @Override
-    public boolean readsAll() {
+    public boolean supportsAllRecords() {
         return true;
     }
 

@@ -26,7 +26,7 @@ public final class Workers implements AutoCloseable {
      * Calls {@code task} in parallel for each index from 0 to {@code count} - 1, and returns the results in index
      * order.
      */
-    public <T> List<T> all(int count, IntFunction<T> task) {
+    public <T> List<T> runAll(int count, IntFunction<T> task) {
         List<Callable<T>> tasks = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             int number = i;

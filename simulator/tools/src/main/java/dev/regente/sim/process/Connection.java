@@ -105,11 +105,11 @@ final class Connection implements AutoCloseable {
      * Sends the result of the {@code choose} or {@code persist} effect that ended the last reply, and returns the next
      * reply.
      */
-    Value.Rec sendAnswer(long answer) {
-        return exchange(countAndCreateAnswer(answer));
+    Value.Rec sendEffectResult(long answer) {
+        return exchange(createEffectResultRequest(answer));
     }
 
-    private Value.Rec countAndCreateAnswer(long answer) {
+    private Value.Rec createEffectResultRequest(long answer) {
         if (++answerCount > MAX_ANSWERS_PER_EVENT) {
             throw abort("called choose or persist more than " + MAX_ANSWERS_PER_EVENT + " times in one event");
         }
@@ -125,12 +125,12 @@ final class Connection implements AutoCloseable {
      * Returns true if the reply ends with an effect ({@code choose} or {@code persist}) whose result the program is
      * waiting for.
      */
-    static boolean awaitsAnswer(Value.Rec reply) {
+    static boolean awaitsEffectResult(Value.Rec reply) {
         List<Value> effects = readEffects(reply);
-        return !effects.isEmpty() && !reply.has("error") && needsAnswer(effects.get(effects.size() - 1));
+        return !effects.isEmpty() && !reply.has("error") && hasResult(effects.get(effects.size() - 1));
     }
 
-    static boolean needsAnswer(Value effect) {
+    static boolean hasResult(Value effect) {
         return isEffectOfType(effect, "choose") || isEffectOfType(effect, "persist");
     }
 
@@ -219,8 +219,8 @@ final class Connection implements AutoCloseable {
     }
 
     private void drainReplies(ChildProcess child, Value.Rec first) throws IOException {
-        for (Value.Rec reply = first; awaitsAnswer(reply); reply = parseReply(child.readLine())) {
-            child.write((JsonValues.write(countAndCreateAnswer(0)) + "\n").getBytes(StandardCharsets.UTF_8));
+        for (Value.Rec reply = first; awaitsEffectResult(reply); reply = parseReply(child.readLine())) {
+            child.write((JsonValues.write(createEffectResultRequest(0)) + "\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 

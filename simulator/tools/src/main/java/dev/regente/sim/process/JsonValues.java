@@ -84,14 +84,14 @@ public final class JsonValues {
     static Value createSet(List<Value> items) {
         Map<String, Value> sorted = new TreeMap<>();
         items.forEach(item -> sorted.put(write(item), item));
-        return createTagged("$set", List.copyOf(sorted.values()));
+        return createTaggedCollection("$set", List.copyOf(sorted.values()));
     }
 
     /**
      * Creates a collection of {@code items} whose kind is given by {@code tag}: {@code $tuple}, {@code $set} or {@code
      * $map}.
      */
-    static Value createTagged(String tag, List<Value> items) {
+    static Value createTaggedCollection(String tag, List<Value> items) {
         return new Value.Rec(tag, Map.of(ITEMS, new Value.Seq(items)));
     }
 
@@ -228,14 +228,14 @@ public final class JsonValues {
             case "$float" -> of(Double.parseDouble(asString(content)));
             case "$bytes" -> Value.of(HexFormat.of().parseHex(asString(content)));
             case "$set" -> createSet(asList(content));
-            case "$tuple" -> createTagged(tag, asList(content));
+            case "$tuple" -> createTaggedCollection(tag, asList(content));
             case "$map" -> {
                 for (Value pair : asList(content)) {
                     if (!(pair instanceof Value.Seq seq) || seq.items().size() != 2) {
                         throw createTypeMismatch(pair, "a key and a value");
                     }
                 }
-                yield createTagged(tag, asList(content));
+                yield createTaggedCollection(tag, asList(content));
             }
             default -> throw new IllegalArgumentException("names that begin with $ are reserved: " + tag);
         };

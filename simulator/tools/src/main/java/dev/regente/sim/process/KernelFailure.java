@@ -19,7 +19,7 @@ public final class KernelFailure extends RuntimeException {
     }
 
     /** Returns true if the process exited or was killed, and false if the program itself reported the error. */
-    public boolean isEnd() {
+    public boolean hasProcessEnded() {
         return processEnded;
     }
 

@@ -48,12 +48,12 @@ public final class KernelProgram implements AutoCloseable {
      * Creates a kernel for a node. The kernel's methods block until the process replies, and throw {@link
      * KernelFailure} if the program fails.
      */
-    public Kernel<JsonMessage> kernel(Setting setting) {
+    public Kernel<JsonMessage> createKernel(Setting setting) {
         return new RemoteKernel(this, setting);
     }
 
     /** Returns the reason why the calling thread's process has ended, or null if it is running or was never started. */
-    public String ended() {
+    public String endReason() {
         Connection connection = connections.get(processIndex.get());
         return connection == null ? null : connection.endReason();
     }

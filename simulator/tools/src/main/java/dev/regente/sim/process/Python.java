@@ -95,8 +95,8 @@ public record Python(Path executable, Path prefix) {
     }
 
     /** Returns the source code of {@code regente.py}. */
-    public static String packageText() {
-        return Resources.text(Python.class, PACKAGE);
+    public static String readModuleSource() {
+        return Resources.readText(Python.class, PACKAGE);
     }
 
     /**
@@ -109,7 +109,7 @@ public record Python(Path executable, Path prefix) {
      *     forbid new processes
      * @param builder creates the {@link ProcessBuilder} for a command
      */
-    public Launch launch(
+    public Launch createLaunch(
             Map<String, String> files,
             String kernel,
             boolean confined,
@@ -120,7 +120,7 @@ public record Python(Path executable, Path prefix) {
                 files.entrySet(),
                 file -> new Value.Seq(List.of(JsonValues.of(file.getKey()), JsonValues.of(file.getValue()))));
         String preamble = JsonValues.write(new Value.Seq(
-                List.of(JsonValues.of(packageText()), sources, JsonValues.of(kernel), JsonValues.of(confined))));
+                List.of(JsonValues.of(readModuleSource()), sources, JsonValues.of(kernel), JsonValues.of(confined))));
         Launch.Starter starter = twin -> {
             ProcessBuilder process = builder.apply(command);
             process.environment().put("PYTHONHASHSEED", twin ? "2" : "1");

@@ -18,7 +18,7 @@ public final class PythonImports {
      * @param beside a function that returns the content of a file in the same directory, or null if there is no such
      *     file
      */
-    public static Map<String, String> of(String name, String text, UnaryOperator<String> beside) {
+    public static Map<String, String> collectSources(String name, String text, UnaryOperator<String> beside) {
         Map<String, String> files = new LinkedHashMap<>(Map.of(name, text));
         Deque<String> waiting = new ArrayDeque<>(List.of(text));
         while (!waiting.isEmpty()) {

@@ -79,7 +79,7 @@ public final class RecordValues {
             return Value.seq(all, RecordValues::toValue);
         } else if (object instanceof Map<?, ?> map) {
             map.forEach((key, item) -> items.add(new Value.Seq(List.of(toValue(key), toValue(item)))));
-            return JsonValues.createTagged("$map", items);
+            return JsonValues.createTaggedCollection("$map", items);
         } else if (object.getClass().isArray()) {
             for (int i = 0; i < Array.getLength(object); i++) {
                 items.add(toValue(Array.get(object, i)));

@@ -39,10 +39,14 @@ final class RemoteKernel implements Kernel<JsonMessage> {
                 stale = false;
                 state = null;
                 sendEventAndApplyEffects(
-                        Requests.encodeEvent(event).with("kernel", kernelId).with("now", host.now()), host);
+                        RequestEncoder.encodeEvent(event)
+                                .with("kernel", kernelId)
+                                .with("now", host.now()),
+                        host);
             }
         } catch (KernelFailure e) {
-            throw new KernelFailure(e.getMessage() + "; the event was " + Requests.describe(event), e.isEnd());
+            throw new KernelFailure(
+                    e.getMessage() + "; the event was " + RequestEncoder.describe(event), e.hasProcessEnded());
         }
     }
 
@@ -57,22 +61,22 @@ final class RemoteKernel implements Kernel<JsonMessage> {
             long answer = 0;
             List<Value> effects = Connection.readEffects(reply);
             for (int i = 0; i < effects.size() && refused == null; i++) {
-                if (i < effects.size() - 1 && Connection.needsAnswer(effects.get(i))) {
+                if (i < effects.size() - 1 && Connection.hasResult(effects.get(i))) {
                     throw connection.abort(
                             "sent more effects after choose or persist, which must be the last effect of a reply");
                 }
                 try {
-                    answer = Effects.apply(effects.get(i), host);
+                    answer = EffectApplier.apply(effects.get(i), host);
                 } catch (IllegalArgumentException | IllegalStateException e) {
                     refused = new KernelFailure(KernelFailure.abbreviate(String.valueOf(e.getMessage())));
                 } catch (RuntimeException e) {
                     refused = e;
                 }
             }
-            if (!Connection.awaitsAnswer(reply)) {
+            if (!Connection.awaitsEffectResult(reply)) {
                 break;
             }
-            reply = connection.sendAnswer(answer);
+            reply = connection.sendEffectResult(answer);
         }
         if (refused != null) {
             throw refused;
@@ -117,7 +121,8 @@ final class RemoteKernel implements Kernel<JsonMessage> {
         Connection next = program.getOrStartConnection();
         synchronized (next) {
             kernelId = next.allocateKernelId(this);
-            requireNoError(next.sendRequest(createRequest("create").with("setting", Requests.encodeSetting(setting))));
+            requireNoError(
+                    next.sendRequest(createRequest("create").with("setting", RequestEncoder.encodeSetting(setting))));
         }
         connection = next;
         stale = state != null;

@@ -3,7 +3,7 @@ package dev.regente.sim.replay;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.run.ScenarioRun;
-import dev.regente.sim.run.Stepper;
+import dev.regente.sim.run.ScenarioStepper;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,16 +65,16 @@ public record Branch(long event, String label, long value) {
     }
 
     private RecordedChoice findChoice(Scenario scenario, Choices.Recording recording) {
-        Stepper run = new Stepper(scenario, Choices.replay(recording));
+        ScenarioStepper run = new ScenarioStepper(scenario, Choices.replay(recording));
         List<RecordedChoice> here = new ArrayList<>();
         List<RecordedChoice> near = new ArrayList<>();
         String line = "";
-        while (run.step() && run.last().index() <= event + 1_000) {
+        while (run.step() && run.lastEvent().index() <= event + 1_000) {
             List<RecordedChoice> made = findChoicesOfEvent(run);
-            long index = run.last().index();
+            long index = run.lastEvent().index();
             if (index == event) {
                 here = made;
-                line = Trace.line(run.last());
+                line = Trace.line(run.lastEvent());
             } else if (!made.isEmpty()) {
                 if (index < event && near.size() >= NEAR) {
                     near.remove(0);
@@ -87,7 +87,7 @@ public record Branch(long event, String label, long value) {
         }
         if (line.isEmpty()) {
             throw new IllegalArgumentException("there is no event " + event + "; the run ends with event "
-                    + run.last().index());
+                    + run.lastEvent().index());
         }
         for (RecordedChoice each : here) {
             if (label.isEmpty() || each.label().equals(label)) {
@@ -101,11 +101,11 @@ public record Branch(long event, String label, long value) {
                 + near.stream().map(each -> each.event() + " (" + each + ")").collect(Collectors.joining(", ")));
     }
 
-    private static List<RecordedChoice> findChoicesOfEvent(Stepper run) {
+    private static List<RecordedChoice> findChoicesOfEvent(ScenarioStepper run) {
         Choices.Recording all = run.choices().recording();
         List<RecordedChoice> made = new ArrayList<>();
-        for (int i = run.choicesBefore(); i < all.size(); i++) {
-            made.add(new RecordedChoice(run.last().index(), i, all.labels().get(all.labelAt(i)), all.offset(i)));
+        for (int i = run.choiceCountBeforeLastStep(); i < all.size(); i++) {
+            made.add(new RecordedChoice(run.lastEvent().index(), i, all.labels().get(all.labelAt(i)), all.offset(i)));
         }
         return made;
     }
@@ -113,7 +113,7 @@ public record Branch(long event, String label, long value) {
     /**
      * Returns the random choices made at the most recent event of {@code run}, each formatted as {@code LABEL=VALUE}.
      */
-    public static List<String> formatChoices(Stepper run) {
+    public static List<String> formatChoices(ScenarioStepper run) {
         return findChoicesOfEvent(run).stream().map(RecordedChoice::toString).toList();
     }
 }

@@ -45,9 +45,9 @@ public final class CausalHistory {
         List<String> lines = Stream.concat(history.outcome.violations().stream(), history.outcome.findings().stream())
                 .filter(each -> each.property().equals(property))
                 .findFirst()
-                .map(each -> history.story.of(each.node(), each.toString(), each.detail()))
-                .orElseGet(() -> history.story.of(null, "not as expected: " + property, ""));
-        return lines.stream().map(NodeLabels.of(file.scenario())::text).toList();
+                .map(each -> history.story.explainViolation(each.node(), each.toString(), each.detail()))
+                .orElseGet(() -> history.story.explainViolation(null, "not as expected: " + property, ""));
+        return lines.stream().map(NodeLabels.of(file.scenario())::relabelText).toList();
     }
 
     /**
@@ -62,8 +62,10 @@ public final class CausalHistory {
     static HistorySize measure(ScenarioRun run, Choices choices, Optional<Violation> found) {
         CausalHistory history = new CausalHistory(run, choices);
         return found.map(each -> new HistorySize(
-                        history.causes.pastOf(each.node(), each.detail()).cardinality(),
-                        history.story.steps(each.node(), each.detail())))
-                .orElseGet(() -> new HistorySize(history.causes.size(), history.story.steps(null, "")));
+                        history.causes
+                                .causalPastOfViolation(each.node(), each.detail())
+                                .cardinality(),
+                        history.story.countSteps(each.node(), each.detail())))
+                .orElseGet(() -> new HistorySize(history.causes.size(), history.story.countSteps(null, "")));
     }
 }

@@ -1,7 +1,7 @@
 package dev.regente.sim.replay;
 
 import dev.regente.sim.core.Choices;
-import dev.regente.sim.process.NamedPrograms;
+import dev.regente.sim.process.KernelProgramRegistry;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.PlainText;
@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Runs scenarios in tests. A failing run is saved as {@code target/regente-failures/*.run}, together with the smallest
- * run that fails in the same way, so the test framework does not need to shrink it. {@link FailureText} builds the
+ * run that fails in the same way, so the test framework does not need to shrink it. {@link FailureMessage} builds the
  * error message.
  */
 public final class GeneratedRun {
@@ -54,14 +54,15 @@ public final class GeneratedRun {
         if (outcome.held()) {
             return outcome;
         }
-        throw new AssertionError(new FailureText(run, outcome).write("", file -> List.of(replayCommand(file))));
+        throw new AssertionError(
+                new FailureMessage(run, outcome).saveRunsAndBuildMessage("", file -> List.of(replayCommand(file))));
     }
 
     /** Returns a shell command that replays the run saved in the given file. */
     public static String replayCommand(Path file) {
         return LauncherCommand.of(
                 "",
-                NamedPrograms.appendKernelOptions(
+                KernelProgramRegistry.appendKernelOptions(
                         "sim", "replay", file.toAbsolutePath().toString()));
     }
 
@@ -75,7 +76,7 @@ public final class GeneratedRun {
                 : outcome.violations().isEmpty()
                         ? "not-as-expected"
                         : outcome.violations().get(0).property();
-        return PlainText.fileName(outcome.scenario().name()) + "-" + PlainText.fileName(property) + "-"
+        return PlainText.toFileName(outcome.scenario().name()) + "-" + PlainText.toFileName(property) + "-"
                 + outcome.fingerprint().toString().substring(0, 8) + ".run";
     }
 }

@@ -32,8 +32,8 @@ public final class LauncherCommand {
     }
 
     /** Quotes one argument for the shells of this operating system, if it contains special characters. */
-    public static String quoted(String word) {
-        return quoted(File.separatorChar == '\\', word);
+    public static String quote(String word) {
+        return quote(File.separatorChar == '\\', word);
     }
 
     /**
@@ -45,15 +45,15 @@ public final class LauncherCommand {
     }
 
     static String format(boolean windows, String launcher, String classes, String... words) {
-        String command = (windows ? quotePathSegments(launcher) : quoted(false, launcher)) + " "
-                + Arrays.stream(words).map(word -> quoted(windows, word)).collect(Collectors.joining(" "));
+        String command = (windows ? quotePathSegments(launcher) : quote(false, launcher)) + " "
+                + Arrays.stream(words).map(word -> quote(windows, word)).collect(Collectors.joining(" "));
         if (classes.isEmpty()) {
             return command;
         }
         // This is the only form that works in both cmd and PowerShell and sets the variable for just this command.
         return windows
                 ? "cmd /c \"set REGENTE_CLASSPATH=" + classes + "&& " + command + "\""
-                : "REGENTE_CLASSPATH=" + quoted(false, classes) + " " + command;
+                : "REGENTE_CLASSPATH=" + quote(false, classes) + " " + command;
     }
 
     /**
@@ -62,11 +62,11 @@ public final class LauncherCommand {
      */
     private static String quotePathSegments(String launcher) {
         return Arrays.stream(launcher.split("\\\\"))
-                .map(part -> quoted(true, part))
+                .map(part -> quote(true, part))
                 .collect(Collectors.joining("\\"));
     }
 
-    private static String quoted(boolean windows, String word) {
+    private static String quote(boolean windows, String word) {
         if ((windows ? PLAIN_ON_WINDOWS : PLAIN).matcher(word).matches()) {
             return word;
         }

@@ -6,8 +6,8 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.core.World;
+import dev.regente.sim.run.IntermediateHashes;
 import dev.regente.sim.run.RunFile;
-import dev.regente.sim.run.RunTrail;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
@@ -52,13 +52,13 @@ public final class Replay {
     /** Replays a recording with the given {@code run}, and passes each line of the trace to {@code trace}. */
     public static Result of(ScenarioRun run, RunFile file, Consumer<String> trace) {
         NodeLabels labels = NodeLabels.of(file.scenario());
-        return of(run, file, List.of(new Trace(line -> trace.accept(labels.text(line)))));
+        return of(run, file, List.of(new Trace(line -> trace.accept(labels.relabelText(line)))));
     }
 
     /** Replays a recording with the given {@code run}, while the checkers observe each event. */
     public static Result of(ScenarioRun run, RunFile file, List<? extends Checker> checkers) {
         Choices choices = Choices.replay(file.choices());
-        RunTrail.Recorder trail = new RunTrail.Recorder();
+        IntermediateHashes.Recorder trail = new IntermediateHashes.Recorder();
         DivergenceWatch watch = new DivergenceWatch(choices);
         List<Checker> all = new ArrayList<>(checkers);
         all.add(trail);
@@ -77,8 +77,8 @@ public final class Replay {
         }
         if (!outcome.fingerprint().equals(file.fingerprint())) {
             differences.add("recorded fingerprint " + file.fingerprint() + ", now " + outcome.fingerprint());
-            trail.firstDifference(file.trail()).ifPresent(differences::add);
-            file.trail().ingredients(trail.trail()).ifPresent(differences::add);
+            trail.describeFirstDifference(file.trail()).ifPresent(differences::add);
+            file.trail().describeDifferingInputs(trail.build()).ifPresent(differences::add);
         }
         if (!differences.isEmpty()) {
             differences.add(describeLikelyCause(file));
@@ -96,12 +96,12 @@ public final class Replay {
 
     /** Returns the possible reasons why a replay of this file diverged, the most likely first. */
     public static String describeLikelyCause(RunFile file) {
-        return describeLikelyCause(file, RunFile.thisProgram(), RunFile.thisJava());
+        return describeLikelyCause(file, RunFile.currentProgramVersion(), RunFile.currentJavaVersion());
     }
 
     static String describeLikelyCause(RunFile file, String version, String jdk) {
         Scenario.Cluster cluster = file.scenario().cluster();
-        boolean ownKernel = Algorithms.namesOwnKernel(cluster);
+        boolean ownKernel = Algorithms.usesUserKernel(cluster);
         boolean otherVersion = version != null && file.program() != null && !version.equals(file.program());
         List<String> causes = new ArrayList<>();
         if (ownKernel || !otherVersion) {

@@ -13,7 +13,7 @@ import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.shrink.DeltaDebugging;
-import dev.regente.sim.shrink.SimplerScenario;
+import dev.regente.sim.shrink.ScenarioSimplifier;
 import dev.regente.sim.shrink.Size;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -149,7 +149,7 @@ public final class Shrinker {
      * @throws IllegalArgumentException if the run violates nothing, or its replay does not violate the property
      */
     public Result shrink() {
-        file.requireNoMoves("shrinking");
+        file.requireNoManualSteps("shrinking");
         ScenarioRun.Outcome first = new ScenarioRun(system, file.scenario()).run(Choices.replay(file.choices()));
         property = chooseProperty(property, first);
         acceptsFindings =
@@ -164,31 +164,31 @@ public final class Shrinker {
         Size last;
         do {
             last = best.size();
-            shrinkOnce();
+            runShrinkingPass();
         } while (best.size().compareTo(last) < 0);
         RunFile shrunk = best.size().equals(before) ? file : recordBestRun();
         return new Result(shrunk, property, before, best.size(), tries, !stopped);
     }
 
-    private void shrinkOnce() {
+    private void runShrinkingPass() {
         tryCandidate(best.scenario().until(Math.max(1, best.atNanos())), toChoices(best.choices()));
         tryCandidate(() -> best.scenario().with(Expect.NOTHING));
         List<NodeId> highestFirst = new ArrayList<>(best.scenario().cluster().ids());
         // The end of the list is removed first. Reversing it keeps the highest nodes, which are usually the leaders.
         Collections.reverse(highestFirst);
         DeltaDebugging.minimize(
-                highestFirst, nodes -> tryCandidate(() -> SimplerScenario.withNodes(best.scenario(), nodes)));
+                highestFirst, nodes -> tryCandidate(() -> ScenarioSimplifier.withNodes(best.scenario(), nodes)));
         makeRandomFaultsExplicit();
         tryStartingWithLeader();
         DeltaDebugging.minimize(
                 best.scenario().faults(),
                 faults -> tryCandidate(() -> best.scenario().withFaults(faults)));
         DeltaDebugging.minimize(
-                SimplerScenario.SETTINGS, nonDefault -> tryCandidate(() -> simplifySettingsExcept(nonDefault)));
+                ScenarioSimplifier.SETTINGS, nonDefault -> tryCandidate(() -> simplifySettingsExcept(nonDefault)));
         tryCandidate(best::scenario, MANY_RANDOM_TRIES);
         for (long part = 1; part <= 64; part *= 2) {
-            long by = findFirstFaultNanos() / part / 1_000_000 * 1_000_000;
-            tryCandidate(() -> SimplerScenario.shiftFaultsEarlier(best.scenario(), by));
+            long by = findEarliestFaultTime() / part / 1_000_000 * 1_000_000;
+            tryCandidate(() -> ScenarioSimplifier.shiftFaultsEarlier(best.scenario(), by));
         }
         List<Choice> nonDefault = findNonZeroChoices(best.choices());
         Map<String, List<Long>> all = best.choices();
@@ -200,12 +200,12 @@ public final class Shrinker {
     }
 
     private Scenario simplifySettingsExcept(List<String> nonDefault) {
-        List<String> simple = new ArrayList<>(SimplerScenario.SETTINGS);
+        List<String> simple = new ArrayList<>(ScenarioSimplifier.SETTINGS);
         simple.removeAll(nonDefault);
-        return SimplerScenario.with(best.scenario(), simple);
+        return ScenarioSimplifier.withSettings(best.scenario(), simple);
     }
 
-    private long findFirstFaultNanos() {
+    private long findEarliestFaultTime() {
         return best.scenario().faults().stream()
                 .mapToLong(Fault::atNanos)
                 .filter(at -> at > 0)
@@ -229,7 +229,7 @@ public final class Shrinker {
      */
     private void tryStartingWithLeader() {
         Scenario scenario = best.scenario();
-        if (Algorithms.namesOwnKernel(scenario.cluster())
+        if (Algorithms.usesUserKernel(scenario.cluster())
                 || !system.open(scenario).beginsAgreed()) {
             return;
         }
@@ -242,8 +242,8 @@ public final class Shrinker {
             long begin = later.isEmpty() ? 0 : later.get(0).atNanos();
             for (NodeId leader : scenario.cluster().ids()) {
                 String setting = "cluster.initial-leader=" + leader.number();
-                kept |= tryCandidate(() -> SimplerScenario.shiftFaultsEarlier(
-                        SimplerScenario.with(scenario.withFaults(later), List.of(setting)), begin));
+                kept |= tryCandidate(() -> ScenarioSimplifier.shiftFaultsEarlier(
+                        ScenarioSimplifier.withSettings(scenario.withFaults(later), List.of(setting)), begin));
             }
         }
     }
@@ -318,7 +318,8 @@ public final class Shrinker {
                 && (!unmet || scenario.untilNanos() != file.scenario().untilNanos())) {
             return Optional.empty();
         }
-        Map<String, List<Long>> candidate = groupByStream(outcome.choices().recording());
+        Map<String, List<Long>> candidate =
+                groupChoicesByLabel(outcome.choices().recording());
         CausalHistory.HistorySize story = CausalHistory.measure(run, toChoices(candidate), found);
         int faults = scenario.faults().stream()
                 .mapToInt(fault -> fault instanceof Fault.Every ? Size.RANDOM_FAULT_WEIGHT : 1)
@@ -328,7 +329,7 @@ public final class Shrinker {
                 faults,
                 nonDefaultSettingCounts.computeIfAbsent(
                         scenario.with(Expect.NOTHING).withFaults(List.of()).until(1),
-                        SimplerScenario::countNonDefaultSettings),
+                        ScenarioSimplifier::countNonDefaultSettings),
                 story.steps(),
                 findNonZeroChoices(candidate).size(),
                 outcome.events(),
@@ -348,7 +349,7 @@ public final class Shrinker {
     /** Identifies a random choice by its label ({@code stream}) and its index among the choices with that label. */
     private record Choice(String stream, int place) {}
 
-    private static Map<String, List<Long>> groupByStream(Choices.Recording recording) {
+    private static Map<String, List<Long>> groupChoicesByLabel(Choices.Recording recording) {
         List<String> labels = recording.labels();
         Map<String, List<Long>> streams = new TreeMap<>();
         for (int i = 0; i < recording.size(); i++) {

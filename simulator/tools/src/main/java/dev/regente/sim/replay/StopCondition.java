@@ -1,6 +1,6 @@
 package dev.regente.sim.replay;
 
-import dev.regente.sim.run.Stepper;
+import dev.regente.sim.run.ScenarioStepper;
 import dev.regente.sim.scenario.Units;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -15,19 +15,19 @@ public final class StopCondition {
      * Parses a stopping point into a condition on the current event. The text is a time ({@code 3.5s}), an event number
      * ({@code 812}), a term ({@code term=4}) or the word {@code violation}.
      */
-    public static Predicate<Stepper> parse(String text) {
+    public static Predicate<ScenarioStepper> parse(String text) {
         if (text.equals("violation")) {
-            return run -> !run.broken().isEmpty();
+            return run -> !run.violationsOfLastEvent().isEmpty();
         } else if (NUMBER.matcher(text).matches()) {
             long event = Long.parseLong(text);
-            return run -> run.last().index() >= event;
+            return run -> run.lastEvent().index() >= event;
         } else if (text.startsWith("term=") && NUMBER.matcher(text.substring(5)).matches()) {
             long term = Long.parseLong(text.substring(5));
-            return run -> run.reaches(term);
+            return run -> run.lastEventEnteredTerm(term);
         }
         try {
             long nanos = Units.nanos(text);
-            return run -> run.last().atNanos() >= nanos;
+            return run -> run.lastEvent().atNanos() >= nanos;
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "\"" + text

@@ -32,7 +32,7 @@ public record Axis(String name, Unit unit, Map<String, Double> places, List<Stri
         /** A duration. */
         MILLIS(" (ms)", "Millis", text -> Units.nanos(text) / NANOS_PER_MILLI),
         /** A percentage. */
-        PERCENT(" (%)", "Percent", text -> Units.ppb(text) / PPB_PER_PERCENT),
+        PERCENT(" (%)", "Percent", text -> Units.parsePpb(text) / PPB_PER_PERCENT),
         /** A rate per second. */
         PER_SECOND(" (1/s)", "PerSecond", text -> new BigDecimal(text.replaceFirst("/s$", "")).doubleValue());
 

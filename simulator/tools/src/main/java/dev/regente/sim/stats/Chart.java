@@ -58,7 +58,7 @@ public final class Chart {
     private List<String> categories = List.of();
     private boolean logarithmicX;
     private boolean logarithmicY;
-    private String programVersion = RunFile.thisProgram();
+    private String programVersion = RunFile.currentProgramVersion();
 
     /** Creates an empty chart. The title may be empty, for example if the chart will get a caption in a paper. */
     public Chart(String title, String x, String y) {

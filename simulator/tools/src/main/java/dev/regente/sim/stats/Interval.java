@@ -45,11 +45,11 @@ public record Interval(double estimate, double low, double high) {
 
     /** Formats a number with as many digits as the width of the interval justifies. */
     private String format(double value) {
-        return Numbers.formatFixed(value, countSignificantDecimals());
+        return Numbers.formatFixed(value, chooseDecimalPlaces());
     }
 
     /** Returns the number of decimal places that the width of the interval justifies, or -1 if the width is zero. */
-    int countSignificantDecimals() {
+    int chooseDecimalPlaces() {
         return hasWidth() ? Math.min(12, Math.max(0, 2 - (int) Math.floor(Math.log10(high - low)))) : -1;
     }
 }

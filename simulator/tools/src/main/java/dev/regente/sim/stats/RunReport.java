@@ -72,11 +72,11 @@ public final class RunReport {
                         .map(each -> createMap("fault", each.fault().text(), "why", each.why()))
                         .toList());
         report.put("fingerprint", outcome.fingerprint().toString());
-        String version = RunFile.thisProgram();
+        String version = RunFile.currentProgramVersion();
         if (version != null) {
             report.put("regente", version);
         }
-        return NodeLabels.of(outcome.scenario()).report(report);
+        return NodeLabels.of(outcome.scenario()).relabelReport(report);
     }
 
     /** Creates a map from alternating keys and values, in this order. */
@@ -90,15 +90,16 @@ public final class RunReport {
 
     private static Map<String, Object> countSentAndDelivered(ScenarioRun.Outcome outcome, Purpose... purposes) {
         return createMap(
-                "sent", count(outcome, Traffic.Count::sent, purposes),
-                "delivered", count(outcome, Traffic.Count::delivered, purposes));
+                "sent", countMessages(outcome, Traffic.Count::sent, purposes),
+                "delivered", countMessages(outcome, Traffic.Count::delivered, purposes));
     }
 
     /**
      * Counts the messages that served one of {@code purposes}; {@code counter} selects whether sent or delivered
      * messages are counted.
      */
-    public static long count(ScenarioRun.Outcome outcome, ToLongFunction<Traffic.Count> counter, Purpose... purposes) {
+    public static long countMessages(
+            ScenarioRun.Outcome outcome, ToLongFunction<Traffic.Count> counter, Purpose... purposes) {
         return outcome.traffic().byType().entrySet().stream()
                 .filter(type -> List.of(purposes).contains(outcome.purposes().get(type.getKey())))
                 .mapToLong(type -> counter.applyAsLong(type.getValue()))

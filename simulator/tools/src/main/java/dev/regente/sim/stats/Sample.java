@@ -45,7 +45,7 @@ public class Sample {
     }
 
     /** Returns the sample standard deviation, or 0 if there are fewer than two numbers. */
-    public double deviation() {
+    public double standardDeviation() {
         double mean = mean();
         double squares = 0;
         for (int i = 0; i < size; i++) {
@@ -56,7 +56,7 @@ public class Sample {
 
     /** Returns the standard error of the mean. */
     public double standardError() {
-        return deviation() / Math.sqrt(size);
+        return standardDeviation() / Math.sqrt(size);
     }
 
     /** Returns the smallest number. */

@@ -2,7 +2,7 @@ package dev.regente.sim.sweep;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.regente.sim.stats.RunSummary;
+import dev.regente.sim.stats.SweepSummary;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +63,7 @@ public final class Artifact {
         merge.writeCsv(begun.resolve(TABLE));
         Files.writeString(
                 begun.resolve(SUMMARY),
-                RunSummary.of(begun.resolve(ROWS)).toTable(List.of()).toCsv());
+                SweepSummary.of(begun.resolve(ROWS)).toTable(List.of()).toCsv());
         Files.writeString(begun.resolve(ENVIRONMENT), String.join("\n", merge.environments()) + "\n");
         Files.writeString(begun.resolve(README), createReadme(merge));
         StringBuilder checksums = new StringBuilder();
@@ -114,7 +114,7 @@ public final class Artifact {
                 The first command uses all cores. If it is stopped, start it again: it resumes where it stopped. The second one
                 says whether all runs have the same results, or which ones differ. The results depend on neither the
                 machine nor the version of Java.
-                %s""".formatted(merge.name().replaceAll("[\\\\`*_\\[\\]<>#|&]", "\\\\$0"), merge.runs(), own);
+                %s""".formatted(merge.name().replaceAll("[\\\\`*_\\[\\]<>#|&]", "\\\\$0"), merge.runCount(), own);
     }
 
     private static String computeSha256(Path file) throws IOException {

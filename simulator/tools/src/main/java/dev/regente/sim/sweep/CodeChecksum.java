@@ -1,6 +1,6 @@
 package dev.regente.sim.sweep;
 
-import static dev.regente.sim.files.Resources.location;
+import static dev.regente.sim.files.Resources.findCodeLocation;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.Algorithms;
@@ -34,12 +34,13 @@ final class CodeChecksum {
      */
     static String compute(Scenario scenario) {
         ScenarioRun run = new ScenarioRun(scenario);
-        TreeSet<Path> places = new TreeSet<>(List.of(location(Kernel.class), location(Simulation.class)));
-        places.add(location(run.system().getClass()));
-        if (!Algorithms.namesOwnKernel(scenario.cluster())) {
+        TreeSet<Path> places =
+                new TreeSet<>(List.of(findCodeLocation(Kernel.class), findCodeLocation(Simulation.class)));
+        places.add(findCodeLocation(run.system().getClass()));
+        if (!Algorithms.usesUserKernel(scenario.cluster())) {
             for (Program.Part<?> part :
                     run.open().program().parts(scenario.cluster().ids().get(0))) {
-                places.add(location(part.kernel().getClass()));
+                places.add(findCodeLocation(part.kernel().getClass()));
             }
         }
         CRC32 sum = new CRC32();

@@ -30,7 +30,7 @@ final class EarlierRuns {
                     .toList();
         }
         for (Path other : others) {
-            ShardFile.Head head = ShardFile.readHead(other);
+            ShardFile.Head head = ShardFile.readHeader(other);
             if (head != null
                     && plan.gridDigest().equals(head.grid())
                     && plan.codeChecksum().equals(head.program())

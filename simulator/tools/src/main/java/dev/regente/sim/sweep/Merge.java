@@ -67,7 +67,7 @@ public final class Merge {
     }
 
     /** Returns the number of runs. */
-    public int runs() {
+    public int runCount() {
         return head.runs();
     }
 
@@ -121,7 +121,7 @@ public final class Merge {
     }
 
     /** Returns true if the shards were computed by different builds of the program, whose results may differ. */
-    public boolean hasSeveralPrograms() {
+    public boolean hasShardsFromDifferentBuilds() {
         return severalPrograms;
     }
 

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.regente.sim.stats.Axis;
 import dev.regente.sim.stats.ResultTable;
-import dev.regente.sim.stats.RunSummary;
+import dev.regente.sim.stats.SweepSummary;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -95,7 +95,7 @@ final class RunTable {
                 collectCells(name + ".", value, cells);
             } else {
                 String text = value.isBigDecimal() ? value.decimalValue().toPlainString() : value.asText();
-                cells.put(name, value.isNull() ? "" : prefix.equals(POINT) ? RunSummary.stripQuotes(text) : text);
+                cells.put(name, value.isNull() ? "" : prefix.equals(POINT) ? SweepSummary.stripQuotes(text) : text);
             }
         }
     }

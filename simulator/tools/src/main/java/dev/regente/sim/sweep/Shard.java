@@ -42,7 +42,7 @@ public record Shard(int number, int of) {
     }
 
     /** Returns the number, within the whole sweep, of this shard's {@code n}-th run. Both are zero-based. */
-    public int runAt(int n) {
+    public int toSweepRunNumber(int n) {
         return number + n * of;
     }
 

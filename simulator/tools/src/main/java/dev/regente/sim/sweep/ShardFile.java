@@ -63,15 +63,15 @@ final class ShardFile implements AutoCloseable {
             String scenario,
             String grid) {
         static Head of(SweepPlan plan, Shard shard) {
-            String version = Objects.requireNonNullElse(RunFile.thisProgram(), "of unknown version");
-            String environment = "Regente " + version + ", Java " + RunFile.thisJava() + ", "
+            String version = Objects.requireNonNullElse(RunFile.currentProgramVersion(), "of unknown version");
+            String environment = "Regente " + version + ", Java " + RunFile.currentJavaVersion() + ", "
                     + System.getProperty("os.name") + " " + System.getProperty("os.version") + " "
                     + System.getProperty("os.arch");
             return new Head(
                     FORMAT,
                     plan.name(),
                     plan.digest(),
-                    plan.runs(),
+                    plan.runCount(),
                     shard.number(),
                     shard.of(),
                     plan.codeChecksum(),
@@ -195,10 +195,10 @@ final class ShardFile implements AutoCloseable {
     }
 
     /** Reads only the header of a file. Returns null if the file has no header that this version can read. */
-    static Head readHead(Path file) {
+    static Head readHeader(Path file) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             String line = readLine(in, file);
-            return parseHead(file, line.substring(0, Math.max(0, line.lastIndexOf('\t'))));
+            return parseHeader(file, line.substring(0, Math.max(0, line.lastIndexOf('\t'))));
         } catch (IOException | IllegalArgumentException e) {
             return null;
         }
@@ -221,7 +221,7 @@ final class ShardFile implements AutoCloseable {
                 return new Content(head, rows, offset);
             }
             if (head == null) {
-                head = parseHead(file, json);
+                head = parseHeader(file, json);
             } else {
                 int run = Integer.parseInt(json.substring("{\"i\":".length(), json.indexOf(',')));
                 int length = json.getBytes(StandardCharsets.UTF_8).length;
@@ -231,7 +231,7 @@ final class ShardFile implements AutoCloseable {
         }
     }
 
-    private static Head parseHead(Path file, String json) {
+    private static Head parseHeader(Path file, String json) {
         try {
             Head head = JSON.readValue(json, Head.class);
             if (FORMAT.equals(head.format())) {

@@ -2,9 +2,9 @@ package dev.regente.sim.sweep;
 
 import dev.regente.sim.algorithm.Algorithms;
 import dev.regente.sim.determinism.KernelLint;
-import dev.regente.sim.determinism.OwnKernel;
+import dev.regente.sim.determinism.UserKernelChecks;
 import dev.regente.sim.files.ScenarioSource;
-import dev.regente.sim.process.NamedPrograms;
+import dev.regente.sim.process.KernelProgramRegistry;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.ScenarioFormat;
@@ -104,20 +104,20 @@ public final class SweepPlan {
                 Scenario scenario = source.scenario(here);
                 warnings.addAll(source.findIgnoredSettings(scenario, here));
                 String algorithm = scenario.cluster().algorithm();
-                if (advantaged == null && Fairness.benefitsFromClosedConnections(scenario)) {
+                if (advantaged == null && ComparisonFairness.benefitsFromClosedConnections(scenario)) {
                     advantaged = algorithm;
-                } else if (waiting == null && Fairness.waitsForTimeout(scenario)) {
+                } else if (waiting == null && ComparisonFairness.waitsForTimeout(scenario)) {
                     waiting = algorithm;
                 }
-                if (Algorithms.namesKernelClass(scenario.cluster()) && !kernels.containsKey(algorithm)) {
-                    Optional<Class<?>> kernel = OwnKernel.findClass(scenario);
+                if (Algorithms.usesKernelClass(scenario.cluster()) && !kernels.containsKey(algorithm)) {
+                    Optional<Class<?>> kernel = UserKernelChecks.findClass(scenario);
                     kernels.put(algorithm, kernel.map(KernelLint::computeDigest).orElse("none"));
-                    kernel.ifPresent(type -> warnings.addAll(OwnKernel.findWarnings(type)));
+                    kernel.ifPresent(type -> warnings.addAll(UserKernelChecks.findWarnings(type)));
                 }
                 Algorithms.processName(scenario.cluster())
                         .ifPresent(name -> kernels.put(
                                 algorithm,
-                                NamedPrograms.findAndStart(name)
+                                KernelProgramRegistry.findAndStart(name)
                                         .launch()
                                         .digest()
                                         .substring(0, DIGITS)));
@@ -126,7 +126,7 @@ public final class SweepPlan {
             }
         }
         if (advantaged != null && waiting != null) {
-            warnings.add(Fairness.formatWarning(advantaged, waiting));
+            warnings.add(ComparisonFairness.formatWarning(advantaged, waiting));
         }
         return kernels;
     }
@@ -164,14 +164,14 @@ public final class SweepPlan {
             all.add(new ScenarioSetting(axis.key(), value));
             values.add(
                     files.stream().anyMatch(value::contains)
-                            ? ScenarioFormat.value(source.scenario(all), axis.key())
+                            ? ScenarioFormat.formatValue(source.scenario(all), axis.key())
                             : value);
         }
         return new Sweep.Axis(axis.key(), values, axis.names());
     }
 
     /** Returns the total number of runs. */
-    public int runs() {
+    public int runCount() {
         return runs;
     }
 
@@ -225,10 +225,10 @@ public final class SweepPlan {
 
     /** Returns the label of each axis's value at a point, in the order of the axes. */
     public Map<String, String> labelsAt(int point) {
-        return selectAtPoint(point, Sweep.Axis::names);
+        return selectAxisValues(point, Sweep.Axis::names);
     }
 
-    private Map<String, String> selectAtPoint(int point, Function<Sweep.Axis, List<String>> valuesOrNames) {
+    private Map<String, String> selectAxisValues(int point, Function<Sweep.Axis, List<String>> valuesOrNames) {
         Map<String, String> found = new LinkedHashMap<>();
         long period = sweep.points();
         for (Sweep.Axis axis : sweep.axes()) {
@@ -249,7 +249,7 @@ public final class SweepPlan {
 
     private List<ScenarioSetting> collectSettings(int point) {
         List<ScenarioSetting> all = new ArrayList<>(settings);
-        selectAtPoint(point, Sweep.Axis::values).forEach((key, value) -> all.add(new ScenarioSetting(key, value)));
+        selectAxisValues(point, Sweep.Axis::values).forEach((key, value) -> all.add(new ScenarioSetting(key, value)));
         return all;
     }
 }

@@ -48,6 +48,7 @@ final class SweepRow {
     private static String findFirstProperty(List<Violation> violations, ScenarioRun.Outcome outcome) {
         return violations.isEmpty()
                 ? null
-                : NodeLabels.of(outcome.scenario()).text(violations.get(0).property());
+                : NodeLabels.of(outcome.scenario())
+                        .relabelText(violations.get(0).property());
     }
 }

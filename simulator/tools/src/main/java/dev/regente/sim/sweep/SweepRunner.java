@@ -45,7 +45,7 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
                 Workers workers = new Workers(jobs)) {
             EarlierRuns.copy(plan, shard, file, rows);
             SharedWork work = new SharedWork(rows, listener);
-            workers.all(jobs, worker -> {
+            workers.runAll(jobs, worker -> {
                 work.run();
                 return worker;
             });
@@ -74,16 +74,16 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
         }
 
         Progress progress() {
-            return new Progress(before, before + finished.get(), shard.countRuns(plan.runs()), failed.get());
+            return new Progress(before, before + finished.get(), shard.countRuns(plan.runCount()), failed.get());
         }
 
         void run() {
             int point = -1;
             Scenario scenario = null;
             for (int place = next.getAndIncrement();
-                    place < shard.countRuns(plan.runs());
+                    place < shard.countRuns(plan.runCount());
                     place = next.getAndIncrement()) {
-                int run = shard.runAt(place);
+                int run = shard.toSweepRunNumber(place);
                 if (!rows.completedRuns().get(place)) {
                     if (plan.pointOfRun(run) != point) {
                         point = plan.pointOfRun(run);

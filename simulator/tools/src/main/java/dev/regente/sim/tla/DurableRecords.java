@@ -24,7 +24,7 @@ final class DurableRecords {
     }
 
     /** Processes the node's next event, and returns the records that became durable with it, oldest first. */
-    List<Value> advance(Occurrence o, World world) {
+    List<Value> collectNewlyDurable(Occurrence o, World world) {
         int count = 0;
         if (o.event() instanceof Event.Durable<?> durable) {
             count = (int) pending.stream()

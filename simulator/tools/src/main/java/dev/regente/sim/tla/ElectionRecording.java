@@ -84,7 +84,7 @@ final class ElectionRecording extends Recording {
             steps.add(List.of("Restart"));
         }
         List<List<Object>> sent = translateSentMessages(o, node, world);
-        for (Value record : node.disk.advance(o, world)) {
+        for (Value record : node.disk.collectNewlyDurable(o, world)) {
             addRecordStep(o.node(), TermRecord.fromValue(record), sent, steps);
         }
         if (o.event() != null) {
@@ -96,7 +96,7 @@ final class ElectionRecording extends Recording {
         }
         steps.removeIf(step -> !node.taken.add(step));
         if (!steps.isEmpty() || !node.state.equals(before)) {
-            add(new Event(o, steps, Tla.createFields("state", node.state)));
+            add(new Event(o, steps, TlaFormatter.createFields("state", node.state)));
         }
     }
 

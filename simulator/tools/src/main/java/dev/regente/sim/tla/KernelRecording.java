@@ -17,16 +17,16 @@ final class KernelRecording extends Recording {
             return;
         }
         List<?> sent = o.sent().stream()
-                .map(each -> Tla.createFields("to", each.to(), "type", each.type(), "message", each.message()))
+                .map(each -> TlaFormatter.createFields("to", each.to(), "type", each.type(), "message", each.message()))
                 .toList();
         List<?> written = o.written().stream()
-                .map(each -> Tla.createFields("store", each.store(), "record", each.record()))
+                .map(each -> TlaFormatter.createFields("store", each.store(), "record", each.record()))
                 .toList();
         String type = o.event() instanceof TimerFired<?> timer ? timer.timer() : o.messageType();
         add(new Event(
                 o,
                 List.of(),
-                Tla.createFields(
+                TlaFormatter.createFields(
                         "kind",
                         o.kind().word(),
                         "millis",

@@ -99,7 +99,7 @@ public record Mapping(
     /**
      * Returns whether the mapping, or a module that it extends, has a definition that matches this regular expression.
      */
-    boolean defines(String pattern) {
+    boolean hasDefinitionMatching(String pattern) {
         return Pattern.compile("(?<!LOCAL\\s{1,9})\\b" + pattern)
                 .matcher(collectCode())
                 .find();
@@ -147,7 +147,7 @@ public record Mapping(
 
     /** Returns true if the model has an action {@code Next}, against which each step is checked. */
     public boolean hasNext() {
-        return defines("Next\\s*==");
+        return hasDefinitionMatching("Next\\s*==");
     }
 
     /** Reads a file as ISO 8859-1, which preserves its bytes whatever the real encoding is. */
@@ -176,7 +176,7 @@ public record Mapping(
                 scenario.faults().stream()
                         .anyMatch(fault -> fault instanceof Fault.Restart again && again.as() != null),
                 "the TLA+ models do not cover a node that restarts under the id of another; leave that fault out");
-        String nodes = Tla.toExpression(Set.copyOf(cluster.ids()));
+        String nodes = TlaFormatter.toExpression(Set.copyOf(cluster.ids()));
         boolean leased = cluster.safety().equals("leased");
         if (!cluster.algorithm().equals("database")) {
             return createBundled(
@@ -193,7 +193,7 @@ public record Mapping(
         return createBundled(
                 "Register",
                 "Register.tla at the level " + cluster.safety(),
-                "Nodes = " + nodes + " Leased = " + Tla.toExpression(leased) + " D = " + lease
+                "Nodes = " + nodes + " Leased = " + TlaFormatter.toExpression(leased) + " D = " + lease
                         + " Deletes = TRUE Strays = TRUE",
                 () -> new RegisterRecording(lease));
     }
@@ -217,6 +217,6 @@ public record Mapping(
 
     /** Reads a TLA+ file that the build has copied from {@code docs/spec} to the class path. */
     static String readResource(String name) {
-        return new String(Resources.bytes(Mapping.class, name), StandardCharsets.ISO_8859_1);
+        return new String(Resources.readBytes(Mapping.class, name), StandardCharsets.ISO_8859_1);
     }
 }

@@ -38,12 +38,12 @@ abstract class Recording implements Checker {
         }
 
         String toTla() {
-            Map<String, Object> all = Tla.createFields("node", node);
+            Map<String, Object> all = TlaFormatter.createFields("node", node);
             if (!steps.isEmpty()) {
                 all.put("steps", steps);
             }
             all.putAll(fields);
-            return Tla.toExpression(all);
+            return TlaFormatter.toExpression(all);
         }
     }
 

@@ -76,7 +76,7 @@ final class RegisterRecording extends Recording {
 
     private void observeStore(Occurrence o, World world) {
         List<List<Object>> steps = new ArrayList<>();
-        for (Value record : disk.advance(o, world)) {
+        for (Value record : disk.collectNewlyDurable(o, world)) {
             RegisterRow written = RegisterRow.fromValue(record);
             if (written.isHolderUnknown()) {
                 processes.put(written.identity(), ++restarts);
@@ -85,7 +85,8 @@ final class RegisterRecording extends Recording {
             steps.add(written.isHolderUnknown() ? List.of("Delete") : List.of("Write", row));
         }
         if (!steps.isEmpty() || !o.sent().isEmpty()) {
-            Event event = new Event(o, steps, Tla.createFields("state", Tla.createFields("row", row)));
+            Event event =
+                    new Event(o, steps, TlaFormatter.createFields("state", TlaFormatter.createFields("row", row)));
             o.sent().forEach(answer -> answers.put(answer.number(), event));
             add(event);
         }
@@ -123,7 +124,7 @@ final class RegisterRecording extends Recording {
         if (!steps.isEmpty() || !after.equals(node.state)) {
             long endNanos = roles.rec("lead").num("endNanos") - offset;
             long lease = after.hold() == 0 ? 0 : Math.max(0, endNanos / TICK_NANOS - o.atNanos() / TICK_NANOS);
-            add(new Event(o, steps, Tla.createFields("state", after, "lease", lease)));
+            add(new Event(o, steps, TlaFormatter.createFields("state", after, "lease", lease)));
         }
         highestVersion = Math.max(highestVersion, after.ver());
         node.state = after;

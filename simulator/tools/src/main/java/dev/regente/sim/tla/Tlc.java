@@ -69,7 +69,7 @@ public final class Tlc {
     }
 
     /** Searches all states of a model, which may take an hour, and returns what TLC printed. */
-    public String search(Path directory, String module) throws IOException {
+    public String checkAllStates(Path directory, String module) throws IOException {
         return run(directory, module, ALL_COMPILERS, progress -> {});
     }
 

@@ -139,7 +139,7 @@ public final class TraceValidation {
      * Returns the names of the steps that the check took from the mapping's {@code ExtraSteps} instead of from the
      * model's {@code Next} action. Returns an empty string if there were none.
      */
-    public String extraSteps() {
+    public String usedExtraSteps() {
         return extraSteps;
     }
 
@@ -164,7 +164,7 @@ public final class TraceValidation {
                         .replace(
                                 "traceK) == <<>>",
                                 "traceK) == "
-                                        + (mapping.defines("ExtraSteps\\s*\\(")
+                                        + (mapping.hasDefinitionMatching("ExtraSteps\\s*\\(")
                                                 ? "ExtraSteps(traceE, traceK)"
                                                 : "<<>>"))
                         .replace("TraceRuns == <<>>", data + "TraceRuns == <<" + String.join(", ", names) + ">>"));
@@ -211,7 +211,7 @@ public final class TraceValidation {
             lines.add("model after:  " + unescapeQuotes(progress.group(7)));
         }
         Object lease = event.fields().get("lease");
-        lines.add("kernel after: " + Tla.toExpression(event.fields().get("state"))
+        lines.add("kernel after: " + TlaFormatter.toExpression(event.fields().get("state"))
                 + (lease == null ? "" : ", lease " + lease));
         return lines;
     }
@@ -223,7 +223,7 @@ public final class TraceValidation {
                                 ? ""
                                 : step.stream()
                                         .skip(1)
-                                        .map(Tla::toExpression)
+                                        .map(TlaFormatter::toExpression)
                                         .collect(Collectors.joining(", ", "(", ")"))))
                 .collect(Collectors.joining(", "));
     }

@@ -48,7 +48,7 @@ public final class ExploredTrace {
             at += STEP_NANOS;
             events.add(
                     turn.step() == null
-                            ? fields.event(events.size(), at, null, "network", null, turn.words(), -1)
+                            ? fields.createEvent(events.size(), at, null, "network", null, turn.words(), -1)
                             : createEvent(at, turn, turn.step()));
         }
         JsonLine head = new JsonLine()
@@ -74,18 +74,18 @@ public final class ExploredTrace {
     /** Adds the initial state of a node, with its messages in flight. */
     private void addInitialState(NodeId node, NodeState state) {
         boolean up = state.kernel() != null;
-        JsonLine event = fields.event(
+        JsonLine event = fields.createEvent(
                 events.size(), 0, node, up ? "started" : "crashed", up ? PART : null, up ? "" : "is down", -1);
-        fields.step(node, null);
-        fields.clocks(event, node);
+        fields.advanceClocks(node, null);
+        fields.addClocks(event, node);
         addSentMessages(
                 event,
                 found.underWay().stream()
                         .filter(each -> each.from().equals(node))
                         .toList());
-        fields.role(event, node, state.kernel());
+        fields.addRole(event, node, state.kernel());
         if (up) {
-            fields.state(event, node, PART, true, state.kernel());
+            fields.addState(event, node, PART, true, state.kernel());
             state.timers().forEach(timer -> causes.put(node + timer, events.size()));
             state.pending().forEach(write -> causes.put(node + "#" + write.ticket(), events.size()));
         }
@@ -94,7 +94,7 @@ public final class ExploredTrace {
 
     private void addSentMessages(JsonLine event, List<Counterexample.NumberedMessage> messages) {
         for (Counterexample.NumberedMessage each : messages) {
-            fields.sent(event, each.from(), each.number(), each.to(), each.type(), each.message());
+            fields.addSentMessage(event, each.from(), each.number(), each.to(), each.type(), each.message());
             causes.put(each.number(), events.size());
         }
     }
@@ -109,25 +109,25 @@ public final class ExploredTrace {
                     case "crashed" -> turn.words().replaceFirst("^" + name, "");
                     default -> "";
                 };
-        String what = EventFields.subject(step.event(), otherwise);
+        String what = EventFields.describeSubject(step.event(), otherwise);
         Counterexample.NumberedMessage message = turn.received();
         int cause = causes.getOrDefault(message == null ? node + what : message.number(), -1);
         boolean handled = step.event() != null;
-        JsonLine event = fields.event(events.size(), at, node, kind, handled ? PART : null, what, cause);
+        JsonLine event = fields.createEvent(events.size(), at, node, kind, handled ? PART : null, what, cause);
         if (message != null) {
-            fields.message(event, message.number(), message.from(), message.type(), message.message());
+            fields.addReceivedMessage(event, message.number(), message.from(), message.type(), message.message());
         }
         if (step.kind() != Step.Kind.DROP) {
-            fields.step(node, message == null ? null : message.number());
-            fields.clocks(event, node);
+            fields.advanceClocks(node, message == null ? null : message.number());
+            fields.addClocks(event, node);
         }
         addSentMessages(event, turn.sent());
         step.written().forEach(write -> EventFields.addWrite(event, write.store(), write.ticket(), write.record()));
-        fields.published(event, step.notices(), step.explanations());
+        fields.addNoticesAndExplanations(event, step.notices(), step.explanations());
         boolean began = step.kind() == Step.Kind.RESTART;
-        fields.role(event, node, began, step.before().up() && !step.after().up(), step.notices());
+        fields.addRole(event, node, began, step.before().up() && !step.after().up(), step.notices());
         if (handled && step.after().kernel() != null) {
-            fields.state(event, node, PART, began, step.after().kernel());
+            fields.addState(event, node, PART, began, step.after().kernel());
         }
         recordCauses(step);
         return event;

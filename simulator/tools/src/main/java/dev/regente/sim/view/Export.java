@@ -88,13 +88,14 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
             }
             int node = event.get("node").asInt();
             if (event.path("kind").asText().equals("received")) {
-                clocks.receive(node, event.path("message").path("id").asText());
+                clocks.recordReceive(node, event.path("message").path("id").asText());
             } else {
-                clocks.step(node);
+                clocks.recordLocalEvent(node);
             }
-            event.path("sent").forEach(sent -> clocks.send(node, sent.path("id").asText()));
+            event.path("sent")
+                    .forEach(sent -> clocks.recordSend(node, sent.path("id").asText()));
             List<String> clock = new ArrayList<>();
-            List<Long> vector = clocks.vector(node);
+            List<Long> vector = clocks.vectorClockOf(node);
             for (int i = 0; i < nodes.size(); i++) {
                 if (vector.get(i) > 0) {
                     clock.add("\"n" + nodes.get(i) + "\":" + vector.get(i));

@@ -72,7 +72,7 @@ public final class LiveServer implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             if (!isSameOrigin(exchange)) {
-                answer(exchange, 403, "text/plain", "request refused: use the address that sim serve printed\n");
+                sendResponse(exchange, 403, "text/plain", "request refused: use the address that sim serve printed\n");
                 return;
             }
             String what =
@@ -80,7 +80,7 @@ public final class LiveServer implements AutoCloseable {
             switch (what) {
                 case "GET /" -> sendPage(exchange);
                 case "GET /run", "POST /do", "POST /open", "POST /describe" -> handleApi(exchange, what);
-                default -> answer(exchange, 404, "text/plain", "page not found\n");
+                default -> sendResponse(exchange, 404, "text/plain", "page not found\n");
             }
         }
     }
@@ -105,10 +105,10 @@ public final class LiveServer implements AutoCloseable {
         String query = exchange.getRequestURI().getRawQuery();
         String given = query != null && query.startsWith("token=") ? query.substring("token=".length()) : null;
         if (!isValidToken(given)) {
-            answer(exchange, 403, "text/plain", "use the address that sim serve printed\n");
+            sendResponse(exchange, 403, "text/plain", "use the address that sim serve printed\n");
             return;
         }
-        answer(
+        sendResponse(
                 exchange,
                 200,
                 "text/html",
@@ -117,7 +117,7 @@ public final class LiveServer implements AutoCloseable {
 
     private void handleApi(HttpExchange exchange, String what) throws IOException {
         if (!isValidToken(exchange.getRequestHeaders().getFirst(HEADER))) {
-            answer(exchange, 403, "text/plain", "the header " + HEADER + " is missing or wrong\n");
+            sendResponse(exchange, 403, "text/plain", "the header " + HEADER + " is missing or wrong\n");
             return;
         }
         byte[] body = exchange.getRequestBody().readNBytes(MAX_BYTES + 1);
@@ -135,18 +135,18 @@ public final class LiveServer implements AutoCloseable {
                                     YamlTree.parse("the request", request).text());
                         default -> session.state(0);
                     };
-            answer(exchange, 200, "application/json", answer);
+            sendResponse(exchange, 200, "application/json", answer);
         } catch (RunSession.OldState e) {
-            answer(exchange, 409, "text/plain", e.getMessage() + "\n");
+            sendResponse(exchange, 409, "text/plain", e.getMessage() + "\n");
         } catch (IllegalArgumentException | ScenarioException | ArithmeticException e) {
-            answer(exchange, 400, "text/plain", e.getMessage() + "\n");
+            sendResponse(exchange, 400, "text/plain", e.getMessage() + "\n");
         } catch (UncheckedIOException e) {
-            answer(exchange, 500, "text/plain", "not saved: " + e.getCause() + "\n");
+            sendResponse(exchange, 500, "text/plain", "not saved: " + e.getCause() + "\n");
         }
     }
 
     private String saveRun(RunFile run, JsonLine answer) {
-        String name = PlainText.fileName(run.scenario().name());
+        String name = PlainText.toFileName(run.scenario().name());
         try {
             Files.createDirectories(folder);
             int number = 1;
@@ -166,7 +166,7 @@ public final class LiveServer implements AutoCloseable {
      * Sends a text response, with headers that forbid browsers to cache it, show it in a frame or guess its content
      * type.
      */
-    public static void answer(HttpExchange exchange, int status, String type, String text) throws IOException {
+    public static void sendResponse(HttpExchange exchange, int status, String type, String text) throws IOException {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", type + "; charset=utf-8");
         exchange.getResponseHeaders().set("Cache-Control", "no-store");

@@ -46,7 +46,7 @@ public final class PlaygroundSite {
         }
 
         void copyImage(Path folder) throws IOException {
-            Files.write(folder.resolve(PREVIEW), Resources.bytes(PlaygroundSite.class, image));
+            Files.write(folder.resolve(PREVIEW), Resources.readBytes(PlaygroundSite.class, image));
         }
     }
 

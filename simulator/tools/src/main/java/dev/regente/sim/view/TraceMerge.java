@@ -179,7 +179,7 @@ public final class TraceMerge {
         }
         merge.matchMessages();
         merge.correctClockSkew();
-        merge.addCrashes();
+        merge.addInferredCrashEvents();
         return merge.merge();
     }
 
@@ -256,7 +256,7 @@ public final class TraceMerge {
     /**
      * Adds a crash event to each process that was followed by a restart, or whose trace ends well before the others.
      */
-    private void addCrashes() {
+    private void addInferredCrashEvents() {
         long end = processes.stream()
                 .mapToLong(process -> process.correctedTime(process.events.size() - 1))
                 .max()
@@ -291,7 +291,7 @@ public final class TraceMerge {
         long ids = 0;
         while (!ready.isEmpty() || !parked.isEmpty()) {
             for (NodeProcess waiting : List.copyOf(parked)) {
-                if (isReady(waiting)) {
+                if (canMergeNextEvent(waiting)) {
                     parked.remove(waiting);
                     ready.add(waiting);
                 }
@@ -317,13 +317,13 @@ public final class TraceMerge {
             event.put("at", now);
             SentMessage sending = process.received.get(at);
             if (sending == null) {
-                clocks.step(process.node);
+                clocks.recordLocalEvent(process.node);
                 if (event.path("message") instanceof ObjectNode message) {
                     // A negative id marks a received message whose sending is in none of the traces.
                     message.put("id", - ++ids);
                 }
             } else {
-                clocks.receive(process.node, sending.id);
+                clocks.recordReceive(process.node, sending.id);
                 ((ObjectNode) event.get("message")).put("id", sending.id);
             }
             int k = 0;
@@ -331,14 +331,14 @@ public final class TraceMerge {
                 SentMessage leaving = process.sent.get(at).get(k++);
                 leaving.id = ++ids;
                 leaving.isMerged = true;
-                clocks.send(process.node, leaving.id);
+                clocks.recordSend(process.node, leaving.id);
                 ((ObjectNode) sent).put("id", leaving.id);
-                if (!leaving.arrived && isTraced(sent.path("to").asInt())) {
+                if (!leaving.arrived && hasTraceOfNode(sent.path("to").asInt())) {
                     ((ObjectNode) sent).put("fate", "unmatched");
                 }
             }
-            event.put("lamport", clocks.lamport(process.node));
-            List<Long> vector = clocks.vector(process.node);
+            event.put("lamport", clocks.lamportClockOf(process.node));
+            List<Long> vector = clocks.vectorClockOf(process.node);
             if (!vector.isEmpty()) {
                 ArrayNode numbers = event.putArray("vector");
                 vector.forEach(numbers::add);
@@ -353,12 +353,12 @@ public final class TraceMerge {
         return merged;
     }
 
-    private boolean isReady(NodeProcess process) {
+    private boolean canMergeNextEvent(NodeProcess process) {
         SentMessage sending = process.received.get(process.next);
         return (sending == null || sending.isMerged) && (process.previous == null || process.previous.isFullyMerged());
     }
 
-    private boolean isTraced(int node) {
+    private boolean hasTraceOfNode(int node) {
         return processes.stream().anyMatch(process -> process.node == node);
     }
 

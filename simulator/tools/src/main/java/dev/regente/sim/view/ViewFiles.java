@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Writes a run as an HTML page, as a trace file, or both. Attach the checkers from {@link #watchers} to the run, call
- * {@link #end} when the run has finished, and then close this object.
+ * Writes a run as an HTML page, as a trace file, or both. Attach the checkers from {@link #checkers} to the run, call
+ * {@link #finish} when the run has finished, and then close this object.
  */
 public final class ViewFiles implements AutoCloseable {
     private final String title;
@@ -41,9 +41,9 @@ public final class ViewFiles implements AutoCloseable {
                 ? null
                 : new RunTrace(
                                 createLineWriter(traceFile),
-                                page == null ? null : createLineWriter(page.lines()),
+                                page == null ? null : createLineWriter(page.traceWriter()),
                                 scenario)
-                        .withProgramVersion(RunFile.thisProgram());
+                        .withProgramVersion(RunFile.currentProgramVersion());
     }
 
     /**
@@ -96,21 +96,21 @@ public final class ViewFiles implements AutoCloseable {
         if (html != null) {
             try (ViewerPage page = new ViewerPage();
                     Writer out = Files.newBufferedWriter(html)) {
-                shown.write(page.lines());
+                shown.write(page.traceWriter());
                 page.write(shown.head().path("name").asText(), out);
             }
         }
     }
 
     /** Returns the checkers that record the run. The list is empty if no file was requested. */
-    public List<Checker> watchers() {
+    public List<Checker> checkers() {
         return runTrace == null ? List.of() : List.of(runTrace);
     }
 
     /** Finishes the files after the run has ended: appends the outcome to the trace, and writes the HTML page. */
-    public void end(ScenarioRun.Outcome outcome) throws IOException {
+    public void finish(ScenarioRun.Outcome outcome) throws IOException {
         if (runTrace != null) {
-            runTrace.end(outcome);
+            runTrace.writeSummary(outcome);
         }
         if (page != null) {
             try (Writer out = Files.newBufferedWriter(html)) {

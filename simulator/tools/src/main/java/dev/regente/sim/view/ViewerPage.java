@@ -53,7 +53,7 @@ public final class ViewerPage implements AutoCloseable {
     }
 
     /** Returns the writer for the lines of the trace. */
-    public Writer lines() {
+    public Writer traceWriter() {
         return lines;
     }
 
@@ -112,7 +112,7 @@ public final class ViewerPage implements AutoCloseable {
     }
 
     static String readResource(String name) {
-        return Resources.text(ViewerPage.class, name);
+        return Resources.readText(ViewerPage.class, name);
     }
 
     /**

@@ -47,7 +47,7 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
      */
     public record Point(int event, long atNanos, Proportion failed) {
         /** Returns the fraction of the re-runs that failed. */
-        public double share() {
+        public double failureRate() {
             return (double) failed.hits() / failed.of();
         }
     }
@@ -109,7 +109,7 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
      * @throws IllegalArgumentException if the run does not violate the property
      */
     public Result compute(String property, IntConsumer listener) {
-        file.requireNoMoves("the curve");
+        file.requireNoManualSteps("the curve");
         Choices choices = Choices.replay(file.choices());
         EventRecorder events = new EventRecorder(choices);
         ScenarioRun.Outcome outcome = new ScenarioRun(system, file.scenario()).run(choices, List.of(events));
@@ -128,14 +128,14 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
             listener.accept(curve.size());
         }
         Point[] rise = findSteepestRise(List.copyOf(curve.values()));
-        while (rise[1].share() > rise[0].share() && rise[1].event() - rise[0].event() > 1) {
+        while (rise[1].failureRate() > rise[0].failureRate() && rise[1].event() - rise[0].event() > 1) {
             Point middle = measurePoint(again, wanted, events, (rise[0].event() + rise[1].event()) / 2);
             curve.put(middle.event(), middle);
             listener.accept(curve.size());
             rise = findSteepestRise(List.of(rise[0], middle, rise[1]));
         }
         List<Point> all = List.copyOf(curve.values());
-        boolean rises = rise[1].share() > rise[0].share();
+        boolean rises = rise[1].failureRate() > rise[0].failureRate();
         return new Result(
                 wanted,
                 all,
@@ -148,7 +148,8 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
     private static Point[] findSteepestRise(List<Point> points) {
         Point[] best = {points.get(0), points.get(Math.min(1, points.size() - 1))};
         for (int i = 2; i < points.size(); i++) {
-            if (points.get(i).share() - points.get(i - 1).share() > best[1].share() - best[0].share()) {
+            if (points.get(i).failureRate() - points.get(i - 1).failureRate()
+                    > best[1].failureRate() - best[0].failureRate()) {
                 best = new Point[] {points.get(i - 1), points.get(i)};
             }
         }

@@ -88,7 +88,7 @@ class KernelLintTest {
 
     @Test
     void forbiddenCallIsReportedWithItsPlaceAndAReplacement() {
-        List<KernelLint.Finding> found = KernelLint.of(Clock.class);
+        List<KernelLint.Finding> found = KernelLint.scan(Clock.class);
         assertThat(found).hasSize(1);
         assertThat(found.get(0).toString())
                 .contains("KernelLintTest$Clock.on, line ")
@@ -97,34 +97,34 @@ class KernelLintTest {
 
     @Test
     void classesThatTheKernelUsesAreCheckedToo() {
-        assertThat(KernelLint.of(Gambler.class))
+        assertThat(KernelLint.scan(Gambler.class))
                 .extracting(KernelLint.Finding::what)
                 .contains("uses new Random", "uses Random.nextInt");
     }
 
     @Test
     void sharedStateThreadsLocksAndOutputAreFound() {
-        assertThat(KernelLint.of(Shared.class))
+        assertThat(KernelLint.scan(Shared.class))
                 .anyMatch(finding ->
                         finding.method().equals("count") && finding.what().startsWith("is static"));
-        assertThat(KernelLint.of(Talker.class))
+        assertThat(KernelLint.scan(Talker.class))
                 .extracting(KernelLint.Finding::what)
                 .contains("uses System.out", "locks", "uses Thread.yield");
     }
 
     @Test
     void iterationOverHashCollectionIsFoundButNotOverSortedOne() {
-        assertThat(KernelLint.of(HashWalk.class))
+        assertThat(KernelLint.scan(HashWalk.class))
                 .extracting(KernelLint.Finding::what)
                 .anyMatch(what -> what.startsWith("iterates with Set.iterator, and new HashSet is used in line"));
-        assertThat(KernelLint.of(Clean.class)).isEmpty();
+        assertThat(KernelLint.scan(Clean.class)).isEmpty();
     }
 
     @Test
     void libraryKernelsHaveNoFindings() {
-        assertThat(KernelLint.of(ElectionKernel.class)).isEmpty();
-        assertThat(KernelLint.of(BullyNominator.class)).isEmpty();
-        assertThat(KernelLint.of(ClassicBully.class)).isEmpty();
+        assertThat(KernelLint.scan(ElectionKernel.class)).isEmpty();
+        assertThat(KernelLint.scan(BullyNominator.class)).isEmpty();
+        assertThat(KernelLint.scan(ClassicBully.class)).isEmpty();
     }
 }
 

@@ -88,15 +88,15 @@ class UnsavedFieldsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("kinds")
     void fieldIsNamedOnlyIfItsContentDiffers(String name, IntFunction<Object> content) {
-        assertThat(UnsavedFields.of(new Holder(content.apply(1)), new Holder(content.apply(1))))
+        assertThat(UnsavedFields.find(new Holder(content.apply(1)), new Holder(content.apply(1))))
                 .isEmpty();
-        assertThat(UnsavedFields.of(new Holder(content.apply(1)), new Holder(content.apply(2))))
+        assertThat(UnsavedFields.find(new Holder(content.apply(1)), new Holder(content.apply(2))))
                 .containsExactly("content");
     }
 
     @Test
     void fieldOfAPartIsNamedWithItsPath() {
-        assertThat(UnsavedFields.of(new Holder(new Holder(1)), new Holder(new Holder(2))))
+        assertThat(UnsavedFields.find(new Holder(new Holder(1)), new Holder(new Holder(2))))
                 .containsExactly("content.content");
     }
 
@@ -106,7 +106,7 @@ class UnsavedFieldsTest {
         used.on(null, null);
         Holder fresh = new Holder(List.of(
                 new TreeSet<>(Set.of(1, 2)), new ArrayList<>(List.of(3)), Comparator.comparing(String::length)));
-        assertThat(UnsavedFields.of(used, fresh)).isEmpty();
+        assertThat(UnsavedFields.find(used, fresh)).isEmpty();
     }
 
     static Stream<String> algorithms() {
@@ -126,7 +126,7 @@ class UnsavedFieldsTest {
         Checker check = (event, world) -> {
             if (event.event() != null && world.isUp(event.node())) {
                 Program.Part<?> fresh = run.open().program().parts(event.node()).get(0);
-                unsaved.addAll(UnsavedFields.of(world.kernel(event.node(), fresh.name()), fresh.kernel()));
+                unsaved.addAll(UnsavedFields.find(world.kernel(event.node(), fresh.name()), fresh.kernel()));
             }
         };
         assertThat(run.run(Choices.seeded(1), List.of(check)).events()).isGreaterThan(4);

@@ -23,14 +23,14 @@ class TheoryTest {
 
     @Test
     void roundsWithoutIdsMatchLiterature() {
-        assertThat(Theory.itaiRodehRounds(4, 3)).isCloseTo(27 / 20.0, within(1e-9));
-        assertThat(Theory.itaiRodehRounds(5, 4)).isCloseTo(256 / 225.0, within(1e-9));
-        assertThat(Theory.itaiRodehRounds(8, 2)).isCloseTo(16, within(1e-9));
-        assertThat(Theory.itaiRodehRounds(8, 8)).isCloseTo(262144 / 256711.0, within(1e-9));
-        assertThat(Theory.volunteerRounds(2)).isCloseTo(2, within(1e-9));
-        assertThat(Theory.volunteerRounds(3)).isCloseTo(13 / 6.0, within(1e-9));
-        assertThat(Theory.volunteerRounds(10)).isCloseTo(2.36524, within(1e-5));
-        assertThat(Theory.volunteerRounds(400)).isCloseTo(2.4417, within(2e-3));
+        assertThat(Theory.itaiRodehMeanRounds(4, 3)).isCloseTo(27 / 20.0, within(1e-9));
+        assertThat(Theory.itaiRodehMeanRounds(5, 4)).isCloseTo(256 / 225.0, within(1e-9));
+        assertThat(Theory.itaiRodehMeanRounds(8, 2)).isCloseTo(16, within(1e-9));
+        assertThat(Theory.itaiRodehMeanRounds(8, 8)).isCloseTo(262144 / 256711.0, within(1e-9));
+        assertThat(Theory.volunteerElectionMeanRounds(2)).isCloseTo(2, within(1e-9));
+        assertThat(Theory.volunteerElectionMeanRounds(3)).isCloseTo(13 / 6.0, within(1e-9));
+        assertThat(Theory.volunteerElectionMeanRounds(10)).isCloseTo(2.36524, within(1e-5));
+        assertThat(Theory.volunteerElectionMeanRounds(400)).isCloseTo(2.4417, within(2e-3));
     }
 
     @Test
@@ -65,8 +65,8 @@ class TheoryTest {
 
     @Test
     void phasesOfLocalMaximaAreCounted() {
-        assertThat(Theory.countPhases(new int[] {3, 1, 2})).isEqualTo(1);
-        assertThat(Theory.countPhases(new int[] {1, 4, 2, 3})).isEqualTo(2);
+        assertThat(Theory.countLocalMaximaPhases(new int[] {3, 1, 2})).isEqualTo(1);
+        assertThat(Theory.countLocalMaximaPhases(new int[] {1, 4, 2, 3})).isEqualTo(2);
         assertThat(Theory.countAlternatingPhases(new int[] {1, 2, 3})).isEqualTo(2);
         assertThat(Theory.countAlternatingPhases(new int[] {3, 2, 1})).isEqualTo(1);
     }
@@ -75,8 +75,8 @@ class TheoryTest {
     @Test
     void simulatorMatchesTheExactFormulas() {
         Comparison all = new Comparison();
-        new BullyTheory(all, 1).compare(64);
-        new RingTheory(all, 1, 20).compare(5, 32);
+        new BullyTheory(all, 1).addComparisons(64);
+        new RingTheory(all, 1, 20).addComparisons(5, 32);
         assertThat(all.rows()).hasSizeGreaterThan(600);
         assertThat(all.findMismatches()).isEmpty();
     }

@@ -39,17 +39,17 @@ final class BallotCluster implements ExploredCluster {
     }
 
     @Override
-    public Kernel<?> kernel(NodeId node, boolean restarted) {
+    public Kernel<?> createKernel(NodeId node, boolean restarted) {
         return new Ballot(node, nodes, mistake);
     }
 
     @Override
-    public boolean keepsOnlyLast(String store) {
+    public boolean keepsOnlyLatestRecord(String store) {
         return true;
     }
 
     @Override
-    public boolean reportsLinks() {
+    public boolean reportsConnectionChanges() {
         return false;
     }
 

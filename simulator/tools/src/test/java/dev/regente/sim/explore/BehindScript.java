@@ -18,8 +18,7 @@ record BehindScript<S>(Model<S> model, S start) implements Model<S> {
             Action action = model.actions(here).stream()
                     .filter(each -> model.describe(here, each).startsWith(words))
                     .findFirst()
-                    .orElseThrow(() ->
-                            new AssertionError("\"" + words + "\" is not possible in " + model.describeState(here)));
+                    .orElseThrow(() -> new AssertionError("\"" + words + "\" is not possible in " + model.show(here)));
             state = model.take(here, action).get(0).state();
         }
         return new BehindScript<>(model, state);
@@ -56,8 +55,8 @@ record BehindScript<S>(Model<S> model, S start) implements Model<S> {
     }
 
     @Override
-    public List<String> describeState(S state) {
-        return model.describeState(state);
+    public List<String> show(S state) {
+        return model.show(state);
     }
 
     @Override
@@ -66,7 +65,7 @@ record BehindScript<S>(Model<S> model, S start) implements Model<S> {
     }
 
     @Override
-    public long overheadBytes() {
-        return model.overheadBytes();
+    public long bytes() {
+        return model.bytes();
     }
 }

@@ -47,7 +47,7 @@ class ExploreFromTest {
 
     private static List<String> start(ExploreTarget target) {
         KernelModel model = (KernelModel) target.model();
-        return model.describeState(model.initial().get(0));
+        return model.show(model.initial().get(0));
     }
 
     @ParameterizedTest

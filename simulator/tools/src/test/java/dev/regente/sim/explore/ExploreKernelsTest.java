@@ -90,7 +90,7 @@ class ExploreKernelsTest {
     void randomWalksFindTheSameWithAnyNumberOfThreads(Strategy strategy) {
         Finding<SystemState> one = walk(strategy, 1);
         Finding<SystemState> three = walk(strategy, 3);
-        assertThat(three.words(classic())).isEqualTo(one.words(classic()));
+        assertThat(three.describeSteps(classic())).isEqualTo(one.describeSteps(classic()));
         assertThat(PathShrinker.shrink(classic(), one, 10_000_000_000L).steps()).hasSizeLessThanOrEqualTo(4);
     }
 
@@ -137,8 +137,7 @@ class ExploreKernelsTest {
         script.removeAll(List.of("n3 receives HEARTBEAT", "n2 receives ACK from n3"));
         script.addAll(steps);
         script.add("n2 is asked: ChangeMembers");
-        return model.describeState(BehindScript.of(model, script).start()).stream()
-                .anyMatch(line -> line.contains("version=1"));
+        return model.show(BehindScript.of(model, script).start()).stream().anyMatch(line -> line.contains("version=1"));
     }
 
     @Test
@@ -147,7 +146,7 @@ class ExploreKernelsTest {
         assertThat(bounds.get(Bound.CRASHES)).isEqualTo(1);
         assertThat(bounds.get(Bound.RESTARTS)).isEqualTo(1);
         assertThat(bounds.get(Bound.TIMERS)).isEqualTo(-1);
-        assertThat(Bounds.parse(bounds.toText())).isEqualTo(bounds);
+        assertThat(Bounds.parse(bounds.text())).isEqualTo(bounds);
         assertThatThrownBy(() -> Bounds.parse("crashes")).hasMessageContaining("must look like crashes=1");
         assertThatThrownBy(() -> Bounds.parse("krashes=1")).hasMessageContaining("krashes");
         assertThatThrownBy(() -> Bounds.parse("crashes=many")).hasMessageContaining("many");

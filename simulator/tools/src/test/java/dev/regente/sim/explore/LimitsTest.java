@@ -17,7 +17,7 @@ class LimitsTest {
     private static final Limits STANDARD = Limits.defaults().withThreads(2);
 
     private static SearchResult<Long> search(Limits limits) {
-        return Searches.all(PackedRing.inOrder(7), limits);
+        return Searches.all(PackedRing.withAscendingIds(7), limits);
     }
 
     private static SearchResult<?> walk(KernelModel model, Limits limits) {
@@ -63,7 +63,7 @@ class LimitsTest {
         KernelModel model = bully();
         SearchResult<?> result = walk(model, STANDARD.withBytes(8L * MIB).withStates(2_000_000));
         assertThat(result.stopped()).isEqualTo("the budget of 8 MiB is used up");
-        assertThat(model.overheadBytes()).isLessThan(16L * MIB);
+        assertThat(model.bytes()).isLessThan(16L * MIB);
     }
 
     @Test

@@ -95,7 +95,7 @@ class PackedAgainstKernelTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5})
     void modelAndKernelAgreeAfterEveryStep(int size) {
-        PackedRing model = PackedRing.inOrder(size);
+        PackedRing model = PackedRing.withAscendingIds(size);
         long compared = 0;
         int won = 0;
         for (int starters = 0; starters < 1 << size; starters++) {

@@ -72,7 +72,7 @@ class DataFolderTest {
                 "Resposta de 1.1.1.1: bytes=32 tempo=12ms TTL=57|Esgotado o tempo limite|    Média = 12ms ! ! ! 6000"
             })
     void timesAreRead(String text, String column, String unit, String micros) {
-        List<Long> times = new MeasuredTimes("x", column, unit).parse(lines(text.replace('\'', '"')));
+        List<Long> times = new LatencyFileParser("x", column, unit).parse(lines(text.replace('\'', '"')));
         assertThat(times.stream().map(each -> "" + each / 1000).collect(Collectors.joining(" ")))
                 .isEqualTo(micros);
     }
@@ -100,7 +100,7 @@ class DataFolderTest {
                 "# nothing         ! ! x has no times"
             })
     void badTimesAreRefused(String text, String column, String message) {
-        assertThatThrownBy(() -> new MeasuredTimes("x", column, null).parse(lines(text)))
+        assertThatThrownBy(() -> new LatencyFileParser("x", column, null).parse(lines(text)))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith(message);
     }
@@ -123,7 +123,7 @@ class DataFolderTest {
                 "1 2 {'weight': 3}|% end  ! 1--2"
             })
     void linksAreRead(String text, String links) {
-        assertThat(new LinkList("x")
+        assertThat(new LinkListParser("x")
                         .parse(lines(text)).stream()
                                 .map(link -> link.one().number() + "--"
                                         + link.other().number())
@@ -143,7 +143,7 @@ class DataFolderTest {
                 "a b              ! x has no links"
             })
     void badLinksAreRefused(String text, String message) {
-        assertThatThrownBy(() -> new LinkList("x").parse(lines(text)))
+        assertThatThrownBy(() -> new LinkListParser("x").parse(lines(text)))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith(message);
     }
@@ -160,7 +160,7 @@ class DataFolderTest {
                 "icmp_seq=1 time=2 ms|1 packets transmitted, 1 received, 0% packet loss ! "
             })
     void summarySaysWhatIsNoLatency(String text, String note) {
-        MeasuredTimes reader = new MeasuredTimes("x", null, null);
+        LatencyFileParser reader = new LatencyFileParser("x", null, null);
         String summary = reader.summarize(reader.parse(lines(text)));
         assertThat(summary.replaceFirst("^[^;]*", "").split(",")[0]).isEqualTo(note == null ? "" : note);
     }

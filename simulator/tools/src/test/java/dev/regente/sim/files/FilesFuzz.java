@@ -81,7 +81,9 @@ class FilesFuzz {
     void latenciesAndLinks(byte[] bytes) {
         String text = DataFolder.decode(bytes);
         for (Runnable reading : List.<Runnable>of(
-                () -> new LinkList("x").parse(text), () -> times(text, null, null), () -> times(text, "2", "ms"))) {
+                () -> new LinkListParser("x").parse(text),
+                () -> times(text, null, null),
+                () -> times(text, "2", "ms"))) {
             try {
                 DataFolder.checkSize("x", text);
                 reading.run();
@@ -92,7 +94,7 @@ class FilesFuzz {
     }
 
     private static void times(String text, String column, String unit) {
-        MeasuredTimes reader = new MeasuredTimes("x", column, unit);
+        LatencyFileParser reader = new LatencyFileParser("x", column, unit);
         reader.summarize(reader.parse(text));
     }
 }

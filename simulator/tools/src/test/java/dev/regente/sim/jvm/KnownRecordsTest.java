@@ -47,10 +47,12 @@ class KnownRecordsTest {
         assertThat(records).hasSizeGreaterThan(55);
         for (Class<?> type : records) {
             Object record = create(type);
-            assertThat(known.reader(type)).as("%s is missing", type).isNotNull();
-            assertThat(known.reader(type).apply(record))
+            assertThat(known.findComponentReader(type))
+                    .as("%s is missing", type)
+                    .isNotNull();
+            assertThat(known.findComponentReader(type).apply(record))
                     .as("%s", type)
-                    .isEqualTo(reflection.reader(type).apply(record));
+                    .isEqualTo(reflection.findComponentReader(type).apply(record));
         }
     }
 

@@ -54,7 +54,7 @@ class PythonIT {
         Programs.require("python3", "apt-get install python3");
         Files.writeString(directory.resolve("helper.py"), HELPER);
         Path file = Files.writeString(directory.resolve("mine.py"), KERNEL.formatted(statement));
-        try (NamedPrograms programs = NamedPrograms.open(List.of(file.toString()))) {
+        try (KernelProgramRegistry programs = KernelProgramRegistry.open(List.of(file.toString()))) {
             ScenarioRun run = new ScenarioRun(ScenarioYaml.read(
                     "test", "{name: t, until: 1s, cluster: {algorithm: \"process:mine\", nodes: 2, heartbeat: off}}"));
             ScenarioRun.Outcome first = run.run(Choices.seeded(1), List.of());
@@ -108,7 +108,7 @@ class PythonIT {
     @Test
     void restoringWhatWasSavedGivesTheSameGraphOrSavingIsRefused() throws Exception {
         Programs.require("python3", "apt-get install python3");
-        Files.writeString(directory.resolve(Python.PACKAGE), Python.packageText());
+        Files.writeString(directory.resolve(Python.PACKAGE), Python.readModuleSource());
         try (InputStream script = PythonIT.class.getResourceAsStream("/kernels/saved_graphs.py")) {
             Files.copy(script, directory.resolve("saved_graphs.py"));
         }

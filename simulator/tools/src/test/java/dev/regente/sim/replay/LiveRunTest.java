@@ -36,7 +36,7 @@ class LiveRunTest {
                     return each;
                 }
             }
-            run.next(1);
+            run.advanceByEvents(1);
         }
         throw new AssertionError("no message was ever under way");
     }
@@ -50,11 +50,11 @@ class LiveRunTest {
     void chosenMessageIsDeliveredNextOrLost() throws IOException {
         LiveRun run = live();
         Waiting delivered = nextMessage(run);
-        run.move(Move.Action.HAPPEN, delivered.id(), 0);
+        run.applyMove(Move.Action.HAPPEN, delivered.id(), 0);
         assertThat(lastEvent(run)).contains("\"kind\":\"received\"", "\"type\":\"" + delivered.what() + "\"");
         assertThat(run.simulation().waitingList()).noneMatch(each -> each.id() == delivered.id());
         Waiting lost = nextMessage(run);
-        run.move(Move.Action.LOSE, lost.id(), 0);
+        run.applyMove(Move.Action.LOSE, lost.id(), 0);
         assertThat(lastEvent(run)).contains("\"kind\":\"dropped\"", "lost by hand");
     }
 
@@ -63,9 +63,10 @@ class LiveRunTest {
     void eventCanBeChosenOnlyOnce() throws IOException {
         LiveRun run = live();
         Waiting message = nextMessage(run);
-        run.move(Move.Action.LOSE, message.id(), 0);
+        run.applyMove(Move.Action.LOSE, message.id(), 0);
         for (Move.Action action : List.of(Move.Action.LOSE, Move.Action.HAPPEN)) {
-            assertThatThrownBy(() -> run.move(action, message.id(), 0)).hasMessageContaining("is no longer waiting");
+            assertThatThrownBy(() -> run.applyMove(action, message.id(), 0))
+                    .hasMessageContaining("is no longer waiting");
         }
         assertThat(run.moves()).hasSize(1);
     }
@@ -77,7 +78,7 @@ class LiveRunTest {
                 .filter(each -> each.kind().equals("timer"))
                 .reduce((first, second) -> second)
                 .orElseThrow();
-        run.move(Move.Action.HAPPEN, timer.id(), 0);
+        run.applyMove(Move.Action.HAPPEN, timer.id(), 0);
         assertThat(lastEvent(run)).contains("\"kind\":\"timer\"", "\"at\":" + timer.atNanos() + ",");
     }
 
@@ -86,9 +87,9 @@ class LiveRunTest {
         LiveRun run = live();
         String before = run.trace();
         List<Waiting> waiting = run.simulation().waitingList();
-        run.move(Move.Action.CRASH, 1, 0);
+        run.applyMove(Move.Action.CRASH, 1, 0);
         assertThat(run.simulation().isUp(run.simulation().nodes().get(0))).isFalse();
-        run.next(20);
+        run.advanceByEvents(20);
         run.undo();
         run.undo();
         assertThat(run.trace()).isEqualTo(before);
@@ -99,33 +100,33 @@ class LiveRunTest {
     @Test
     void branchKeepsEarlierEventsAndMoves() throws IOException {
         LiveRun run = live();
-        run.move(Move.Action.CRASH, 1, 0);
+        run.applyMove(Move.Action.CRASH, 1, 0);
         long crash =
                 run.trace().lines().filter(line -> line.contains("\"kind\":")).count() - 1;
-        run.next(15);
+        run.advanceByEvents(15);
         List<String> first = run.trace().lines().toList();
-        run.move(Move.Action.RESTART, 1, 0);
-        run.next(10);
-        run.branch(crash + 5);
+        run.applyMove(Move.Action.RESTART, 1, 0);
+        run.advanceByEvents(10);
+        run.rewindToEvent(crash + 5);
         assertThat(run.moves()).hasSize(1);
         List<String> now = run.trace().lines().toList();
         assertThat(first).startsWith(now.subList(0, now.size() - 1).toArray(String[]::new));
-        run.branch(crash - 1);
+        run.rewindToEvent(crash - 1);
         assertThat(run.moves()).isEmpty();
-        assertThatThrownBy(() -> run.branch(1_000_000)).hasMessageContaining("there is no event");
+        assertThatThrownBy(() -> run.rewindToEvent(1_000_000)).hasMessageContaining("there is no event");
     }
 
     @Test
     void savedRunReplaysIdentically() throws IOException {
         LiveRun run = live(2_900_000_000L);
-        run.move(Move.Action.PAUSE, 2, 300_000_000);
-        run.move(Move.Action.LOSE, nextMessage(run).id(), 0);
-        run.next(7);
-        run.move(Move.Action.HAPPEN, nextMessage(run).id(), 0);
-        run.move(Move.Action.CRASH, 3, 0);
-        run.next(30);
-        run.move(Move.Action.RESTART, 3, 0);
-        RunFile saved = RunFile.parse(run.recording().write());
+        run.applyMove(Move.Action.PAUSE, 2, 300_000_000);
+        run.applyMove(Move.Action.LOSE, nextMessage(run).id(), 0);
+        run.advanceByEvents(7);
+        run.applyMove(Move.Action.HAPPEN, nextMessage(run).id(), 0);
+        run.applyMove(Move.Action.CRASH, 3, 0);
+        run.advanceByEvents(30);
+        run.applyMove(Move.Action.RESTART, 3, 0);
+        RunFile saved = RunFile.parse(run.finishAndRecord().write());
         assertThat(saved.moves()).hasSize(5);
         Replay.Result again = Replay.of(saved, line -> {});
         assertThat(again.differences()).isEmpty();
@@ -140,18 +141,18 @@ class LiveRunTest {
         LiveRun run = live(2_900_000_000L);
         NodeId leader = run.simulation().nodes().get(4);
         NodeId two = run.simulation().nodes().get(1);
-        run.move(Move.Action.CUT, 5, 2);
-        run.move(Move.Action.CUT, 5, 2);
+        run.applyMove(Move.Action.CUT, 5, 2);
+        run.applyMove(Move.Action.CUT, 5, 2);
         assertThat(run.simulation().passes(leader, two)).isFalse();
         assertThat(run.simulation().passes(two, leader)).isFalse();
-        run.next(200);
+        run.advanceByEvents(200);
         assertThat(run.trace().lines().anyMatch(line -> line.contains("\"fate\":\"cut\"")))
                 .isTrue();
-        run.move(Move.Action.HEAL, 2, 5);
+        run.applyMove(Move.Action.HEAL, 2, 5);
         assertThat(run.simulation().passes(leader, two)).isTrue();
         assertThat(run.simulation().passes(two, leader)).isTrue();
         long events = run.simulation().events();
-        run.move(Move.Action.HEAL, 2, 5);
+        run.applyMove(Move.Action.HEAL, 2, 5);
         assertThat(run.simulation().events()).as("nothing is cut any more").isEqualTo(events);
         assertReplaysIdentically(run);
     }
@@ -179,20 +180,20 @@ class LiveRunTest {
     @Test
     void nodesLeaveAndJoinTheVoters() {
         LiveRun run = bully("leased");
-        run.move(Move.Action.LEAVE, 4, 0); // the leader, which hands over
-        run.pass(2_000_000_000L);
+        run.applyMove(Move.Action.LEAVE, 4, 0); // the leader, which hands over
+        run.advanceByTime(2_000_000_000L);
         assertThat(knownVoters(run)).containsExactly("[n1, n2, n3]");
-        run.move(Move.Action.JOIN, 4, 0);
-        run.move(Move.Action.LEAVE, 1, 0);
-        run.pass(2_000_000_000L);
+        run.applyMove(Move.Action.JOIN, 4, 0);
+        run.applyMove(Move.Action.LEAVE, 1, 0);
+        run.advanceByTime(2_000_000_000L);
         assertThat(knownVoters(run)).as("both changes").containsExactly("[n2, n3, n4]");
         run.undo();
         run.undo();
         run.undo();
         assertThat(knownVoters(run)).containsExactly("[n1, n2, n3]");
-        run.move(Move.Action.CRASH, 1, 0);
-        run.move(Move.Action.LEAVE, 1, 0);
-        run.pass(20_000_000_000L);
+        run.applyMove(Move.Action.CRASH, 1, 0);
+        run.applyMove(Move.Action.LEAVE, 1, 0);
+        run.advanceByTime(20_000_000_000L);
         assertThat(run.firstViolation()).isNull();
         assertThat(knownVoters(run))
                 .as("4 has left, and hears no more of them")
@@ -203,8 +204,8 @@ class LiveRunTest {
     @Test
     void votersOfATextbookClusterStay() {
         LiveRun run = bully("classic");
-        assertThat(run.changesMembers()).isFalse();
-        assertThatThrownBy(() -> run.move(Move.Action.LEAVE, 4, 0)).hasMessageContaining("and safety classic");
+        assertThat(run.supportsMembershipChanges()).isFalse();
+        assertThatThrownBy(() -> run.applyMove(Move.Action.LEAVE, 4, 0)).hasMessageContaining("and safety classic");
         assertThat(run.moves()).isEmpty();
     }
 
@@ -212,12 +213,12 @@ class LiveRunTest {
     void endOfAnEarlierPauseDoesNotResumeANode() throws IOException {
         LiveRun run = live(2_900_000_000L);
         NodeId two = run.simulation().nodes().get(1);
-        run.move(Move.Action.PAUSE, 2, 300_000_000);
-        run.next(3);
-        run.move(Move.Action.RESUME, 2, 0);
+        run.applyMove(Move.Action.PAUSE, 2, 300_000_000);
+        run.advanceByEvents(3);
+        run.applyMove(Move.Action.RESUME, 2, 0);
         assertThat(run.simulation().isPaused(two)).isFalse();
-        run.move(Move.Action.PAUSE, 2, 5_000_000_000L);
-        run.pass(1_000_000_000);
+        run.applyMove(Move.Action.PAUSE, 2, 5_000_000_000L);
+        run.advanceByTime(1_000_000_000);
         assertThat(run.simulation().isPaused(two)).isTrue();
         assertReplaysIdentically(run);
     }
@@ -226,12 +227,12 @@ class LiveRunTest {
     void delayedMessageArrivesLaterByThatTime() throws IOException {
         LiveRun run = live();
         Waiting message = nextMessage(run);
-        run.move(Move.Action.DELAY, message.id(), 40_000_000);
+        run.applyMove(Move.Action.DELAY, message.id(), 40_000_000);
         assertThat(run.simulation().waitingList())
                 .filteredOn(each -> each.id() == message.id())
                 .singleElement()
                 .satisfies(later -> assertThat(later.atNanos()).isEqualTo(message.atNanos() + 40_000_000));
-        run.pass(100_000_000);
+        run.advanceByTime(100_000_000);
         assertThat(run.trace().lines())
                 .filteredOn(line -> line.contains("\"message\":{\"id\":" + message.number() + ","))
                 .singleElement()
@@ -244,22 +245,22 @@ class LiveRunTest {
     @Test
     void savedRunOpensAtItsEndAndCanBeChanged() throws IOException {
         LiveRun run = live();
-        run.move(Move.Action.CRASH, 1, 0);
-        RunFile saved = RunFile.parse(run.recording().write());
+        run.applyMove(Move.Action.CRASH, 1, 0);
+        RunFile saved = RunFile.parse(run.finishAndRecord().write());
         LiveRun opened = LiveRun.of(saved, false);
         assertThat(opened.isOver()).isTrue();
         assertThat(opened.outcome().fingerprint()).isEqualTo(saved.fingerprint());
         assertThat(opened.moves()).isEqualTo(run.moves());
-        opened.branch(run.simulation().events() - 2);
+        opened.rewindToEvent(run.simulation().events() - 2);
         assertThat(opened.outcome()).isNull();
-        opened.move(Move.Action.CRASH, 2, 0);
-        opened.pass(10_000_000_000L);
+        opened.applyMove(Move.Action.CRASH, 2, 0);
+        opened.advanceByTime(10_000_000_000L);
         assertThat(opened.outcome().fingerprint()).isNotEqualTo(saved.fingerprint());
         assertReplaysIdentically(opened);
     }
 
     private static void assertReplaysIdentically(LiveRun run) {
-        RunFile saved = RunFile.parse(run.recording().write());
+        RunFile saved = RunFile.parse(run.finishAndRecord().write());
         assertThat(Replay.of(saved, line -> {}).differences()).isEmpty();
     }
 
@@ -279,21 +280,21 @@ class LiveRunTest {
             LiveRun plain = live(0);
             LiveRun prepared = live(0);
             for (LiveRun run : List.of(plain, prepared)) {
-                run.next(120 - run.simulation().events());
-                run.move(Move.Action.CRASH, 5, 0);
-                run.next(100);
-                run.move(Move.Action.CUT, 4, 3);
-                run.next(300);
+                run.advanceByEvents(120 - run.simulation().events());
+                run.applyMove(Move.Action.CRASH, 5, 0);
+                run.advanceByEvents(100);
+                run.applyMove(Move.Action.CUT, 4, 3);
+                run.advanceByEvents(300);
             }
             String before = prepared.trace();
-            prepared.prepareReturn(30, 10);
-            prepared.prepareReturn(event, 25);
-            prepared.prepareReturn(event, 1000);
+            prepared.prepareRewind(30, 10);
+            prepared.prepareRewind(event, 25);
+            prepared.prepareRewind(event, 1000);
             assertThat(prepared.trace()).isEqualTo(before);
             for (LiveRun run : List.of(plain, prepared)) {
-                run.branch(event);
-                run.move(Move.Action.CRASH, 2, 0);
-                run.next(200);
+                run.rewindToEvent(event);
+                run.applyMove(Move.Action.CRASH, 2, 0);
+                run.advanceByEvents(200);
             }
             assertThat(prepared.trace()).as("event " + event).isEqualTo(plain.trace());
             assertThat(prepared.moves()).isEqualTo(plain.moves());

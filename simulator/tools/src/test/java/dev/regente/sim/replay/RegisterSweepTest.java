@@ -60,7 +60,7 @@ class RegisterSweepTest {
             Simulation simulation = new Simulation(
                             scenario.conditions(),
                             new RegisterProgram(
-                                    node -> ElectionSystem.settings(scenario, node),
+                                    node -> ElectionSystem.createSettings(scenario, node),
                                     NodeId.of(5),
                                     Set.of(),
                                     Nomination.RING),
@@ -174,7 +174,7 @@ class RegisterSweepTest {
                 cluster: { algorithm: database, nodes: 3, lease: 15s }
                 network: { latency: %s }
                 """.formatted(latency));
-        assertThat(new Assumptions(scenario).firstBroken(Set.of(Assumption.ANSWERS_IN_TIME)) == null)
+        assertThat(new Assumptions(scenario).describeFirstBroken(Set.of(Assumption.ANSWERS_IN_TIME)) == null)
                 .isEqualTo(isPromised);
     }
 

@@ -149,7 +149,7 @@ class StaggerLivenessTest {
     void switchBreaksNoAssumption() {
         Scenario scenario = ScenarioYaml.read("off.yaml", "cluster: { nodes: 5, stagger: false }");
         assertThat(scenario.cluster().staggers()).isFalse();
-        assertThat(new Assumptions(scenario).firstBroken(Set.of(Assumption.ALL_RULES)))
+        assertThat(new Assumptions(scenario).describeFirstBroken(Set.of(Assumption.ALL_RULES)))
                 .isNull();
     }
 }

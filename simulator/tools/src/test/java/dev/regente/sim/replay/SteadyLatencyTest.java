@@ -87,7 +87,7 @@ class SteadyLatencyTest {
                 network: { latency: %s }
                 storage: { sync: %s }
                 """.formatted(safety, lease, latency, sync));
-        String broken = new Assumptions(scenario).firstBroken(Set.of(Assumption.ANSWERS_IN_TIME));
+        String broken = new Assumptions(scenario).describeFirstBroken(Set.of(Assumption.ANSWERS_IN_TIME));
         if (excuse == null) {
             assertThat(broken).isNull();
         } else {

@@ -32,11 +32,11 @@ final class SteadyScenarios {
         long heartbeat = List.of(100 * MS, 50 * MS, 20 * MS).get(draw.choose(3));
         long timeout = List.of(500 * MS, 200 * MS, 1_100 * MS).get(draw.choose(3));
         long lease = List.of(500 * MS, 350 * MS, 2_000 * MS).get(draw.choose(3));
-        Scenario base = Scenario.of("steady " + algorithm.word() + " " + safety + " " + seed, "election")
+        Scenario base = Scenario.of("steady " + algorithm.scenarioName() + " " + safety + " " + seed, "election")
                 .withSeed(seed)
                 .with(Scenario.Cluster.DEFAULT
                         .withNodes(List.of(3, 3, 4, 5, 5, 7).get(draw.choose(6)))
-                        .with(algorithm.word(), safety)
+                        .with(algorithm.scenarioName(), safety)
                         .withTimes(heartbeat, timeout, lease));
         long limit = safety.equals("leased") ? Math.min(timeout, base.times().ownLeaseNanos()) : timeout;
         Latency link = below((limit - heartbeat) / 2, draw);
@@ -45,7 +45,7 @@ final class SteadyScenarios {
                 new Conditions.Network(link, 0, 0, 0, MS, false),
                 Conditions.Clocks.PERFECT,
                 new Conditions.Storage(disk, true));
-        long phase = ElectionSystem.boundNanos(slow) + timeout;
+        long phase = ElectionSystem.agreementBoundNanos(slow) + timeout;
         List<NodeId> nodes = slow.cluster().ids();
         List<Fault> faults =
                 switch (draw.choose(4)) {

@@ -74,7 +74,7 @@ class SweepTest {
 
     @Test
     void seedVariesFastestAndThenTheLastAxis() {
-        assertThat(plan.runs()).isEqualTo(2 * 3 * 20);
+        assertThat(plan.runCount()).isEqualTo(2 * 3 * 20);
         assertThat(plan.seedOfRun(0)).isEqualTo(10);
         assertThat(plan.seedOfRun(19)).isEqualTo(29);
         assertThat(plan.pointOfRun(19)).isZero();
@@ -89,12 +89,12 @@ class SweepTest {
         int all = 0;
         for (int k = 0; k < 7; k++) {
             Shard shard = new Shard(k, 7);
-            all += shard.countRuns(plan.runs());
-            for (int place = 0; place < shard.countRuns(plan.runs()); place++) {
-                assertThat(shard.indexOf(shard.runAt(place))).isEqualTo(place);
+            all += shard.countRuns(plan.runCount());
+            for (int place = 0; place < shard.countRuns(plan.runCount()); place++) {
+                assertThat(shard.indexOf(shard.toSweepRunNumber(place))).isEqualTo(place);
             }
         }
-        assertThat(all).isEqualTo(plan.runs());
+        assertThat(all).isEqualTo(plan.runCount());
         assertThat(new Shard(6, 7).countRuns(3)).isZero();
         assertThatThrownBy(() -> Shard.parse("7/7")).hasMessageContaining("0/7 to 6/7");
         assertThatThrownBy(() -> Shard.parse("1 of 7")).hasMessageContaining("like 0/100 to 99/100");
@@ -106,7 +106,7 @@ class SweepTest {
         assertThat(merged(7)).isEqualTo(one);
         assertThat(merged(100)).isEqualTo(one);
         List<String> lines = Files.readAllLines(directory.resolve("merged.jsonl"));
-        assertThat(lines).hasSize(plan.runs());
+        assertThat(lines).hasSize(plan.runCount());
         assertThat(lines.get(25))
                 .startsWith(
                         "{\"i\":25,\"point\":{\"cluster.nodes\":\"3\",\"network.loss\":\"5%\"},\"seed\":15,\"held\":true,");
@@ -139,8 +139,8 @@ class SweepTest {
         for (int cut = 0; cut < bytes.length; cut += 1 + bytes.length / 6) {
             Files.write(file, java.util.Arrays.copyOf(bytes, cut));
             SweepRunner.Progress end = run(Shard.WHOLE);
-            assertThat(end.done()).isEqualTo(plan.runs());
-            assertThat(end.before()).isLessThan(plan.runs());
+            assertThat(end.done()).isEqualTo(plan.runCount());
+            assertThat(end.before()).isLessThan(plan.runCount());
             assertThat(merged(List.of(file))).as("cut at %d", cut).isEqualTo(whole);
         }
     }
@@ -149,7 +149,7 @@ class SweepTest {
     void finishedShardRunsNothingAgain() throws Exception {
         run(Shard.WHOLE);
         byte[] bytes = Files.readAllBytes(file(Shard.WHOLE));
-        assertThat(run(Shard.WHOLE).before()).isEqualTo(plan.runs());
+        assertThat(run(Shard.WHOLE).before()).isEqualTo(plan.runCount());
         assertThat(Files.readAllBytes(file(Shard.WHOLE))).isEqualTo(bytes);
     }
 
@@ -168,7 +168,7 @@ class SweepTest {
         assertThatThrownBy(() -> run(Shard.WHOLE)).hasMessageContaining("belongs to another sweep");
         plan = before;
         try (ShardFile open = ShardFile.open(file, plan, Shard.WHOLE)) {
-            assertThat(open.completedRuns().cardinality()).isEqualTo(plan.runs());
+            assertThat(open.completedRuns().cardinality()).isEqualTo(plan.runCount());
             assertThatThrownBy(() -> run(Shard.WHOLE)).hasMessageContaining("by another process");
         }
         run(Shard.WHOLE); // it is free again
@@ -198,7 +198,7 @@ class SweepTest {
         run(Shard.WHOLE);
         Path file = file(Shard.WHOLE);
         Files.writeString(file, "{\"i\":3,", StandardOpenOption.APPEND);
-        assertThat(Merge.of(List.of(file)).runs()).isEqualTo(120);
+        assertThat(Merge.of(List.of(file)).runCount()).isEqualTo(120);
         Files.write(file, java.util.Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 20));
         assertThatThrownBy(() -> Merge.of(List.of(file))).hasMessageContaining("1 of 120 runs are missing");
     }
@@ -209,7 +209,7 @@ class SweepTest {
         Shard second = new Shard(1, 2);
         run(first);
         run(second);
-        assertThat(Merge.of(List.of(file(first), file(second))).hasSeveralPrograms())
+        assertThat(Merge.of(List.of(file(first), file(second))).hasShardsFromDifferentBuilds())
                 .isFalse();
         String[] lines = Files.readString(file(first)).split("(?<=\n)", 2);
         String released = lines[0].replaceAll(",\"program\":.*", "}"); // as release 0.2.0 wrote it
@@ -217,7 +217,7 @@ class SweepTest {
         for (String head : List.of(released.strip(), released.replaceAll("}\\s*$", ",\"program\":\"0\"}"))) {
             Files.writeString(file(first), head + '\t' + ShardFile.computeChecksum(head) + '\n' + lines[1]);
             assertThatThrownBy(() -> run(first)).hasMessageContaining("has runs of another build of the program");
-            assertThat(Merge.of(List.of(file(first), file(second))).hasSeveralPrograms())
+            assertThat(Merge.of(List.of(file(first), file(second))).hasShardsFromDifferentBuilds())
                     .isTrue();
         }
     }

@@ -90,7 +90,7 @@ class TraceValidationIT {
                     .as("%s", mutant)
                     .anyMatch(lines -> lines.contains(mutant.rejection()));
         }
-        softly.assertThat(validation.extraSteps()).isEqualTo(variants.get(0).startsWith(DATABASE) ? "Advance" : "");
+        softly.assertThat(validation.usedExtraSteps()).isEqualTo(variants.get(0).startsWith(DATABASE) ? "Advance" : "");
         softly.assertAll();
     }
 

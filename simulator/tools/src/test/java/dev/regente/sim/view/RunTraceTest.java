@@ -55,7 +55,7 @@ class RunTraceTest {
                         scenario)
                 .withProgramVersion("1.2.3");
         ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run(Choices.seeded(scenario.seed()), List.of(trace));
-        trace.end(outcome);
+        trace.writeSummary(outcome);
         List<JsonNode> lines = new ArrayList<>();
         for (String line : out.toString().split("\n", 0)) {
             lines.add(JSON.readTree(line));

@@ -84,7 +84,7 @@ class StoryIT {
 
     @BeforeEach
     void visit() {
-        browser = Browser.newVisitor("en");
+        browser = Browser.startFreshSession("en");
         browser.open("http://127.0.0.1:" + server.getAddress().getPort() + "/page.html");
         browser.await("!!window.regente && regente.ready");
     }
@@ -100,7 +100,7 @@ class StoryIT {
 
     /** Returns the captions, one per line: kind, seconds, text and reason. */
     private String storyOf(String name, String language) {
-        return (String) browser.ask("fetch('/" + name + ".jsonl').then(answer => answer.text()).then(text => {"
+        return (String) browser.evaluate("fetch('/" + name + ".jsonl').then(answer => answer.text()).then(text => {"
                 + " Words.language = '" + language
                 + "'; const told = Story.of(new RunTrace(text)); Words.language = 'en';"
                 + " return told.map(each => each.kind + ' ' + (each.at / 1e9).toFixed(3) + ' ' + each.text"
@@ -205,7 +205,7 @@ class StoryIT {
         for (String name : BundledScenarios.names()) {
             TraceFacts facts = TraceFacts.of(Path.of(trace(name)));
             @SuppressWarnings("unchecked")
-            List<Map<String, Object>> story = (List<Map<String, Object>>) browser.ask("fetch('/" + name
+            List<Map<String, Object>> story = (List<Map<String, Object>>) browser.evaluate("fetch('/" + name
                     + ".jsonl').then(answer => answer.text()).then(text => Story.of(new RunTrace(text)))");
             for (Map<String, Object> caption : story) {
                 String why = (String) caption.get("why");
@@ -307,17 +307,17 @@ class StoryIT {
                 cluster: { algorithm: bully, safety: classic, nodes: 5, heartbeat: 200ms, timeout: 1s }
                 network: { latency: { uniform: [20ms, 60ms] } }
                 """), 3_000_000_000L);
-        run.move(Move.Action.CRASH, 5, 0);
+        run.applyMove(Move.Action.CRASH, 5, 0);
         Optional<Waiting> question = Optional.empty();
         while (question.isEmpty()) {
-            run.next(1);
+            run.advanceByEvents(1);
             question = run.simulation().waitingList().stream()
                     .filter(each -> each.kind().equals("message") && each.what().equals("ELECTION"))
                     .filter(each -> each.from().number() == 3 && each.node().number() == 4)
                     .findFirst();
         }
-        run.move(Move.Action.LOSE, question.get().id(), 0);
-        run.pass(20_000_000_000L);
+        run.applyMove(Move.Action.LOSE, question.get().id(), 0);
+        run.advanceByTime(20_000_000_000L);
         Files.writeString(Path.of(trace("lost-by-hand")), run.trace());
         assertThat(storyOf("lost-by-hand", "en"))
                 .contains("You lose ELECTION from 3 to 4")
@@ -326,7 +326,7 @@ class StoryIT {
 
     @Test
     void nodesThatRanBeforeTheirTraceBeganAreUpFromItsBeginning() {
-        assertThat(browser.ask("""
+        assertThat(browser.evaluate("""
                 (() => {
                   const film = new Film();
                   film.take(0, ['{"format":"regente-trace","version":1,"origin":"nodes","nodes":[1,2,3]}',
@@ -341,7 +341,7 @@ class StoryIT {
 
     @Test
     void keysOfAPresenterStepThroughTheStory() {
-        browser.ask("regente.view('story')");
+        browser.evaluate("regente.view('story')");
         browser.press(Keys.HOME);
         assertThat(browser.text("#says")).isEqualTo("5 nodes start");
         browser.press(Keys.PAGE_DOWN);
@@ -352,7 +352,7 @@ class StoryIT {
         assertThat(browser.text("#says")).isEqualTo("Node 2 leads too: two leaders at once");
         browser.await("document.querySelectorAll('#scene .crowned').length === 2");
         assertThat(browser.text("#chapters [aria-current]")).contains("Node 2 leads too");
-        browser.picture("story");
+        browser.saveScreenshot("story");
         browser.press(Keys.PAGE_UP);
         assertThat(browser.text("#says")).isEqualTo("Nodes 1 and 2 hear no leader");
         browser.press("l");
@@ -365,6 +365,6 @@ class StoryIT {
                 .as("the clicker moves the events, too")
                 .contains("n2 leads");
         browser.press("s");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 }

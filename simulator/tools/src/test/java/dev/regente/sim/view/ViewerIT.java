@@ -48,18 +48,18 @@ class ViewerIT {
 
     @BeforeEach
     void visit() {
-        browser = Browser.newVisitor("en");
-        browser.screen(1600, 950);
+        browser = Browser.startFreshSession("en");
+        browser.resizeWindow(1600, 950);
     }
 
     /** Opens a page and waits until its trace is loaded. */
     private void show(String url) {
         browser.open(url);
         browser.await("!!window.regente && (window.regente.ready || !!window.regente.failed)");
-        assertThat(browser.ask("window.regente.failed || null"))
+        assertThat(browser.evaluate("window.regente.failed || null"))
                 .as("what the page says has failed")
                 .isNull();
-        browser.ask("regente.view('events')");
+        browser.evaluate("regente.view('events')");
     }
 
     /** Opens the page of a run, and returns the lines of its trace. A scenario runs only once. */
@@ -96,7 +96,7 @@ class ViewerIT {
     void seedIsShownWithAllItsDigits() throws IOException {
         open(Files.writeString(folder.resolve("seed.yaml"), "{ seed: 9007199254740993, until: 1s }")
                 .toString());
-        assertThat(browser.ask("document.body.innerText.includes('seed 9007199254740993')"))
+        assertThat(browser.evaluate("document.body.innerText.includes('seed 9007199254740993')"))
                 .isEqualTo(true);
     }
 
@@ -105,28 +105,28 @@ class ViewerIT {
         Path scenario = Files.writeString(folder.resolve("large.yaml"), LARGE);
         List<JsonNode> events = events(open(scenario.toString()));
         assertThat(events).hasSizeGreaterThan(100_000);
-        assertThat(browser.number("regente.size")).isEqualTo(events.size());
-        assertThat(browser.number("regente.messages().sent - regente.messages().arrived"))
+        assertThat(browser.evaluateLong("regente.size")).isEqualTo(events.size());
+        assertThat(browser.evaluateLong("regente.messages().sent - regente.messages().arrived"))
                 .as("lost messages")
                 .isGreaterThan(500);
         long elections = events.stream()
                 .filter(event -> event.path("notices").toString().contains("\"Elected["))
                 .count();
-        assertThat(browser.number("regente.elections().length")).isEqualTo(elections);
+        assertThat(browser.evaluateLong("regente.elections().length")).isEqualTo(elections);
         for (int i : List.of(0, 777, 50_000, events.size() - 1)) {
-            assertThat(JSON.readTree(JSON.writeValueAsString(browser.ask("regente.event(" + i + ")"))))
+            assertThat(JSON.readTree(JSON.writeValueAsString(browser.evaluate("regente.event(" + i + ")"))))
                     .isEqualTo(events.get(i).<ObjectNode>deepCopy().without("vector"));
             if (events.get(i).has("vector")) {
-                assertThat(JSON.valueToTree(browser.ask("regente.vector(" + i + ")"))
+                assertThat(JSON.valueToTree(browser.evaluate("regente.vector(" + i + ")"))
                                 .toString())
                         .isEqualTo(events.get(i).get("vector").toString());
             }
         }
-        assertThat(browser.ask("regente.state(3, 50000).election")).isEqualTo(stateOf(events, 3, 50_000));
+        assertThat(browser.evaluate("regente.state(3, 50000).election")).isEqualTo(stateOf(events, 3, 50_000));
         for (int inSight : List.of(60, 3_000, 100_000)) {
-            browser.ask("regente.zoomTo(" + inSight + ", " + (inSight < 100_000 ? 20_000 : 0) + ")");
+            browser.evaluate("regente.zoomTo(" + inSight + ", " + (inSight < 100_000 ? 20_000 : 0) + ")");
             @SuppressWarnings("unchecked")
-            Map<String, Object> frames = (Map<String, Object>) browser.ask("regente.scroll(30, 21)");
+            Map<String, Object> frames = (Map<String, Object>) browser.evaluate("regente.scroll(30, 21)");
             List<Double> drawing = sorted(frames.get("drawing"));
             List<Double> between = sorted(frames.get("between"));
             System.out.printf(
@@ -138,9 +138,9 @@ class ViewerIT {
                     quantile(between, 0.5),
                     quantile(between, 0.95));
             assertFrameTime(quantile(drawing, 0.5), 150);
-            browser.picture("large-" + inSight);
+            browser.saveScreenshot("large-" + inSight);
         }
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     /** Checked only in the long form of the tests, because it holds only on an idle machine. */
@@ -188,7 +188,7 @@ class ViewerIT {
         JsonNode finding =
                 lines.stream().filter(line -> line.has("violation")).findFirst().orElseThrow();
 
-        assertThat(browser.number("regente.selected"))
+        assertThat(browser.evaluateLong("regente.selected"))
                 .as("it opens where something was broken")
                 .isEqualTo(finding.get("event").asLong());
         assertThat(browser.text("#event"))
@@ -198,7 +198,7 @@ class ViewerIT {
                         "Nodes 3, 4 and 5 have higher numbers, but did not answer.",
                         "one-leader-at-a-time");
         assertThat(browser.text("#state")).contains("leader", "electing");
-        browser.picture("split");
+        browser.saveScreenshot("split");
 
         browser.press(Keys.HOME);
         assertThat(browser.text("#event")).contains("n1 starts");
@@ -209,10 +209,10 @@ class ViewerIT {
                 .filter(event -> event.path("notices").toString().contains("\"Elected["))
                 .findFirst()
                 .orElseThrow();
-        assertThat(browser.number("regente.selected"))
+        assertThat(browser.evaluateLong("regente.selected"))
                 .isEqualTo(first.get("event").asLong());
         browser.press("v");
-        assertThat(browser.number("regente.selected"))
+        assertThat(browser.evaluateLong("regente.selected"))
                 .isEqualTo(finding.get("event").asLong());
 
         browser.type("#search", "COORDINATOR");
@@ -236,19 +236,19 @@ class ViewerIT {
         long others = events.stream()
                 .filter(event -> !event.get("kind").asText().equals("received"))
                 .count();
-        assertThat(browser.number("regente.visible")).isEqualTo(others);
+        assertThat(browser.evaluateLong("regente.visible")).isEqualTo(others);
         browser.click("#filter-kinds input[data-name=received]");
         browser.click("#picture");
         browser.press("1");
-        assertThat(browser.number("regente.visible"))
+        assertThat(browser.evaluateLong("regente.visible"))
                 .isEqualTo(events.stream()
                         .filter(event -> event.path("node").asInt() != 1)
                         .count());
         browser.press("1");
 
-        browser.ask("regente.select(" + finding.get("event") + ")");
+        browser.evaluate("regente.select(" + finding.get("event") + ")");
         browser.press("l");
-        assertThat(browser.ask("regente.language")).isEqualTo("pt");
+        assertThat(browser.evaluate("regente.language")).isEqualTo("pt");
         assertThat(browser.text("#event"))
                 .contains(
                         "n2 lidera",
@@ -261,7 +261,7 @@ class ViewerIT {
         browser.press("?");
         assertThat(browser.text("#help")).contains("next, previous election");
         browser.press(Keys.ESCAPE);
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -283,8 +283,8 @@ class ViewerIT {
         }
         List<JsonNode> events = events(lines);
         show(html.toUri().toString());
-        assertThat(browser.number("regente.size")).isEqualTo(events.size());
-        assertThat(browser.number("regente.selected"))
+        assertThat(browser.evaluateLong("regente.size")).isEqualTo(events.size());
+        assertThat(browser.evaluateLong("regente.selected"))
                 .as("it opens at the violation, the last step")
                 .isEqualTo(events.size() - 1);
         assertThat(browser.text("#event")).contains("tokens-only-grow", "step " + (events.size() - 3));
@@ -293,16 +293,17 @@ class ViewerIT {
         long arrived = events.stream()
                 .filter(event -> event.path("kind").asText().equals("received"))
                 .count();
-        assertThat(browser.number("regente.messages().arrived")).isEqualTo(arrived);
+        assertThat(browser.evaluateLong("regente.messages().arrived")).isEqualTo(arrived);
         for (int i : List.of(0, 3, events.size() - 1)) {
-            assertThat(browser.ask("regente.state(" + events.get(i).path("node").asInt(3) + ", " + i + ").kernel"))
+            assertThat(browser.evaluate(
+                            "regente.state(" + events.get(i).path("node").asInt(3) + ", " + i + ").kernel"))
                     .isEqualTo(stateOf(events, events.get(i).path("node").asInt(3), i));
         }
         browser.press("l");
         assertThat(browser.text("#event")).contains("passo " + (events.size() - 3));
         browser.press("l");
-        browser.picture("explored");
-        assertThat(browser.consoleErrors()).isEmpty();
+        browser.saveScreenshot("explored");
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
@@ -326,39 +327,39 @@ class ViewerIT {
         assertThat(SimCommand.commandLine().execute("view", trace.toString(), "--html", html.toString()))
                 .isZero();
         show(html.toUri().toString());
-        assertThat(browser.ask("regente.story().map(caption => caption.text)"))
+        assertThat(browser.evaluate("regente.story().map(caption => caption.text)"))
                 .asInstanceOf(InstanceOfAssertFactories.LIST)
                 .contains("Node 1 leads");
-        assertThat(browser.number("regente.elections().length")).isEqualTo(1);
+        assertThat(browser.evaluateLong("regente.elections().length")).isEqualTo(1);
         browser.press("e");
         assertThat(browser.text("#event")).contains("n1", "leads with token");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
     void explanationsAreTranslated() throws IOException {
         open("rough-weather");
-        assertThat(browser.ask("regente.unexplained()")).isEqualTo(List.of());
+        assertThat(browser.evaluate("regente.unexplained()")).isEqualTo(List.of());
         browser.press("x");
         String english = browser.text("#event .why");
         browser.press("l");
         String portuguese = browser.text("#event .why");
         browser.press("l");
         assertThat(Set.of(english, portuguese)).hasSize(2);
-        browser.picture("rough");
+        browser.saveScreenshot("rough");
     }
 
     @Test
     void phoneShowsThePictureInFullWidthAndThePanelBelow() throws IOException {
-        browser.phone();
+        browser.emulatePhone();
         open("a-partition-makes-two-leaders");
-        browser.picture("phone");
-        assertThat(browser.number("document.documentElement.scrollWidth")).isLessThanOrEqualTo(390);
-        assertThat(browser.number("document.getElementById('picture').clientWidth"))
+        browser.saveScreenshot("phone");
+        assertThat(browser.evaluateLong("document.documentElement.scrollWidth")).isLessThanOrEqualTo(390);
+        assertThat(browser.evaluateLong("document.getElementById('picture').clientWidth"))
                 .isGreaterThan(380);
-        assertThat(browser.number("document.getElementById('picture').clientHeight"))
+        assertThat(browser.evaluateLong("document.getElementById('picture').clientHeight"))
                 .isGreaterThan(250);
-        assertThat(browser.ask("document.querySelector('aside').getBoundingClientRect().top"
+        assertThat(browser.evaluate("document.querySelector('aside').getBoundingClientRect().top"
                         + " >= document.getElementById('stage').getBoundingClientRect().bottom"))
                 .isEqualTo(true);
         browser.swipeUp(250, 500);
@@ -368,11 +369,12 @@ class ViewerIT {
     @Test
     void keyboardOpensTheListsAndPlayButtonIsTranslated() throws IOException {
         open("a-partition-makes-two-leaders");
-        browser.ask("document.querySelector('#filter-kinds summary').focus()");
+        browser.evaluate("document.querySelector('#filter-kinds summary').focus()");
         browser.press(Keys.SPACE);
-        assertThat(browser.ask("document.getElementById('filter-kinds').open")).isEqualTo(true);
+        assertThat(browser.evaluate("document.getElementById('filter-kinds').open"))
+                .isEqualTo(true);
         browser.press(Keys.SPACE);
-        browser.ask("document.getElementById('picture').focus()");
+        browser.evaluate("document.getElementById('picture').focus()");
         browser.press(Keys.HOME);
         browser.press("p");
         assertThat(browser.text("#steps [data-do=play]")).isEqualTo("pause");
@@ -396,11 +398,11 @@ class ViewerIT {
                 expect: { always: [no-stale-writes] }
                 """);
         open(scenario.toString());
-        browser.picture("violated");
+        browser.saveScreenshot("violated");
         browser.await(
                 "regente.named().includes('no-stale-writes') && regente.named().includes('one-leader-at-a-time')");
         assertThat(browser.text("#verdict")).isEqualTo("✖ not as expected");
-        assertThat(browser.ask("document.getElementById('verdict').getBoundingClientRect().right"
+        assertThat(browser.evaluate("document.getElementById('verdict').getBoundingClientRect().right"
                         + " <= document.getElementById('steps').getBoundingClientRect().left"))
                 .isEqualTo(true);
         browser.press("l");
@@ -410,7 +412,7 @@ class ViewerIT {
 
     /** Returns the number of pixels in the colour of lost messages. */
     private long redPixels() {
-        return browser.number("[...document.querySelectorAll('#stage canvas')].reduce((sum, canvas) => {"
+        return browser.evaluateLong("[...document.querySelectorAll('#stage canvas')].reduce((sum, canvas) => {"
                 + " const all = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data;"
                 + " for (let i = 0; i < all.length; i += 4)"
                 + " if (all[i] > all[i + 1] + 110 && all[i] > all[i + 2] + 110) sum++; return sum; }, 0)");
@@ -419,10 +421,10 @@ class ViewerIT {
     @Test
     void onlyLostMessagesAreRed() throws IOException {
         open("a-partition-makes-two-leaders");
-        browser.ask("regente.scroll(1, 0).then(() => 0)");
+        browser.evaluate("regente.scroll(1, 0).then(() => 0)");
         assertThat(redPixels()).isPositive();
         open("a-paused-leader-wakes-up-and-still-leads"); // a pause, two leaders, a finding; nothing is lost
-        browser.ask("regente.scroll(1, 0).then(() => 0)");
+        browser.evaluate("regente.scroll(1, 0).then(() => 0)");
         assertThat(redPixels()).isZero();
     }
 
@@ -430,19 +432,19 @@ class ViewerIT {
     void searchFindsTextOfTheListAndCausesFadeOtherMessages() throws IOException {
         open("a-partition-makes-two-leaders");
         for (String word : List.of("lost the connection", "ELECTION → n4 lost", "no leader")) {
-            assertThat(browser.number("regente.search('" + word + "')"))
+            assertThat(browser.evaluateLong("regente.search('" + word + "')"))
                     .as(word)
                     .isPositive();
-            browser.ask("regente.select(regente.found(0))");
+            browser.evaluate("regente.select(regente.found(0))");
             assertThat(browser.text("#rows [aria-selected=true]")).contains(word.split(" → ")[0]);
         }
-        browser.ask("regente.search('')");
-        browser.ask("regente.select(regente.elections()[1])");
-        long all = browser.number("regente.scroll(1, 0).then(frames => frames.lines)");
+        browser.evaluate("regente.search('')");
+        browser.evaluate("regente.select(regente.elections()[1])");
+        long all = browser.evaluateLong("regente.scroll(1, 0).then(frames => frames.lines)");
         browser.press("c");
-        long causes = browser.number("regente.scroll(1, 0).then(frames => frames.lines)");
+        long causes = browser.evaluateLong("regente.scroll(1, 0).then(frames => frames.lines)");
         assertThat(causes).isPositive().isLessThan(all / 4);
-        browser.picture("causes");
+        browser.saveScreenshot("causes");
     }
 
     /** Names that every JavaScript object has as properties. */
@@ -460,25 +462,25 @@ class ViewerIT {
                 .isZero();
         show(html.toUri().toString());
         browser.press("l");
-        browser.ask("regente.select(0)");
+        browser.evaluate("regente.select(0)");
         assertThat(browser.text("#event"))
                 .contains("temporizador valueOf", "constructor (reason closed)", "(toString)");
-        browser.ask("regente.select(1)");
+        browser.evaluate("regente.select(1)");
         assertThat(browser.text("#event")).contains("n2 constructor", "constructor[a=1]", "the Partition crashes");
         browser.press("l");
-        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
     void pageHasNoAccessibilityViolations() throws IOException {
         open("a-partition-makes-two-leaders");
-        assertThat(browser.accessibilityViolations()).as("events").isEmpty();
+        assertThat(browser.findAccessibilityViolations()).as("events").isEmpty();
         browser.press("d");
-        assertThat(browser.accessibilityViolations()).as("events, dark").isEmpty();
+        assertThat(browser.findAccessibilityViolations()).as("events, dark").isEmpty();
         browser.press("s");
-        assertThat(browser.accessibilityViolations()).as("story, dark").isEmpty();
+        assertThat(browser.findAccessibilityViolations()).as("story, dark").isEmpty();
         browser.press("d");
-        assertThat(browser.accessibilityViolations()).as("story").isEmpty();
+        assertThat(browser.findAccessibilityViolations()).as("story").isEmpty();
     }
 
     /** Two messages start at the same place, from nodes whose numbers are 64 apart, and many events follow. */
@@ -503,19 +505,20 @@ class ViewerIT {
                 .isZero();
         show(html.toUri().toString());
         assertThat(browser.text("#filter-nodes")).as("all share one lane").isEqualTo("70 others");
-        browser.ask("regente.do('fold')");
-        browser.ask("regente.do('fit')");
-        assertThat(browser.number("regente.scroll(1, 0).then(frames => frames.lines)"))
+        browser.evaluate("regente.do('fold')");
+        browser.evaluate("regente.do('fit')");
+        assertThat(browser.evaluateLong("regente.scroll(1, 0).then(frames => frames.lines)"))
                 .isEqualTo(2);
-        browser.ask("regente.view('story')");
-        browser.ask("regente.frames.length = 0");
-        browser.ask("regente.do('play')");
+        browser.evaluate("regente.view('story')");
+        browser.evaluate("regente.frames.length = 0");
+        browser.evaluate("regente.do('play')");
         browser.await("regente.frames.length >= 20");
-        browser.ask("regente.do('play')");
-        assertFrameTime(quantile(sorted(browser.ask("regente.frames")), 0.5), 33);
-        browser.ask("regente.view('events')");
-        browser.ask("regente.do('last')");
-        browser.ask("[...document.querySelectorAll('#state button')].find(each => each.textContent === 'n70').click()");
+        browser.evaluate("regente.do('play')");
+        assertFrameTime(quantile(sorted(browser.evaluate("regente.frames")), 0.5), 33);
+        browser.evaluate("regente.view('events')");
+        browser.evaluate("regente.do('last')");
+        browser.evaluate(
+                "[...document.querySelectorAll('#state button')].find(each => each.textContent === 'n70').click()");
         assertThat(browser.text("#state")).contains("n70 after event", "own");
     }
 }

@@ -22,7 +22,7 @@ class ViewerPageTest {
     private static String page(String title, String trace) throws IOException {
         StringWriter out = new StringWriter();
         try (ViewerPage page = new ViewerPage()) {
-            page.lines().write(trace);
+            page.traceWriter().write(trace);
             page.write(title, out);
         }
         return out.toString();

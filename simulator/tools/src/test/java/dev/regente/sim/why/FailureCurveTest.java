@@ -26,11 +26,11 @@ class FailureCurveTest {
                     .isGreaterThan(curve.points().get(i - 1).event());
         }
         assertThat(curve.after().event()).isEqualTo(curve.before().event() + 1);
-        assertThat(curve.after().share()).isGreaterThan(curve.before().share());
+        assertThat(curve.after().failureRate()).isGreaterThan(curve.before().failureRate());
         assertThat(curve.critical()).matches("[0-9]+\\.[0-9]{9} .*");
         FailureCurve.Point end = curve.points().get(curve.points().size() - 1);
-        assertThat(end.share()).isGreaterThan(curve.points().get(0).share());
-        assertThat(end.failed().confidenceInterval().low()).isLessThanOrEqualTo(end.share());
+        assertThat(end.failureRate()).isGreaterThan(curve.points().get(0).failureRate());
+        assertThat(end.failed().confidenceInterval().low()).isLessThanOrEqualTo(end.failureRate());
         assertThat(end.failed().of()).isEqualTo(20);
         assertThat(curve("ACK_IS_NO_PROMISE", 12, 20)).isEqualTo(curve);
         assertThat(curve.toSvg("a lease")).startsWith("<svg").contains("<svg").endsWith("</svg>\n");
@@ -44,7 +44,7 @@ class FailureCurveTest {
         assertThat(curve.points())
                 .as("nothing rises, so nothing is looked at more closely")
                 .hasSize(5)
-                .allMatch(point -> point.share() == 1);
+                .allMatch(point -> point.failureRate() == 1);
     }
 
     @Test

@@ -181,7 +181,7 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
     }
 
     /** Saves or restores a list of numbers as a field of the state. */
-    static List<Integer> numbers(StateFields state, String name, Collection<Integer> numbers) {
+    static List<Integer> saveOrRestoreNumbers(StateFields state, String name, Collection<Integer> numbers) {
         return state.value(name, List.copyOf(numbers), all -> Value.seq(all, Value::of), saved -> ((Value.Seq) saved)
                 .items().stream().map(each -> (int) ((Value.Num) each).value()).toList());
     }

@@ -99,22 +99,22 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
 
     private void startElection() {
         cursor = 0;
-        askHigher();
+        callNextHigherNode();
     }
 
-    private void askHigher() {
+    private void callNextHigherNode() {
         if (cursor < higher.size()) {
-            call(Procedure.AREYOUTHERE, List.of(higher.get(cursor)));
+            callProcedure(Procedure.AREYOUTHERE, List.of(higher.get(cursor)));
         } else {
             status = Status.ELECTION;
             halter = self;
             follow(null);
             up.clear();
-            call(Procedure.HALT, lower);
+            callProcedure(Procedure.HALT, lower);
         }
     }
 
-    private void call(Procedure procedure, Iterable<NodeId> nodes) {
+    private void callProcedure(Procedure procedure, Iterable<NodeId> nodes) {
         step = procedure;
         number++;
         unanswered.clear();
@@ -123,7 +123,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
             host.send(node, new Message(procedure, number, false, false));
         }
         if (unanswered.isEmpty()) {
-            stepCompleted();
+            onStepCompleted();
         } else {
             host.startTimer(CALL, setting.timeoutNanos(), setting.timeoutNanos());
         }
@@ -136,16 +136,16 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
     }
 
     /** Called when every call of the current step was answered or has timed out. */
-    private void stepCompleted() {
+    private void onStepCompleted() {
         Procedure done = step;
         endStep();
         switch (done) {
             case HALT -> {
                 coordinator = self;
                 status = Status.REORGANIZATION;
-                call(Procedure.NEWCOORDINATOR, List.copyOf(up));
+                callProcedure(Procedure.NEWCOORDINATOR, List.copyOf(up));
             }
-            case NEWCOORDINATOR -> call(Procedure.READY, List.copyOf(up));
+            case NEWCOORDINATOR -> callProcedure(Procedure.READY, List.copyOf(up));
             case READY -> {
                 status = Status.NORMAL;
                 lead();
@@ -155,18 +155,18 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
         }
     }
 
-    private void callTimedOut() {
+    private void onCallTimedOut() {
         switch (step) {
             case AREYOUTHERE -> {
                 cursor++;
-                askHigher();
+                callNextHigherNode();
             }
-            case HALT, AREYOUNORMAL -> stepCompleted();
+            case HALT, AREYOUNORMAL -> onStepCompleted();
             default -> startElection(); // a member or the coordinator has crashed
         }
     }
 
-    private void answerReceived(NodeId from, Message answer) {
+    private void onAnswerReceived(NodeId from, Message answer) {
         if (answer.procedure() != step || answer.number() != number || !unanswered.contains(from)) {
             ignored("message", answer);
             return;
@@ -179,14 +179,14 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
             endStep();
             startElection();
         } else if (unanswered.isEmpty()) {
-            stepCompleted();
+            onStepCompleted();
         }
     }
 
     @Override
     public void received(NodeId from, Message message, Host<Message> current) {
         if (message.answer()) {
-            answerReceived(from, message);
+            onAnswerReceived(from, message);
             return;
         }
         boolean yes = true;
@@ -242,7 +242,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
     @Override
     public void timerFired(String timer, Host<Message> current) {
         switch (timer) {
-            case CALL -> callTimedOut();
+            case CALL -> onCallTimedOut();
             case WATCH -> {
                 boolean electing = step != null && step != Procedure.PROBE;
                 if (electing) {
@@ -250,7 +250,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
                 } else if (status == Status.ELECTION || coordinator == null || coordinator.equals(self)) {
                     startElection();
                 } else {
-                    call(Procedure.PROBE, List.of(coordinator));
+                    callProcedure(Procedure.PROBE, List.of(coordinator));
                 }
             }
             case CHECK -> {
@@ -259,7 +259,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
                     if (step == null) {
                         List<NodeId> others = new ArrayList<>(lower);
                         others.addAll(higher);
-                        call(Procedure.AREYOUNORMAL, others);
+                        callProcedure(Procedure.AREYOUNORMAL, others);
                     }
                 }
             }

@@ -53,14 +53,14 @@ public final class BullyGrant extends AlgorithmKernel<BullyGrant.Message> {
     @Override
     protected void begin() {
         if (setting.starts() || setting.restarted()) {
-            start();
+            startElection();
         }
     }
 
-    private void start() {
+    private void startElection() {
         best = null;
         if (higher.isEmpty()) {
-            win();
+            becomeLeader();
             return;
         }
         asking = true;
@@ -68,7 +68,7 @@ public final class BullyGrant extends AlgorithmKernel<BullyGrant.Message> {
         host.startTimer(T1, setting.timeoutNanos(), setting.timeoutNanos());
     }
 
-    private void win() {
+    private void becomeLeader() {
         endElection();
         lead();
         lower.forEach(node -> host.send(node, Message.COORDINATOR));
@@ -89,7 +89,7 @@ public final class BullyGrant extends AlgorithmKernel<BullyGrant.Message> {
                     best = from;
                 }
             }
-            case GRANT -> win();
+            case GRANT -> becomeLeader();
             case COORDINATOR -> {
                 endElection();
                 follow(from);
@@ -101,9 +101,9 @@ public final class BullyGrant extends AlgorithmKernel<BullyGrant.Message> {
     public void timerFired(String timer, Host<Message> current) {
         asking = false;
         if (timer.equals(T2)) {
-            start();
+            startElection();
         } else if (best == null) {
-            win();
+            becomeLeader();
         } else {
             host.send(best, Message.GRANT);
             host.startTimer(T2, 2 * setting.timeoutNanos(), 2 * setting.timeoutNanos());

@@ -19,7 +19,7 @@ public final class DolevKlaweRodeh extends TwoIdRing {
     }
 
     @Override
-    int reply(int a) {
+    int secondIdToSend(int a) {
         return a;
     }
 

@@ -65,20 +65,20 @@ public final class EchoExtinction extends AlgorithmKernel<EchoExtinction.Message
         if (neighbours.isEmpty()) {
             lead();
         } else if (wave < self.number()) {
-            join(self.number(), null);
+            joinWave(self.number(), null);
         }
     }
 
-    private void join(int id, NodeId from) {
+    private void joinWave(int id, NodeId from) {
         wave = id;
         parent = from;
         missing = neighbours.size();
         joined++;
-        send(Kind.EXPLORER, id, from);
+        sendToNeighbours(Kind.EXPLORER, id, from);
     }
 
     /** Sends a message to all neighbours other than {@code except}, which may be null. */
-    private void send(Kind kind, int id, NodeId except) {
+    private void sendToNeighbours(Kind kind, int id, NodeId except) {
         for (NodeId neighbour : neighbours) {
             if (!neighbour.equals(except)) {
                 host.send(neighbour, new Message(kind, id));
@@ -89,26 +89,26 @@ public final class EchoExtinction extends AlgorithmKernel<EchoExtinction.Message
     @Override
     public void received(NodeId from, Message message, Host<Message> current) {
         if (message.kind() == Kind.ELECTED) {
-            announce(message.id());
+            announceWinner(message.id());
             return;
         }
         if (message.id() > wave) {
-            join(message.id(), from);
+            joinWave(message.id(), from);
         }
         if (message.id() == wave && --missing == 0) {
             if (parent == null) {
-                announce(wave);
+                announceWinner(wave);
             } else {
                 host.send(parent, new Message(Kind.ECHO, wave));
             }
         }
     }
 
-    private void announce(int id) {
+    private void announceWinner(int id) {
         if (!told) {
             told = true;
             decide(id);
-            send(Kind.ELECTED, id, null);
+            sendToNeighbours(Kind.ELECTED, id, null);
         }
     }
 

@@ -31,27 +31,27 @@ public final class Franklin extends RingKernel {
     }
 
     @Override
-    void start() {
+    void startElection() {
         active = true;
         sendBothWays();
     }
 
     private void sendBothWays() {
-        send(true, new RingMessage.Directed(CANDIDATE, self.number(), true));
-        send(false, new RingMessage.Directed(CANDIDATE, self.number(), false));
+        sendToNeighbour(true, new RingMessage.Directed(CANDIDATE, self.number(), true));
+        sendToNeighbour(false, new RingMessage.Directed(CANDIDATE, self.number(), false));
     }
 
     @Override
-    void handle(NodeId from, RingMessage message) {
+    void handleMessage(NodeId from, RingMessage message) {
         RingMessage.Directed id = (RingMessage.Directed) message;
         if (id.id() == self.number()) {
             if (!won) {
                 won = true;
                 active = false;
-                announce(self.number());
+                announceWinner(self.number());
             }
         } else if (!active) {
-            send(id.forward(), id);
+            sendToNeighbour(id.forward(), id);
         } else {
             (id.forward() ? fromBehind : fromAhead).add(id.id());
             endPhaseIfComplete();
@@ -68,8 +68,8 @@ public final class Franklin extends RingKernel {
         if (active) {
             sendBothWays();
         } else {
-            fromBehind.forEach(id -> send(true, new RingMessage.Directed(CANDIDATE, id, true)));
-            fromAhead.forEach(id -> send(false, new RingMessage.Directed(CANDIDATE, id, false)));
+            fromBehind.forEach(id -> sendToNeighbour(true, new RingMessage.Directed(CANDIDATE, id, true)));
+            fromAhead.forEach(id -> sendToNeighbour(false, new RingMessage.Directed(CANDIDATE, id, false)));
             fromBehind.clear();
             fromAhead.clear();
         }
@@ -86,12 +86,12 @@ public final class Franklin extends RingKernel {
         super.fields(state);
         active = state.flag("active", active);
         won = state.flag("won", won);
-        refill(fromBehind, numbers(state, "behind", fromBehind));
-        refill(fromAhead, numbers(state, "ahead", fromAhead));
+        replaceContents(fromBehind, saveOrRestoreNumbers(state, "behind", fromBehind));
+        replaceContents(fromAhead, saveOrRestoreNumbers(state, "ahead", fromAhead));
         phases = state.number("phases", phases);
     }
 
-    private static void refill(Deque<Integer> ids, List<Integer> saved) {
+    private static void replaceContents(Deque<Integer> ids, List<Integer> saved) {
         ids.clear();
         ids.addAll(saved);
     }

@@ -25,47 +25,49 @@ public final class HirschbergSinclair extends RingKernel {
     }
 
     @Override
-    void start() {
+    void startElection() {
         competes = true;
-        probe();
+        sendProbes();
     }
 
-    private void probe() {
+    private void sendProbes() {
         replies = 0;
-        send(true, new RingMessage.Probe(self.number(), phase, 1, true));
-        send(false, new RingMessage.Probe(self.number(), phase, 1, false));
+        sendToNeighbour(true, new RingMessage.Probe(self.number(), phase, 1, true));
+        sendToNeighbour(false, new RingMessage.Probe(self.number(), phase, 1, false));
     }
 
     @Override
-    void handle(NodeId from, RingMessage message) {
+    void handleMessage(NodeId from, RingMessage message) {
         if (message instanceof RingMessage.Probe probe) {
-            probeReceived(probe);
+            onProbeReceived(probe);
         } else {
-            replyReceived((RingMessage.Reply) message);
+            onReplyReceived((RingMessage.Reply) message);
         }
     }
 
-    private void probeReceived(RingMessage.Probe probe) {
+    private void onProbeReceived(RingMessage.Probe probe) {
         if (probe.id() == self.number()) {
             if (!won) {
                 won = true;
-                announce(self.number());
+                announceWinner(self.number());
             }
         } else if (competes && probe.id() < self.number()) {
             return; // a larger starter discards the probe
         } else if (probe.hop() < 1L << probe.phase()) {
-            send(probe.forward(), new RingMessage.Probe(probe.id(), probe.phase(), probe.hop() + 1, probe.forward()));
+            sendToNeighbour(
+                    probe.forward(),
+                    new RingMessage.Probe(probe.id(), probe.phase(), probe.hop() + 1, probe.forward()));
         } else {
-            send(!probe.forward(), new RingMessage.Reply(probe.id(), probe.phase(), !probe.forward()));
+            sendToNeighbour(!probe.forward(), new RingMessage.Reply(probe.id(), probe.phase(), !probe.forward()));
         }
     }
 
-    private void replyReceived(RingMessage.Reply reply) {
+    private void onReplyReceived(RingMessage.Reply reply) {
         if (reply.id() != self.number()) {
-            send(reply.forward(), reply);
+            sendToNeighbour(reply.forward(), reply);
         } else if (reply.phase() == phase && ++replies == 2) {
             phase++;
-            probe();
+            sendProbes();
         }
     }
 

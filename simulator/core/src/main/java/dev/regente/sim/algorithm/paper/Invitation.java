@@ -127,13 +127,13 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
      * again.
      */
     private void formOwnGroup() {
-        newGroup(false);
+        startNewGroup(false);
         follow(null);
         members.clear();
         invited.clear();
     }
 
-    private void newGroup(boolean toMerge) {
+    private void startNewGroup(boolean toMerge) {
         status = Status.ELECTION;
         merging = toMerge;
         looking = false;
@@ -175,7 +175,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         return self.equals(groupNode) && groupCounter == counter;
     }
 
-    private boolean leads() {
+    private boolean isActiveCoordinator() {
         return status == Status.NORMAL && self.equals(coordinator);
     }
 
@@ -192,7 +192,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
     /** Schedules the merge. The highest coordinator found merges first, and lower ones wait longer in order of rank. */
     private void scheduleMerge() {
         looking = false;
-        if (!leads() || found.isEmpty()) {
+        if (!isActiveCoordinator() || found.isEmpty()) {
             return;
         }
         long above = 0;
@@ -207,14 +207,14 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         host.startTimer(MERGE, wait, wait);
     }
 
-    private void merge() {
+    private void mergeGroups() {
         looking = false;
-        if (!leads()) {
+        if (!isActiveCoordinator()) {
             return;
         }
         TreeSet<NodeId> guests = new TreeSet<>(found);
         guests.addAll(members);
-        newGroup(true);
+        startNewGroup(true);
         invited.clear();
         invited.addAll(guests);
     }
@@ -242,7 +242,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         boolean sameGroup = message.node().equals(groupNode) && message.counter() == groupCounter;
         switch (message.kind()) {
             case AREYOUCOORDINATOR -> {
-                if (leads()) {
+                if (isActiveCoordinator()) {
                     host.send(from, new Message(Kind.COORDINATOR_YES, self, message.counter()));
                 }
             }
@@ -251,7 +251,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
                     found.add(from);
                 }
             }
-            case INVITATION -> invitationReceived(message);
+            case INVITATION -> onInvitationReceived(message);
             case ACCEPT -> {
                 if (sameGroup && status == Status.ELECTION) {
                     members.add(from);
@@ -292,7 +292,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         }
     }
 
-    private void invitationReceived(Message invitation) {
+    private void onInvitationReceived(Message invitation) {
         if (status != Status.NORMAL) {
             ignored("message", invitation);
             return;
@@ -325,14 +325,14 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         switch (timer) {
             case CHECK -> {
                 host.startTimer(CHECK, setting.heartbeatNanos(), setting.heartbeatNanos());
-                if (leads() && !looking) {
+                if (isActiveCoordinator() && !looking) {
                     findCoordinators();
                 } else if (status == Status.NORMAL && !self.equals(coordinator)) {
                     host.send(coordinator, new Message(Kind.AREYOUTHERE, groupNode, groupCounter));
                 }
             }
             case ANSWERS -> scheduleMerge();
-            case MERGE -> merge();
+            case MERGE -> mergeGroups();
             case ACCEPTS -> reorganize();
             case READIES, LEFT_ALONE -> formOwnGroup();
             default -> ignored("timer", timer);

@@ -24,7 +24,7 @@ public final class ItaiRodeh extends RingKernel {
     }
 
     @Override
-    void start() {
+    void startElection() {
         active = true;
         drawNumberAndSend();
     }
@@ -36,7 +36,7 @@ public final class ItaiRodeh extends RingKernel {
     }
 
     @Override
-    void handle(NodeId from, RingMessage message) {
+    void handleMessage(NodeId from, RingMessage message) {
         RingMessage.Drawn token = (RingMessage.Drawn) message;
         if (!active) {
             forwardToken(token, token.unique());
@@ -45,7 +45,7 @@ public final class ItaiRodeh extends RingKernel {
         if (token.hop() == setting.size()) {
             if (token.unique()) {
                 active = false;
-                announce(self.number());
+                announceWinner(self.number());
             } else {
                 drawNumberAndSend();
             }

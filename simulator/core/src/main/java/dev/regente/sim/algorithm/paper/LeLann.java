@@ -22,14 +22,14 @@ public final class LeLann extends RingKernel {
     }
 
     @Override
-    void start() {
+    void startElection() {
         waiting = true;
         largest = self.number();
         sendToSuccessor(new RingMessage.Id("TOKEN", self.number()));
     }
 
     @Override
-    void handle(NodeId from, RingMessage message) {
+    void handleMessage(NodeId from, RingMessage message) {
         RingMessage.Id token = (RingMessage.Id) message;
         largest = Math.max(largest, token.id());
         if (token.id() == self.number()) {

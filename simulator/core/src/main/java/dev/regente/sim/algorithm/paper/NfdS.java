@@ -113,17 +113,17 @@ public final class NfdS implements Kernel<NfdS.Heartbeat> {
         trusts = fresh;
         if (fresh) {
             trustedAt = host.now();
-            measure("mistakeMillis", host);
+            publishTimeSinceSuspicion("mistakeMillis", host);
             host.publish(new ElectionNotice.Trusted(sender()));
         } else {
-            measure("mistakeRecurrenceMillis", host);
+            publishTimeSinceSuspicion("mistakeRecurrenceMillis", host);
             suspectedAt = host.now();
             host.publish(new ElectionNotice.Suspected(sender(), "no-fresh-heartbeat"));
         }
     }
 
     /** Publishes the time since the last suspicion, if there was one. */
-    private void measure(String name, Host<Heartbeat> host) {
+    private void publishTimeSinceSuspicion(String name, Host<Heartbeat> host) {
         if (suspectedAt != NEVER) {
             host.publish(new Measured(name, (host.now() - suspectedAt) / 1e6));
         }
@@ -131,15 +131,15 @@ public final class NfdS implements Kernel<NfdS.Heartbeat> {
 
     @Override
     public Value save() {
-        return StateFields.save("nfd-s", this::fields);
+        return StateFields.save("nfd-s", this::saveOrRestoreFields);
     }
 
     @Override
     public void restore(Value value) {
-        StateFields.restore(value, this::fields);
+        StateFields.restore(value, this::saveOrRestoreFields);
     }
 
-    private void fields(StateFields state) {
+    private void saveOrRestoreFields(StateFields state) {
         sent = state.number("sent", sent);
         point = state.number("point", point);
         latest = state.number("latest", latest);

@@ -19,7 +19,7 @@ public final class Peterson extends TwoIdRing {
     }
 
     @Override
-    int reply(int a) {
+    int secondIdToSend(int a) {
         return Math.max(held, a);
     }
 

@@ -17,9 +17,9 @@ public final class PetersonAlternating extends TemporaryIdRing {
     }
 
     @Override
-    void compare(int id) {
+    void onIdReceived(int id) {
         if (id == held) {
-            win();
+            announceTemporaryIdAsWinner();
         } else {
             boolean oddPhase = phases % 2 == 0; // "phases" counts completed phases, so phase 1 has the value 0
             endPhase(oddPhase ? held > id : id > held, Math.max(held, id));

@@ -106,12 +106,12 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
         term++;
         candidate = true;
         votes.clear();
-        vote(self);
+        persistVote(self);
         startElectionTimer();
     }
 
     /** Stores the vote of this term. Messages that depend on the vote are sent when it is durable. */
-    private void vote(NodeId node) {
+    private void persistVote(NodeId node) {
         votedFor = node;
         ticket = host.persist(STORE, Value.rec("vote").with("term", term).with("votedFor", node));
     }
@@ -125,17 +125,17 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
             host.send(votedFor, new Message(Kind.VOTE, term, true));
         } else if (candidate) {
             votes.add(self);
-            toOthers(new Message(Kind.REQUESTVOTE, term, false));
-            countVotes();
+            broadcast(new Message(Kind.REQUESTVOTE, term, false));
+            leadIfMajorityVoted();
         }
     }
 
-    private void countVotes() {
+    private void leadIfMajorityVoted() {
         if (candidate && votes.size() > setting.size() / 2) {
             candidate = false;
             host.stopTimer(ELECTION);
             lead(term);
-            toOthers(new Message(Kind.APPENDENTRIES, term, false));
+            broadcast(new Message(Kind.APPENDENTRIES, term, false));
             scheduleHeartbeat();
         }
     }
@@ -146,7 +146,7 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
         }
     }
 
-    private void toOthers(Message message) {
+    private void broadcast(Message message) {
         others.forEach(node -> host.send(node, message));
     }
 
@@ -168,14 +168,14 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
                 if (stale || (votedFor != null && !votedFor.equals(from)) || leader() != null) {
                     host.send(from, new Message(Kind.VOTE, term, false));
                 } else {
-                    vote(from);
+                    persistVote(from);
                     startElectionTimer();
                 }
             }
             case VOTE -> {
                 if (!stale && message.granted() && candidate) {
                     votes.add(from);
-                    countVotes();
+                    leadIfMajorityVoted();
                 }
             }
             case REJECTED -> {
@@ -204,7 +204,7 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
         switch (timer) {
             case ELECTION -> startElection();
             case HEARTBEAT -> {
-                toOthers(new Message(Kind.HEARTBEAT, term, false));
+                broadcast(new Message(Kind.HEARTBEAT, term, false));
                 scheduleHeartbeat();
             }
             default -> ignored("timer", timer);

@@ -17,10 +17,10 @@ abstract class RingKernel extends AlgorithmKernel<RingMessage> {
     }
 
     /** Starts the election on this node. It is called only if the ring has at least two nodes. */
-    abstract void start();
+    abstract void startElection();
 
     /** Handles a message other than the announcement. */
-    abstract void handle(NodeId from, RingMessage message);
+    abstract void handleMessage(NodeId from, RingMessage message);
 
     @Override
     protected final void begin() {
@@ -28,7 +28,7 @@ abstract class RingKernel extends AlgorithmKernel<RingMessage> {
             if (setting.size() == 1) {
                 lead();
             } else {
-                start();
+                startElection();
             }
         }
     }
@@ -37,22 +37,22 @@ abstract class RingKernel extends AlgorithmKernel<RingMessage> {
         host.send(setting.ahead(1), message);
     }
 
-    final void send(boolean forward, RingMessage message) {
+    final void sendToNeighbour(boolean forward, RingMessage message) {
         host.send(setting.ahead(forward ? 1 : -1), message);
     }
 
     /** Announces the winner to the whole ring. */
-    final void announce(int id) {
+    final void announceWinner(int id) {
         decide(id);
         announcing = true;
         sendToSuccessor(new RingMessage.Elected(id));
     }
 
-    /** Passes an announcement on around the ring, and hands every other message to {@link #handle}. */
+    /** Passes an announcement on around the ring, and hands every other message to {@link #handleMessage}. */
     @Override
     public final void received(NodeId from, RingMessage message, Host<RingMessage> current) {
         if (!(message instanceof RingMessage.Elected elected)) {
-            handle(from, message);
+            handleMessage(from, message);
         } else if (announcing) {
             announcing = false;
         } else {

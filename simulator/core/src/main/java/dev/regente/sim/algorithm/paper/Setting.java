@@ -105,7 +105,7 @@ public record Setting(
      * @throws ScenarioException if it is not a duration
      */
     public long nanos(String name, long otherwise) {
-        return setting(name, otherwise, Units::nanos);
+        return parseSettingOrDefault(name, otherwise, Units::nanos);
     }
 
     /**
@@ -115,7 +115,7 @@ public record Setting(
      * @throws ScenarioException if it is not a whole number
      */
     public long number(String name, long otherwise) {
-        return setting(name, otherwise, Long::valueOf);
+        return parseSettingOrDefault(name, otherwise, Long::valueOf);
     }
 
     /**
@@ -126,7 +126,7 @@ public record Setting(
      * @throws ScenarioException if it is not a number
      */
     public double real(String name, double otherwise) {
-        return setting(name, otherwise, Setting::parseReal);
+        return parseSettingOrDefault(name, otherwise, Setting::parseReal);
     }
 
     /**
@@ -136,7 +136,7 @@ public record Setting(
      * @throws ScenarioException if the value is neither of these
      */
     public boolean flag(String name, boolean otherwise) {
-        return setting(name, otherwise, text -> {
+        return parseSettingOrDefault(name, otherwise, text -> {
             if (!text.equals("true") && !text.equals("false")) {
                 throw new IllegalArgumentException("\"" + text + "\" is neither true nor false");
             }
@@ -150,7 +150,7 @@ public record Setting(
      * @param otherwise the result if the scenario does not set it
      */
     public String text(String name, String otherwise) {
-        return setting(name, otherwise, text -> text);
+        return parseSettingOrDefault(name, otherwise, text -> text);
     }
 
     /**
@@ -192,7 +192,7 @@ public record Setting(
         }
     }
 
-    private <T> T setting(String name, T otherwise, Function<String, T> parse) {
+    private <T> T parseSettingOrDefault(String name, T otherwise, Function<String, T> parse) {
         String text = settings.get(name);
         return text == null ? otherwise : convert(name, text, parse);
     }

@@ -49,7 +49,7 @@ public final class SwimProbe implements Kernel<SwimProbe.Message> {
     @Override
     public void on(Event<Message> event, Host<Message> host) {
         if (event instanceof Event.Started) {
-            probe(host);
+            probeRandomPeer(host);
         } else if (event instanceof Event.Received<Message> received) {
             if (received.message() == Message.PING) {
                 host.send(received.from(), Message.ACK);
@@ -59,14 +59,14 @@ public final class SwimProbe implements Kernel<SwimProbe.Message> {
             }
         } else if (event instanceof Event.TimerFired<Message> fired) {
             if (fired.timer().equals(PERIOD)) {
-                probe(host);
+                probeRandomPeer(host);
             } else {
                 host.publish(new ElectionNotice.Suspected(asked, "no-answer"));
             }
         }
     }
 
-    private void probe(Host<Message> host) {
+    private void probeRandomPeer(Host<Message> host) {
         asked = setting.ahead(1 + host.choose("probe", setting.size() - 1));
         host.send(asked, Message.PING);
         host.startTimer(ANSWER, periodNanos / 2, periodNanos / 2);

@@ -52,11 +52,11 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
     @Override
     protected void begin() {
         if (!setting.restarted()) {
-            draw();
+            startNextRound();
         }
     }
 
-    private int remaining() {
+    private int countRemainingCandidates() {
         int count = 0;
         for (boolean each : left) {
             count += each ? 1 : 0;
@@ -64,14 +64,14 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
         return count;
     }
 
-    private void draw() {
+    private void startNextRound() {
         round++;
         seen = 1;
         if (rule == Rule.LARGEST_UNIQUE) {
             drawn[0] = 1 + host.choose("number", numbers);
         } else {
             // nodes that no longer compete do not draw
-            drawn[0] = left[0] && host.choose("volunteer", remaining()) == 0 ? 1 : 0;
+            drawn[0] = left[0] && host.choose("volunteer", countRemainingCandidates()) == 0 ? 1 : 0;
         }
         if (setting.size() > 1) {
             host.send(setting.ahead(1), new RingMessage.Drawn(round, drawn[0], 1, true));
@@ -96,9 +96,9 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
     }
 
     private void decideRound() {
-        int winner = rule == Rule.LARGEST_UNIQUE ? largestUnique() : onlyVolunteer();
+        int winner = rule == Rule.LARGEST_UNIQUE ? findLargestUniqueDraw() : eliminateAndFindSoleVolunteer();
         if (winner < 0) {
-            draw();
+            startNextRound();
         } else {
             over = true;
             decide(setting.ahead(-winner).number());
@@ -106,7 +106,7 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
     }
 
     /** Returns how many hops behind this node the winner is, or -1 if no number is unique. */
-    private int largestUnique() {
+    private int findLargestUniqueDraw() {
         int winner = -1;
         for (int i = 0; i < drawn.length; i++) {
             int same = 0;
@@ -124,7 +124,7 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
      * If any node volunteered, eliminates all that did not. Returns how many hops behind this node the only volunteer
      * is, or -1 if there is not exactly one.
      */
-    private int onlyVolunteer() {
+    private int eliminateAndFindSoleVolunteer() {
         int volunteers = Arrays.stream(drawn).sum();
         int winner = -1;
         for (int i = 0; i < drawn.length && volunteers > 0; i++) {
@@ -142,9 +142,9 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
 
     @Override
     protected void fields(StateFields state) {
-        List<Integer> numbers =
-                numbers(state, "drawn", Arrays.stream(drawn).boxed().toList());
-        List<Integer> remaining = numbers(
+        List<Integer> numbers = saveOrRestoreNumbers(
+                state, "drawn", Arrays.stream(drawn).boxed().toList());
+        List<Integer> remaining = saveOrRestoreNumbers(
                 state,
                 "left",
                 IntStream.range(0, left.length).mapToObj(i -> left[i] ? 1 : 0).toList());

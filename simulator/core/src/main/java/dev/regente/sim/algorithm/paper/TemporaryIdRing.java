@@ -21,29 +21,29 @@ abstract class TemporaryIdRing extends RingKernel {
     }
 
     /** Handles an id that this active node receives in the current phase. */
-    abstract void compare(int id);
+    abstract void onIdReceived(int id);
 
     @Override
-    final void start() {
+    final void startElection() {
         active = true;
         held = self.number();
         sendToSuccessor(new RingMessage.Id(firstType, held));
     }
 
     @Override
-    final void handle(NodeId from, RingMessage message) {
+    final void handleMessage(NodeId from, RingMessage message) {
         RingMessage.Id id = (RingMessage.Id) message;
         if (active) {
-            compare(id.id());
+            onIdReceived(id.id());
         } else {
             sendToSuccessor(id);
         }
     }
 
     /** Announces the winner, which is the node whose real id equals this node's temporary id. */
-    final void win() {
+    final void announceTemporaryIdAsWinner() {
         active = false;
-        announce(held);
+        announceWinner(held);
     }
 
     /** Ends a phase. If the node stays active, it begins the next phase with {@code id} as its temporary id. */

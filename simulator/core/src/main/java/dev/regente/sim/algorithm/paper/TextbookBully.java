@@ -79,9 +79,9 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
     @Override
     protected void begin() {
         if (setting.restarted()) {
-            start();
+            startElection();
         } else if (setting.starts()) {
-            noticeFailure(leader());
+            onLeaderFailed(leader());
         }
     }
 
@@ -89,12 +89,12 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
      * Reacts to the failure of the leader {@code failed}, which is null if no leader was known. All nodes above a
      * leader must have failed before it won, so the node directly below it may skip the election.
      */
-    private void noticeFailure(NodeId failed) {
+    private void onLeaderFailed(NodeId failed) {
         if (skipsKnownDead && !higher.isEmpty() && higher.get(0).equals(failed)) {
             held = true;
-            win();
+            becomeLeader();
         } else {
-            start();
+            startElection();
         }
     }
 
@@ -102,19 +102,19 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
     public void asked(Ask ask, Host<Message> current) {
         if (ask instanceof ClassicRing.Start) {
             settled = false;
-            noticeFailure(leader());
+            onLeaderFailed(leader());
         } else {
             super.asked(ask, current);
         }
     }
 
-    private void start() {
+    private void startElection() {
         if (phase != Phase.IDLE) {
             return;
         }
         held = true;
         if (higher.isEmpty()) {
-            win();
+            becomeLeader();
             return;
         }
         phase = Phase.WAIT_OK;
@@ -122,13 +122,13 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
         host.startTimer(T1, setting.timeoutNanos(), setting.timeoutNanos());
     }
 
-    private void win() {
+    private void becomeLeader() {
         lead();
-        settle();
+        finishElection();
         lower.forEach(node -> host.send(node, Message.COORDINATOR));
     }
 
-    private void settle() {
+    private void finishElection() {
         phase = Phase.IDLE;
         settled = true;
         host.stopTimer(T1);
@@ -146,7 +146,7 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
                 }
                 host.send(from, Message.OK);
                 if (!held) {
-                    start();
+                    startElection();
                 }
             }
             case OK -> {
@@ -162,9 +162,9 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
             }
             case COORDINATOR -> {
                 if (from.compareTo(self) < 0) {
-                    start();
+                    startElection();
                 } else {
-                    settle();
+                    finishElection();
                     follow(from);
                 }
             }
@@ -178,17 +178,17 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
     public void linkDown(NodeId peer, Host<Message> current) {
         if (peer.equals(leader())) {
             follow(null);
-            noticeFailure(peer);
+            onLeaderFailed(peer);
         }
     }
 
     @Override
     public void timerFired(String timer, Host<Message> current) {
         switch (timer) {
-            case T1 -> win();
+            case T1 -> becomeLeader();
             case T2 -> {
                 phase = Phase.IDLE;
-                start();
+                startElection();
             }
             case SETTLED -> {
                 settled = false;

@@ -17,13 +17,13 @@ abstract class TwoIdRing extends TemporaryIdRing {
     }
 
     /** Returns the id that a node sends after it has received the first id of a phase, {@code a}. */
-    abstract int reply(int a);
+    abstract int secondIdToSend(int a);
 
     /** Returns whether a node that has received both ids stays active, with {@code a} as its temporary id. */
     abstract boolean staysActive(int a, int b);
 
     @Override
-    final void compare(int id) {
+    final void onIdReceived(int id) {
         if (second) {
             second = false;
             endPhase(staysActive(first, id), first);
@@ -31,10 +31,10 @@ abstract class TwoIdRing extends TemporaryIdRing {
         }
         first = id;
         if (id == held) {
-            win();
+            announceTemporaryIdAsWinner();
         } else {
             second = true;
-            sendToSuccessor(new RingMessage.Id(secondType, reply(id)));
+            sendToSuccessor(new RingMessage.Id(secondType, secondIdToSend(id)));
         }
     }
 

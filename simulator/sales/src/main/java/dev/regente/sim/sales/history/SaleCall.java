@@ -58,24 +58,24 @@ public record SaleCall(
     }
 
     /** Creates a request to record a sale. Its answer must be DONE, REPEAT, OTHER_CONTENT or NONE. */
-    public static SaleCall recording(
+    public static SaleCall ofRecord(
             String client, String sale, long cents, Answer answer, long startNanos, long endNanos) {
         return new SaleCall(client, Request.RECORD, sale, cents, 0, answer, startNanos, endNanos);
     }
 
     /** Creates a request to void a sale. Its answer must be DONE, REPEAT, ABSENT or NONE. */
-    public static SaleCall voiding(String client, String sale, Answer answer, long startNanos, long endNanos) {
+    public static SaleCall ofVoid(String client, String sale, Answer answer, long startNanos, long endNanos) {
         return new SaleCall(client, Request.VOID, sale, 0, 0, answer, startNanos, endNanos);
     }
 
     /** Creates a request to read a sale. Its answer must be STANDS, VOIDED or ABSENT. */
-    public static SaleCall looking(
+    public static SaleCall ofRead(
             String client, String sale, Answer answer, long cents, long startNanos, long endNanos) {
         return new SaleCall(client, Request.LOOK, sale, cents, 0, answer, startNanos, endNanos);
     }
 
     /** Creates an answered request for the number and sum of all valid sales. */
-    public static SaleCall totalling(String client, long count, long cents, long startNanos, long endNanos) {
+    public static SaleCall ofTotal(String client, long count, long cents, long startNanos, long endNanos) {
         return new SaleCall(client, Request.TOTAL, "", cents, count, Answer.SUM, startNanos, endNanos);
     }
 

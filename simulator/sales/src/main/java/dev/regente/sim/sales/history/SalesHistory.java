@@ -1,6 +1,6 @@
 package dev.regente.sim.sales.history;
 
-import dev.regente.sim.sales.history.Linearization.Call;
+import dev.regente.sim.sales.history.LinearizationSearch.Call;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -128,20 +128,20 @@ public final class SalesHistory {
     }
 
     /** Returns the ids of all sales in requests. */
-    public synchronized List<String> sales() {
+    public synchronized List<String> saleIds() {
         return List.copyOf(bySale.keySet());
     }
 
     /** Returns the number of sales for which at least one answer proves that they were recorded. */
-    public synchronized long recorded() {
+    public synchronized long countRecordedSales() {
         return bySale.values().stream()
                 .filter(calls -> calls.stream().anyMatch(SaleCall::provesRecorded))
                 .count();
     }
 
     /** Checks the history with the default budget. */
-    public Judgement judge() {
-        return judge(BUDGET);
+    public Judgement checkLinearizability() {
+        return checkLinearizability(BUDGET);
     }
 
     /**
@@ -149,12 +149,12 @@ public final class SalesHistory {
      *
      * @param budget the maximum number of partial orders to visit for each sale, and for the whole history
      */
-    public synchronized Judgement judge(int budget) {
+    public synchronized Judgement checkLinearizability(int budget) {
         Verdicts verdicts = new Verdicts();
         bySale.forEach((sale, calls) -> verdicts.add(
                 "sale " + sale,
                 calls,
-                Linearization.check(
+                LinearizationSearch.check(
                         calls.stream()
                                 .map(call -> SalesHistory.<Entry>toSearchCall(call, entry -> entry.apply(call)))
                                 .toList(),
@@ -165,7 +165,8 @@ public final class SalesHistory {
             bySale.values()
                     .forEach(calls -> calls.forEach(call -> all.add(toSearchCall(call, book -> book.apply(call)))));
             totals.forEach(call -> all.add(toSearchCall(call, book -> book.apply(call))));
-            verdicts.add("all sales", List.of(), Linearization.check(all, new AllSalesState(Map.of(), 0, 0), budget));
+            verdicts.add(
+                    "all sales", List.of(), LinearizationSearch.check(all, new AllSalesState(Map.of(), 0, 0), budget));
         }
         new CountCheck(bySale.values()).findViolations(counts).forEach(verdicts::addViolation);
         return new Judgement(verdicts.worst, verdicts.faults, verdicts.tried);
@@ -173,7 +174,7 @@ public final class SalesHistory {
 
     private static <S> Call<S> toSearchCall(SaleCall call, UnaryOperator<S> effect) {
         boolean answered = call.answer() != SaleCall.Answer.NONE;
-        return new Call<>(call, call.startNanos(), answered ? call.endNanos() : Linearization.NEVER, effect);
+        return new Call<>(call, call.startNanos(), answered ? call.endNanos() : LinearizationSearch.NEVER, effect);
     }
 
     private static final class Verdicts {
@@ -186,7 +187,7 @@ public final class SalesHistory {
             faults.add(fault);
         }
 
-        void add(String what, List<SaleCall> calls, Linearization.Result<?> result) {
+        void add(String what, List<SaleCall> calls, LinearizationSearch.Result<?> result) {
             tried += result.tried();
             if (result.outcome() == Outcome.OK) {
                 return;

@@ -1,9 +1,9 @@
 package dev.regente.sim.sales.history;
 
-import static dev.regente.sim.sales.history.SaleCall.looking;
-import static dev.regente.sim.sales.history.SaleCall.recording;
-import static dev.regente.sim.sales.history.SaleCall.totalling;
-import static dev.regente.sim.sales.history.SaleCall.voiding;
+import static dev.regente.sim.sales.history.SaleCall.ofRead;
+import static dev.regente.sim.sales.history.SaleCall.ofRecord;
+import static dev.regente.sim.sales.history.SaleCall.ofTotal;
+import static dev.regente.sim.sales.history.SaleCall.ofVoid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.sales.history.SaleCall.Answer;
@@ -14,21 +14,21 @@ class SalesHistoryTest {
     private final SalesHistory history = new SalesHistory();
 
     private void looked(String sale, Answer answer, long startNanos, long endNanos) {
-        history.add(looking("eye", sale, answer, SaleCall.UNKNOWN_AMOUNT, startNanos, endNanos));
+        history.add(ofRead("eye", sale, answer, SaleCall.UNKNOWN_AMOUNT, startNanos, endNanos));
     }
 
     private void recorded(String sale, Answer answer, long startNanos, long endNanos) {
-        history.add(recording("hand", sale, 100, answer, startNanos, endNanos));
+        history.add(ofRecord("hand", sale, 100, answer, startNanos, endNanos));
     }
 
     private void assertLinearizable() {
-        SalesHistory.Judgement judgement = history.judge();
+        SalesHistory.Judgement judgement = history.checkLinearizability();
         assertThat(judgement.faults()).isEmpty();
         assertThat(judgement.outcome()).isEqualTo(Outcome.OK);
     }
 
     private void assertViolated(String... named) {
-        SalesHistory.Judgement judgement = history.judge();
+        SalesHistory.Judgement judgement = history.checkLinearizability();
         assertThat(judgement.outcome()).isEqualTo(Outcome.VIOLATED);
         assertThat(judgement.faults()).hasSize(1);
         assertThat(judgement.faults().get(0)).contains(named);
@@ -43,7 +43,7 @@ class SalesHistoryTest {
         recorded("a", Answer.REPEAT, 21, 22);
         assertLinearizable();
         assertThat(history.calls()).hasSize(5);
-        assertThat(history.sales()).containsExactly("a");
+        assertThat(history.saleIds()).containsExactly("a");
     }
 
     @Test
@@ -96,24 +96,24 @@ class SalesHistoryTest {
 
     @Test
     void onlyOneOfConflictingContentsIsRecorded() {
-        history.add(recording("one", "a", 100, Answer.NONE, 0, 0));
-        history.add(recording("two", "a", 200, Answer.NONE, 0, 0));
-        history.add(recording("three", "a", 100, Answer.OTHER_CONTENT, 5, 6));
-        history.add(looking("four", "a", Answer.STANDS, 200, 7, 8));
+        history.add(ofRecord("one", "a", 100, Answer.NONE, 0, 0));
+        history.add(ofRecord("two", "a", 200, Answer.NONE, 0, 0));
+        history.add(ofRecord("three", "a", 100, Answer.OTHER_CONTENT, 5, 6));
+        history.add(ofRead("four", "a", Answer.STANDS, 200, 7, 8));
         assertLinearizable();
-        history.add(recording("five", "a", 100, Answer.REPEAT, 9, 10));
+        history.add(ofRecord("five", "a", 100, Answer.REPEAT, 9, 10));
         assertViolated("five: record a of 100 = repeat");
     }
 
     @Test
     void voidedSaleStaysVoided() {
         recorded("a", Answer.DONE, 0, 1);
-        history.add(voiding("boss", "a", Answer.NONE, 2, 0));
+        history.add(ofVoid("boss", "a", Answer.NONE, 2, 0));
         looked("a", Answer.STANDS, 5, 6);
         looked("a", Answer.VOIDED, 7, 8);
         recorded("a", Answer.REPEAT, 9, 10);
-        history.add(voiding("boss", "a", Answer.REPEAT, 11, 12));
-        history.add(voiding("boss", "b", Answer.ABSENT, 11, 12));
+        history.add(ofVoid("boss", "a", Answer.REPEAT, 11, 12));
+        history.add(ofVoid("boss", "b", Answer.ABSENT, 11, 12));
         assertLinearizable();
         looked("a", Answer.STANDS, 13, 14);
         assertViolated("eye: look a = stands [13..14]");
@@ -122,13 +122,13 @@ class SalesHistoryTest {
     @Test
     void totalCountsAllSalesOfOneMoment() {
         recorded("a", Answer.DONE, 0, 10);
-        history.add(recording("hand", "b", 7, Answer.NONE, 0, 0));
-        history.add(totalling("sum", 1, 7, 1, 9));
-        history.add(totalling("sum", 2, 107, 11, 12));
-        history.add(voiding("boss", "a", Answer.DONE, 13, 20));
-        history.add(totalling("sum", 1, 7, 14, 15));
+        history.add(ofRecord("hand", "b", 7, Answer.NONE, 0, 0));
+        history.add(ofTotal("sum", 1, 7, 1, 9));
+        history.add(ofTotal("sum", 2, 107, 11, 12));
+        history.add(ofVoid("boss", "a", Answer.DONE, 13, 20));
+        history.add(ofTotal("sum", 1, 7, 14, 15));
         assertLinearizable();
-        history.add(totalling("sum", 2, 107, 16, 17));
+        history.add(ofTotal("sum", 2, 107, 16, 17));
         assertViolated("all sales", "sum: total = 2 sales, 107 cents [16..17]");
     }
 
@@ -136,26 +136,26 @@ class SalesHistoryTest {
     @Test
     void totalsThatSeeSalesInDifferentOrdersAreViolation() {
         recorded("a", Answer.DONE, 0, 10);
-        history.add(recording("hand", "b", 7, Answer.DONE, 0, 10));
-        history.add(totalling("one", 1, 100, 0, 10));
+        history.add(ofRecord("hand", "b", 7, Answer.DONE, 0, 10));
+        history.add(ofTotal("one", 1, 100, 0, 10));
         assertLinearizable();
-        history.add(totalling("two", 1, 7, 0, 10));
+        history.add(ofTotal("two", 1, 7, 0, 10));
         assertViolated("all sales", "two: total = 1 sales, 7 cents [0..10]");
     }
 
     @Test
     void exhaustedBudgetIsUnknownNotViolation() {
         for (int i = 0; i < 12; i++) {
-            history.add(recording("hand " + i, "s" + i, 1L << i, Answer.NONE, 0, 0));
+            history.add(ofRecord("hand " + i, "s" + i, 1L << i, Answer.NONE, 0, 0));
         }
-        history.add(totalling("sum", 5, 1L << 20, 1, 2));
-        assertThat(history.judge(100).outcome()).isEqualTo(Outcome.UNKNOWN);
-        assertThat(history.judge(100).faults().get(0)).contains("not decided within the budget");
-        assertThat(history.judge().outcome()).isEqualTo(Outcome.VIOLATED);
+        history.add(ofTotal("sum", 5, 1L << 20, 1, 2));
+        assertThat(history.checkLinearizability(100).outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(history.checkLinearizability(100).faults().get(0)).contains("not decided within the budget");
+        assertThat(history.checkLinearizability().outcome()).isEqualTo(Outcome.VIOLATED);
     }
 
     private void counted(long count, long startNanos, long endNanos) {
-        history.add(totalling("sum", count, SaleCall.UNKNOWN_AMOUNT, startNanos, endNanos));
+        history.add(ofTotal("sum", count, SaleCall.UNKNOWN_AMOUNT, startNanos, endNanos));
     }
 
     @Test
@@ -175,7 +175,7 @@ class SalesHistoryTest {
         counted(3, 35, 40);
         counted(3, 60, 70);
         assertLinearizable();
-        assertThat(history.recorded()).isEqualTo(2);
+        assertThat(history.countRecordedSales()).isEqualTo(2);
         counted(0, 22, 23);
         assertViolated("there are 0 sales, but 1 were already recorded before it asked");
     }

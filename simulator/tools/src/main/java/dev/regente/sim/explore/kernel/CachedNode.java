@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class CachedNode {
     final NodeState state;
     final long hash;
-    /** The part of this node's state that the property checks need, as returned by {@link StateChecks#fact}. */
+    /** The part of this node's state that the property checks need, as returned by {@link StateChecks#extractFact}. */
     final Object fact;
 
     final boolean withinBounds;

@@ -61,7 +61,7 @@ public record Counterexample(
         MessageTracker numbering = new MessageTracker(model);
         finding.start().messages.all().forEach(numbering::recordSent);
         List<NumberedMessage> underWay = List.copyOf(numbering.waiting);
-        List<String> words = finding.words(model);
+        List<String> words = finding.describeSteps(model);
         List<Turn> turns = new ArrayList<>();
         SystemState state = finding.start();
         for (int i = 0; i < words.size(); i++) {

@@ -19,13 +19,13 @@ public interface ExploredCluster {
     }
 
     /** Creates a kernel for {@code node}; {@code restarted} is true if the node has run before. */
-    Kernel<?> kernel(NodeId node, boolean restarted);
+    Kernel<?> createKernel(NodeId node, boolean restarted);
 
     /**
      * Returns whether the kernel's {@code save} and {@code restore} are known to cover all its state. If not, the model
      * checker verifies both methods at each step.
      */
-    default boolean isSaveTested() {
+    default boolean isSaveKnownComplete() {
         return true;
     }
 
@@ -51,7 +51,7 @@ public interface ExploredCluster {
     }
 
     /** Returns true if the named store keeps only its latest record, and false if it keeps all records. */
-    default boolean keepsOnlyLast(String store) {
+    default boolean keepsOnlyLatestRecord(String store) {
         return false;
     }
 
@@ -61,19 +61,19 @@ public interface ExploredCluster {
     }
 
     /** Returns true if kernels receive an event when a connection opens or closes. */
-    default boolean reportsLinks() {
+    default boolean reportsConnectionChanges() {
         return true;
     }
 
     /** Returns true if all messages sent at the start are delivered before the exploration begins. */
-    default boolean deliversStartMessages() {
+    default boolean deliversStartupMessagesFirst() {
         return false;
     }
 
     /**
      * Returns the initial state of the simulated application, which can track, for example, the requests made so far.
      */
-    default Object application() {
+    default Object initialApplicationState() {
         return "";
     }
 
@@ -81,7 +81,7 @@ public interface ExploredCluster {
      * Returns the requests that the application may make to a node. The order of the list must depend only on the
      * arguments.
      */
-    default List<Asking> asks(Object application, int node, NodeState state) {
+    default List<Asking> listRequests(Object application, int node, NodeState state) {
         return List.of();
     }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * Creates the initial state of an exploration. Process startup is not explored: the writes made during startup are made
- * durable and, if {@link ExploredCluster#deliversStartMessages} is true, the messages sent during startup are
+ * durable and, if {@link ExploredCluster#deliversStartupMessagesFirst} is true, the messages sent during startup are
  * delivered.
  */
 record InitialStates(KernelModel model, ExploredCluster cluster, Network network) {
@@ -16,40 +16,44 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
     /** The initial clock value. It is not zero, in order to expose kernels that treat a time of zero as "never". */
     private static final long FIRST_NANOS = 1_000_000_000_000L;
 
-    private int size() {
+    private int nodeCount() {
         return cluster.nodes().size();
     }
 
     /** Returns the state in which all processes run and are connected. */
     SystemState createStartedState() {
-        CachedNode[] nodes = new CachedNode[size()];
-        for (int node = 0; node < size(); node++) {
+        CachedNode[] nodes = new CachedNode[nodeCount()];
+        for (int node = 0; node < nodeCount(); node++) {
             nodes[node] = model.internNode(node, NodeState.createDown(0, 0, 0, FIRST_NANOS, Map.of()));
         }
         SystemState state = createState(
                 nodes,
                 InFlightMessages.empty(network),
-                CheckerState.of(cluster.checks().begin()));
-        for (int node = 0; node < size(); node++) {
+                CheckerState.of(cluster.checks().initialMemory()));
+        for (int node = 0; node < nodeCount(); node++) {
             if (!cluster.initiallyDownNodes().contains(cluster.nodes().get(node))) {
                 state = applyAndSync(state, model.createStartAction(state, node));
             }
         }
-        if (cluster.reportsLinks()) {
+        if (cluster.reportsConnectionChanges()) {
             state = connectAll(state);
         }
-        return (cluster.deliversStartMessages() ? deliverAll(state) : state).withCountersReset();
+        return (cluster.deliversStartupMessagesFirst() ? deliverAll(state) : state).withCountersReset();
     }
 
     private SystemState createState(CachedNode[] nodes, InFlightMessages messages, CheckerState checks) {
         return new SystemState(
-                nodes, messages, checks, CheckerState.of(cluster.application()), new byte[Bound.values().length]);
+                nodes,
+                messages,
+                checks,
+                CheckerState.of(cluster.initialApplicationState()),
+                new byte[Bound.values().length]);
     }
 
     private SystemState connectAll(SystemState state) {
         SystemState now = state;
-        for (int node = 0; node < size(); node++) {
-            for (int peer = 0; peer < size(); peer++) {
+        for (int node = 0; node < nodeCount(); node++) {
+            for (int peer = 0; peer < nodeCount(); peer++) {
                 NodeState here = now.node(node).state;
                 boolean knows = ((here.links() >> peer) & 1) != 0;
                 if (node != peer && here.up() && now.node(peer).state.up() && !knows) {
@@ -96,8 +100,8 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
     }
 
     SystemState createFromSnapshot(ClusterSnapshot snapshot) {
-        CachedNode[] nodes = new CachedNode[size()];
-        for (int node = 0; node < size(); node++) {
+        CachedNode[] nodes = new CachedNode[nodeCount()];
+        for (int node = 0; node < nodeCount(); node++) {
             nodes[node] = model.internNode(node, snapshot.nodes().get(node));
         }
         List<Message> sent = snapshot.messages().stream()

@@ -75,7 +75,7 @@ public final class KernelModel implements Model<SystemState> {
                 int number = bounds.get(kind.bound());
                 if (number > MAX_COUNTED) {
                     throw new IllegalArgumentException(
-                            kind.bound().optionName() + " must be at most " + MAX_COUNTED + ", or any");
+                            kind.bound().word() + " must be at most " + MAX_COUNTED + ", or any");
                 }
                 limits[kind.bound().ordinal()] = number;
             }
@@ -97,7 +97,8 @@ public final class KernelModel implements Model<SystemState> {
         }
         Kernel<?> kernel = runner.get().restore(nodeIndex, state);
         boolean withinBounds = kernel == null || cluster.isWithinBounds(kernel);
-        CachedNode made = new CachedNode(internKernelState(state), hash, checks.fact(state, kernel), withinBounds);
+        CachedNode made =
+                new CachedNode(internKernelState(state), hash, checks.extractFact(state, kernel), withinBounds);
         CachedNode other = nodes.putIfAbsent(hash, made);
         return other == null ? made : other;
     }
@@ -135,7 +136,7 @@ public final class KernelModel implements Model<SystemState> {
         for (int node = 0; node < size; node++) {
             facts.add(state.node(node).fact);
         }
-        List<BrokenProperty> broken = checks.judge(state.checks.what(), facts);
+        List<BrokenProperty> broken = checks.checkState(state.checks.what(), facts);
         List<BrokenProperty> atEnd = checks.checkFinalState(state.checks.what());
         return broken.isEmpty() && !atEnd.isEmpty() && isQuiescent(state) ? atEnd : broken;
     }
@@ -155,7 +156,7 @@ public final class KernelModel implements Model<SystemState> {
 
     // ------------------------------------------------------------------ actions
 
-    private boolean isWithinLimit(SystemState state, Bound bound) {
+    private boolean allowsAnotherAction(SystemState state, Bound bound) {
         int limit = limits[bound.ordinal()];
         return limit < 0 || state.actionCount(bound.ordinal()) < limit;
     }
@@ -167,13 +168,13 @@ public final class KernelModel implements Model<SystemState> {
             NodeState here = state.node(node).state;
             if (here.up()) {
                 addNodeActions(state, node, here, actions);
-            } else if (isWithinLimit(state, Bound.RESTARTS) && cluster.mayRestart(here)) {
+            } else if (allowsAnotherAction(state, Bound.RESTARTS) && cluster.mayRestart(here)) {
                 actions.add(createStartAction(state, node));
             }
-            if (here.life() > 0 && isWithinLimit(state, Bound.WIPES)) {
+            if (here.life() > 0 && allowsAnotherAction(state, Bound.WIPES)) {
                 actions.add(KernelAction.of(Step.Kind.WIPE, node, 0));
             }
-            if (isWithinLimit(state, Bound.RETURNS)) {
+            if (allowsAnotherAction(state, Bound.RETURNS)) {
                 // A disk restored from a backup has at least one record, because an empty disk counts as a new disk.
                 int most = here.durable().values().stream()
                         .mapToInt(List::size)
@@ -184,7 +185,7 @@ public final class KernelModel implements Model<SystemState> {
                 }
             }
         }
-        if (isWithinLimit(state, Bound.TICKS)) {
+        if (allowsAnotherAction(state, Bound.TICKS)) {
             actions.add(KernelAction.of(Step.Kind.TICK, -1, 0));
         }
         return actions;
@@ -193,20 +194,20 @@ public final class KernelModel implements Model<SystemState> {
     private void addNodeActions(SystemState state, int node, NodeState here, List<Action> actions) {
         for (Message message : state.messages.findDeliverable(node)) {
             actions.add(KernelAction.of(Step.Kind.DELIVER, message));
-            if (network != Network.SET && isWithinLimit(state, Bound.DUPLICATES)) {
+            if (network != Network.SET && allowsAnotherAction(state, Bound.DUPLICATES)) {
                 actions.add(KernelAction.of(Step.Kind.DUPLICATE, message));
             }
-            if (network != Network.SET && isWithinLimit(state, Bound.LOSSES)) {
+            if (network != Network.SET && allowsAnotherAction(state, Bound.LOSSES)) {
                 actions.add(KernelAction.of(Step.Kind.DROP, message));
             }
         }
-        if (isWithinLimit(state, Bound.TIMERS)) {
+        if (allowsAnotherAction(state, Bound.TIMERS)) {
             here.timers().forEach(timer -> actions.add(KernelAction.ofTimer(node, timer)));
         }
         if (!here.pending().isEmpty()) {
             actions.add(KernelAction.of(Step.Kind.DURABLE, node, 0));
         }
-        if (isWithinLimit(state, Bound.LINKS)) {
+        if (allowsAnotherAction(state, Bound.LINKS)) {
             for (int peer = 0; peer < size; peer++) {
                 boolean connected = ((here.links() >> peer) & 1) != 0;
                 if (peer != node && connected != state.node(peer).state.up()) {
@@ -214,16 +215,17 @@ public final class KernelModel implements Model<SystemState> {
                 }
             }
         }
-        if (isWithinLimit(state, Bound.CRASHES)) {
+        if (allowsAnotherAction(state, Bound.CRASHES)) {
             for (int writes = 0; writes <= here.pending().size(); writes++) {
                 actions.add(KernelAction.of(Step.Kind.CRASH, node, writes));
             }
         }
-        if (isWithinLimit(state, Bound.ASKS)) {
+        if (allowsAnotherAction(state, Bound.ASKS)) {
             actions.addAll(state.node(node)
                     .applicationRequests
                     .computeIfAbsent(
-                            state.application, application -> cluster.asks(application.what(), node, here).stream()
+                            state.application,
+                            application -> cluster.listRequests(application.what(), node, here).stream()
                                     .map(asking -> KernelAction.ofRequest(node, asking))
                                     .toList()));
         }
@@ -232,7 +234,7 @@ public final class KernelModel implements Model<SystemState> {
     /** Returns the action that starts a process on {@code node}, connected to all running nodes. */
     KernelAction createStartAction(SystemState state, int node) {
         long connected = 0;
-        for (int peer = 0; peer < size && cluster.reportsLinks(); peer++) {
+        for (int peer = 0; peer < size && cluster.reportsConnectionChanges(); peer++) {
             connected |= peer != node && state.node(peer).state.up() ? 1L << peer : 0;
         }
         return KernelAction.of(Step.Kind.RESTART, node, connected);
@@ -264,7 +266,8 @@ public final class KernelModel implements Model<SystemState> {
             KernelAction jump = KernelAction.of(Step.Kind.TICK, node, clocks.jumpNanos(node, outcomeIndex));
             later[node] = computeOutcomes(state, jump).get(0).after();
         }
-        return new SystemState(later, state.messages, state.checks, state.application, countAction(state, Bound.TICKS));
+        return new SystemState(
+                later, state.messages, state.checks, state.application, incrementActionCount(state, Bound.TICKS));
     }
 
     private SystemState applyOutcome(
@@ -279,14 +282,14 @@ public final class KernelModel implements Model<SystemState> {
                 action.asking() == null
                         ? state.application
                         : CheckerState.of(action.asking().after()),
-                countAction(state, action.kind().bound()));
+                incrementActionCount(state, action.kind().bound()));
     }
 
     /**
      * Returns the action counters after one more of the actions that {@code bound} limits. Unlimited actions are not
      * counted, because the count would make otherwise equal states differ.
      */
-    private byte[] countAction(SystemState state, Bound bound) {
+    private byte[] incrementActionCount(SystemState state, Bound bound) {
         return bound != null && limits[bound.ordinal()] > 0
                 ? state.copyCountsAndIncrement(bound.ordinal())
                 : state.actionCounts();
@@ -297,7 +300,7 @@ public final class KernelModel implements Model<SystemState> {
                 ? new CachedNode.CheckResult(memory, null)
                 : outcome.remembered().computeIfAbsent(memory, before -> {
                     List<BrokenProperty> broken = new ArrayList<>();
-                    Object after = checks.after(before.what(), outcome.step(), broken::add);
+                    Object after = checks.updateMemory(before.what(), outcome.step(), broken::add);
                     return new CachedNode.CheckResult(CheckerState.of(after), broken.isEmpty() ? null : broken.get(0));
                 });
     }
@@ -333,9 +336,9 @@ public final class KernelModel implements Model<SystemState> {
         return new CachedNode.Outcome(
                 after,
                 sent,
-                checks.concerns(step) ? step : null,
+                checks.affectsMemory(step) ? step : null,
                 step.choice(),
-                step.violation() == null ? checks.check(step) : step.violation(),
+                step.violation() == null ? checks.checkStep(step) : step.violation(),
                 new ConcurrentHashMap<>());
     }
 
@@ -352,7 +355,7 @@ public final class KernelModel implements Model<SystemState> {
         if (action.kind() == Step.Kind.TICK) {
             return clocks.describeJump();
         }
-        return cluster.nodes().get(action.node()) + " " + action.kind().words()
+        return cluster.nodes().get(action.node()) + " " + action.kind().description()
                 + describeDetails(state.node(action.node()).state, action);
     }
 
@@ -377,7 +380,7 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     @Override
-    public List<String> describeState(SystemState state) {
+    public List<String> show(SystemState state) {
         List<String> lines = new ArrayList<>();
         for (int node = 0; node < size; node++) {
             NodeState here = state.node(node).state;
@@ -420,12 +423,12 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     @Override
-    public long overheadBytes() {
+    public long bytes() {
         return nodes.size() * NODE_BYTES + outcomeCount.get() * OUTCOME_BYTES;
     }
 
     @Override
-    public long skippedActionCount() {
+    public long beyondBounds() {
         return stepsBeyondBounds.get();
     }
 }

@@ -5,7 +5,7 @@ import dev.regente.election.kernel.InvariantBroken;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Restored;
-import dev.regente.sim.determinism.OwnKernel;
+import dev.regente.sim.determinism.UserKernelChecks;
 import dev.regente.sim.explore.search.BrokenProperty;
 import dev.regente.sim.jvm.HandlerCall;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ final class KernelRunner {
         NodeId node = cluster.nodes().get(action.node());
         NodeState withoutEvent =
                 switch (action.kind()) {
-                    case CRASH -> before.afterCrash((int) action.number(), cluster::keepsOnlyLast);
+                    case CRASH -> before.afterCrash((int) action.number(), cluster::keepsOnlyLatestRecord);
                     case WIPE -> before.afterDiskLoss();
                     case RETURN -> before.afterRestoreFromBackup((int) action.number());
                     case DROP -> before;
@@ -79,7 +79,7 @@ final class KernelRunner {
         NodeState begun =
                 switch (action.kind()) {
                     case RESTART -> before.afterStart(action.number());
-                    case DURABLE -> before.afterOldestWriteSynced(cluster::keepsOnlyLast);
+                    case DURABLE -> before.afterOldestWriteSynced(cluster::keepsOnlyLatestRecord);
                     case LINK -> before.afterLinkChange((int) action.number(), action.connected());
                     default -> before;
                 };
@@ -109,8 +109,9 @@ final class KernelRunner {
         } finally {
             handling.end();
         }
-        if (violation == null && !cluster.isSaveTested()) {
-            OwnKernel.requireSaved(kernel, obtainKernel(node, after), () -> "after " + event + " on " + node);
+        if (violation == null && !cluster.isSaveKnownComplete()) {
+            UserKernelChecks.requireFullySavedState(
+                    kernel, obtainKernel(node, after), () -> "after " + event + " on " + node);
         }
         return new Step(
                 action.kind(),
@@ -139,7 +140,8 @@ final class KernelRunner {
         NodeState now = begun;
         while (!host.pending.isEmpty()) {
             long ticket = host.pending.get(0).ticket();
-            now = now.afterEvent(null, List.of(), host.pending, 0).afterOldestWriteSynced(cluster::keepsOnlyLast);
+            now = now.afterEvent(null, List.of(), host.pending, 0)
+                    .afterOldestWriteSynced(cluster::keepsOnlyLatestRecord);
             host.pending.remove(0);
             kernel.on(new Event.Durable<>(ticket), host);
         }
@@ -180,9 +182,9 @@ final class KernelRunner {
     @SuppressWarnings("unchecked")
     private Kernel<Object> obtainKernel(NodeId node, NodeState state) {
         boolean restarted = state.life() > 1;
-        return state.kernel() == null || !cluster.isSaveTested()
-                ? (Kernel<Object>) cluster.kernel(node, restarted)
+        return state.kernel() == null || !cluster.isSaveKnownComplete()
+                ? (Kernel<Object>) cluster.createKernel(node, restarted)
                 : kernels.computeIfAbsent(
-                        List.of(node, restarted), key -> (Kernel<Object>) cluster.kernel(node, restarted));
+                        List.of(node, restarted), key -> (Kernel<Object>) cluster.createKernel(node, restarted));
     }
 }

@@ -12,37 +12,37 @@ import java.util.function.Consumer;
  */
 public interface StateChecks {
     /** Returns the memory before the first step. */
-    Object begin();
+    Object initialMemory();
 
-    /** Returns true if the step may change the memory. {@link #after} is called only for such steps. */
-    boolean concerns(Step step);
+    /** Returns true if the step may change the memory. {@link #updateMemory} is called only for such steps. */
+    boolean affectsMemory(Step step);
 
     /**
      * Checks the properties that need no history. Returns the violation that the step causes, or null if there is none.
      */
-    default BrokenProperty check(Step step) {
+    default BrokenProperty checkStep(Step step) {
         return null;
     }
 
     /** Returns the memory after {@code step}, and reports violations to {@code broken}. */
-    Object after(Object memory, Step step, Consumer<BrokenProperty> broken);
+    Object updateMemory(Object memory, Step step, Consumer<BrokenProperty> broken);
 
     /**
-     * Extracts the information about one node that {@link #judge} needs. The model checker calls this once for each
+     * Extracts the information about one node that {@link #checkState} needs. The model checker calls this once for each
      * state of a node.
      *
      * @param kernel the node's kernel (its state machine) in the state {@code node}, or null if the node is down
      */
-    default Object fact(NodeState node, Kernel<?> kernel) {
+    default Object extractFact(NodeState node, Kernel<?> kernel) {
         return null;
     }
 
     /**
      * Checks a state of the whole cluster and returns the violated properties.
      *
-     * @param facts the result of {@link #fact} for each node
+     * @param facts the result of {@link #extractFact} for each node
      */
-    default List<BrokenProperty> judge(Object memory, List<Object> facts) {
+    default List<BrokenProperty> checkState(Object memory, List<Object> facts) {
         return List.of();
     }
 

@@ -79,7 +79,7 @@ public record Step(
         }
 
         /** Returns the phrase that describes this kind of action in a list of steps, such as "receives". */
-        String words() {
+        String description() {
             return words;
         }
 

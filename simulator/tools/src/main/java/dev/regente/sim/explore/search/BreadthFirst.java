@@ -107,7 +107,7 @@ public final class BreadthFirst<S> {
         int slices = Math.min(4 * limits.threads(), (level.size() - from + SLICE - 1) / SLICE);
         visited = Math.min(level.size(), from + slices * SLICE);
         int to = visited;
-        for (List<Successor<S>> slice : workers.all(
+        for (List<Successor<S>> slice : workers.runAll(
                 slices,
                 i -> computeSuccessors(level.subList(from + i * SLICE, Math.min(to, from + (i + 1) * SLICE))))) {
             generated += slice.size();
@@ -144,7 +144,7 @@ public final class BreadthFirst<S> {
     }
 
     private long estimateMemoryBytes() {
-        return model.overheadBytes() + (long) (level.size() + next.size()) * model.stateBytes();
+        return model.bytes() + (long) (level.size() + next.size()) * model.stateBytes();
     }
 
     /**

@@ -18,7 +18,7 @@ public record Finding<S>(BrokenProperty violation, S start, List<Step<S>> steps)
     public record Step<S>(Action action, Model.Outcome<S> outcome) {}
 
     /** Returns a one-line description of each step, including its random choices. */
-    public List<String> words(Model<S> model) {
+    public List<String> describeSteps(Model<S> model) {
         List<String> words = new ArrayList<>();
         S state = start;
         for (Step<S> step : steps) {

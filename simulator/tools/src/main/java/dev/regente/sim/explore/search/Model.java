@@ -40,7 +40,7 @@ public interface Model<S> {
      * Returns the violation that the action caused or, failing that, the first violation in the resulting state.
      * Returns null if there is neither.
      */
-    default BrokenProperty findViolation(Outcome<S> outcome) {
+    default BrokenProperty violation(Outcome<S> outcome) {
         return outcome.violation() != null
                 ? outcome.violation()
                 : check(outcome.state()).stream().findFirst().orElse(null);
@@ -50,13 +50,13 @@ public interface Model<S> {
     String describe(S state, Action action);
 
     /** Describes a state, with one line for each of its parts, such as a node or a message. */
-    List<String> describeState(S state);
+    List<String> show(S state);
 
     /** Returns the approximate size in bytes of one state in the search queue. */
     int stateBytes();
 
     /** Returns the approximate memory in bytes that the model uses besides the states. */
-    default long overheadBytes() {
+    default long bytes() {
         return 0;
     }
 
@@ -64,7 +64,7 @@ public interface Model<S> {
      * Returns the number of actions that were not taken because they would exceed a bound of the search, such as the
      * highest term.
      */
-    default long skippedActionCount() {
+    default long beyondBounds() {
         return 0;
     }
 }

@@ -72,7 +72,7 @@ public final class PathShrinker<S> {
             if (outcome.isPresent()) {
                 taken.add(new Finding.Step<>(step.action(), outcome.get()));
                 state = outcome.get().state();
-                BrokenProperty violation = model.findViolation(outcome.get());
+                BrokenProperty violation = model.violation(outcome.get());
                 if (violation != null) {
                     return violation.property().equals(found.violation().property())
                             ? Optional.of(new Finding<>(violation, found.start(), taken))

@@ -55,7 +55,7 @@ public final class RandomWalks<S> {
             while (stopped.isEmpty()) {
                 long first = walks;
                 walks += WALKS_PER_ROUND;
-                for (Finding<S> walk : workers.all(WALKS_PER_ROUND, i -> runWalk(first + i))) {
+                for (Finding<S> walk : workers.runAll(WALKS_PER_ROUND, i -> runWalk(first + i))) {
                     actions += walk.steps().size();
                     longest = Math.max(longest, walk.steps().size());
                     walk.steps()
@@ -67,10 +67,9 @@ public final class RandomWalks<S> {
                     }
                 }
                 if (stopped.isEmpty()) {
-                    stopped = monitor.describeReachedLimit(seen, actions, "actions", model.overheadBytes());
+                    stopped = monitor.describeReachedLimit(seen, actions, "actions", model.bytes());
                 }
-                monitor.reportProgressIfDue(
-                        actions, seen.size(), longest, 0, model.overheadBytes() + seen.sizeInBytes());
+                monitor.reportProgressIfDue(actions, seen.size(), longest, 0, model.bytes() + seen.sizeInBytes());
             }
         } catch (OutOfMemoryError e) {
             // The search used more memory than estimated. The results so far are still correct.
@@ -93,13 +92,13 @@ public final class RandomWalks<S> {
         List<Finding.Step<S>> steps = new ArrayList<>();
         BrokenProperty violation = null;
         while (violation == null && steps.size() < length && !monitor.isTimeUp()) {
-            Finding.Step<S> step = takeRandomStep(state, scheduler, random);
+            Finding.Step<S> step = executeRandomAction(state, scheduler, random);
             if (step == null) {
                 break;
             }
             steps.add(step);
             state = step.outcome().state();
-            violation = model.findViolation(step.outcome());
+            violation = model.violation(step.outcome());
         }
         return new Finding<>(violation, start, steps);
     }
@@ -108,7 +107,7 @@ public final class RandomWalks<S> {
      * Lets the scheduler choose an action, executes it and picks one of its outcomes at random. Returns null if no
      * action is possible.
      */
-    private Finding.Step<S> takeRandomStep(S state, Scheduler scheduler, SplittableRandom random) {
+    private Finding.Step<S> executeRandomAction(S state, Scheduler scheduler, SplittableRandom random) {
         List<Action> actions = new ArrayList<>(model.actions(state));
         while (!actions.isEmpty()) {
             Action action = scheduler.choose(actions);

@@ -120,7 +120,7 @@ interface Scheduler {
             this.random = random;
         }
 
-        private int drawWeight(Action action) {
+        private int getOrAssignWeight(Action action) {
             int weight =
                     weights.computeIfAbsent(action.kind(), kind -> random.nextInt(3) == 0 ? 0 : 1 << random.nextInt(5));
             boolean isSlow = slow.computeIfAbsent(action.source(), source -> random.nextInt(8) == 0);
@@ -129,14 +129,14 @@ interface Scheduler {
 
         @Override
         public Action choose(List<Action> actions) {
-            int sum = actions.stream().mapToInt(this::drawWeight).sum();
+            int sum = actions.stream().mapToInt(this::getOrAssignWeight).sum();
             if (sum == 0) {
                 return actions.get(random.nextInt(actions.size()));
             }
             int drawn = random.nextInt(sum);
             int last = -1;
             while (drawn >= 0) {
-                drawn -= drawWeight(actions.get(++last));
+                drawn -= getOrAssignWeight(actions.get(++last));
             }
             return actions.get(last);
         }

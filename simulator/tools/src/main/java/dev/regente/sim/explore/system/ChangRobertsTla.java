@@ -30,7 +30,7 @@ public class ChangRobertsTla implements Explorable {
         for (Bound bound : bounds.numbers().keySet()) {
             if (bound != Bound.NODES) {
                 throw new IllegalArgumentException(
-                        name() + " does not support the bound " + bound.optionName() + ": it has no faults");
+                        name() + " does not support the bound " + bound.word() + ": it has no faults");
             }
         }
         return createRing(bounds.get(Bound.NODES));
@@ -38,7 +38,7 @@ public class ChangRobertsTla implements Explorable {
 
     /** Creates the model of a ring with the given number of nodes. */
     Model<Long> createRing(int nodes) {
-        return PackedRing.inOrder(nodes);
+        return PackedRing.withAscendingIds(nodes);
     }
 
     /** A variant that explores every order of the ids around the ring, instead of only the ascending order. */
@@ -60,7 +60,7 @@ public class ChangRobertsTla implements Explorable {
 
         @Override
         Model<Long> createRing(int nodes) {
-            return PackedRing.inEveryOrder(nodes);
+            return PackedRing.withEveryIdOrder(nodes);
         }
     }
 }

@@ -77,6 +77,6 @@ public record Coverage(Expect.Goals checked, List<String> unchecked, List<String
         unused.addAll(resized ? List.of("cluster.ids", "cluster.down", "cluster.starters") : List.of());
         unused.addAll(
                 resized || ScenarioModels.confirmsLeaders(scenario) ? List.of("cluster.initial-leader") : List.of());
-        return new Coverage(checked, List.copyOf(unchecked), ScenarioFormat.given(scenario, unused));
+        return new Coverage(checked, List.copyOf(unchecked), ScenarioFormat.findNonDefaultKeys(scenario, unused));
     }
 }

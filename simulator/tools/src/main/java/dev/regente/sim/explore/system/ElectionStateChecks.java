@@ -67,12 +67,12 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
     }
 
     @Override
-    public Object begin() {
+    public Object initialMemory() {
         return new Memory(Map.of(), Map.of());
     }
 
     @Override
-    public boolean concerns(Step step) {
+    public boolean affectsMemory(Step step) {
         return endsProcess(step)
                 || step.notices().stream()
                         .anyMatch(notice ->
@@ -88,7 +88,7 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
      * durable records.
      */
     @Override
-    public BrokenProperty check(Step step) {
+    public BrokenProperty checkStep(Step step) {
         for (Step.Sent sent : step.sent()) {
             if (sent.message() instanceof ElectionMessage message && message.body() instanceof HeartbeatAck ack) {
                 for (Value record : step.before().durable(TermRecord.STORE)) {
@@ -104,7 +104,7 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
     }
 
     @Override
-    public Object after(Object memory, Step step, Consumer<BrokenProperty> broken) {
+    public Object updateMemory(Object memory, Step step, Consumer<BrokenProperty> broken) {
         Memory now = new Memory(new TreeMap<>(((Memory) memory).held()), new TreeMap<>(((Memory) memory).open()));
         NodeId node = step.node();
         if (endsProcess(step)) {
@@ -157,12 +157,12 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
      * leased}.
      */
     @Override
-    public Object fact(NodeState node, Kernel<?> kernel) {
+    public Object extractFact(NodeState node, Kernel<?> kernel) {
         return exclusivity == Exclusivity.LEASED && ElectionChecks.isLeader(kernel, node.clock());
     }
 
     @Override
-    public List<BrokenProperty> judge(Object memory, List<Object> facts) {
+    public List<BrokenProperty> checkState(Object memory, List<Object> facts) {
         long leading = facts.stream().filter(Boolean.TRUE::equals).count();
         return leading < 2
                 ? List.of()

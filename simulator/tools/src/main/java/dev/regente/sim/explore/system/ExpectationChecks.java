@@ -122,27 +122,27 @@ final class ExpectationChecks implements StateChecks {
     }
 
     @Override
-    public Object begin() {
+    public Object initialMemory() {
         List<String> waiting =
                 goals.eventually().stream().map(goal -> goal.what().toString()).toList();
-        return new Memory(election.begin(), Map.of(), 0, List.of(), waiting);
+        return new Memory(election.initialMemory(), Map.of(), 0, List.of(), waiting);
     }
 
     @Override
-    public boolean concerns(Step step) {
-        return election.concerns(step)
+    public boolean affectsMemory(Step step) {
+        return election.affectsMemory(step)
                 || step.kind() == Step.Kind.RESTART
                 || !step.notices().isEmpty()
                 || always.stream().anyMatch(what -> happensInStep(what, step, 0));
     }
 
     @Override
-    public BrokenProperty check(Step step) {
-        return election.check(step);
+    public BrokenProperty checkStep(Step step) {
+        return election.checkStep(step);
     }
 
     @Override
-    public Object after(Object memory, Step step, Consumer<BrokenProperty> broken) {
+    public Object updateMemory(Object memory, Step step, Consumer<BrokenProperty> broken) {
         Memory before = (Memory) memory;
         Map<NodeId, View> views = new TreeMap<>(before.views());
         switch (step.kind()) {
@@ -164,7 +164,7 @@ final class ExpectationChecks implements StateChecks {
                 .filter(goal -> !evaluate(
                         Proposition.parse(goal), views, node -> views.get(node).token() >= 0))
                 .toList();
-        return new Memory(election.after(before.election(), step, broken), views, elections, failed, waiting);
+        return new Memory(election.updateMemory(before.election(), step, broken), views, elections, failed, waiting);
     }
 
     private static View applyNotice(View view, Notice notice) {
@@ -183,8 +183,8 @@ final class ExpectationChecks implements StateChecks {
     /** Returns whether the event that a proposition describes happens in {@code step}. */
     private boolean happensInStep(Proposition what, Step step, int elections) {
         return switch (what.name()) {
-            case "elected" -> isPublished(step, ElectionNotice.Elected.class, what.node(0));
-            case "revoked" -> isPublished(step, ElectionNotice.Revoked.class, what.node(0));
+            case "elected" -> publishesNotice(step, ElectionNotice.Elected.class, what.node(0));
+            case "revoked" -> publishesNotice(step, ElectionNotice.Revoked.class, what.node(0));
             case "leader-changes" -> elections >= what.count(0);
             case "sent" ->
                 step.sent().stream()
@@ -193,20 +193,20 @@ final class ExpectationChecks implements StateChecks {
         };
     }
 
-    private static boolean isPublished(Step step, Class<?> notice, NodeId node) {
+    private static boolean publishesNotice(Step step, Class<?> notice, NodeId node) {
         return (node == null || node.equals(step.node()))
                 && step.notices().stream().anyMatch(notice::isInstance);
     }
 
     @Override
-    public Object fact(NodeState node, Kernel<?> kernel) {
-        return new Fact(election.fact(node, kernel), node.clock());
+    public Object extractFact(NodeState node, Kernel<?> kernel) {
+        return new Fact(election.extractFact(node, kernel), node.clock());
     }
 
     @Override
-    public List<BrokenProperty> judge(Object memory, List<Object> facts) {
+    public List<BrokenProperty> checkState(Object memory, List<Object> facts) {
         Memory now = (Memory) memory;
-        List<BrokenProperty> broken = new ArrayList<>(election.judge(
+        List<BrokenProperty> broken = new ArrayList<>(election.checkState(
                 now.election(),
                 facts.stream().map(fact -> ((Fact) fact).election()).toList()));
         Predicate<NodeId> leads = node -> now.views().get(node).token() >= 0

@@ -47,20 +47,20 @@ public record ExploreTarget(
             throws IOException {
         var system = Explorable.named(name);
         if (system.isPresent()) {
-            Bounds all = bounds.withDefaultsFrom(system.get().standard());
+            Bounds all = bounds.or(system.get().standard());
             return new ExploreTarget(name, List.of(), false, all, system.get().open(all), Coverage.NONE);
         }
         int at = name.lastIndexOf('@');
         if (at > 0 && Files.isRegularFile(Path.of(name.substring(0, at)))) {
             RunFile file = RunFiles.load(Path.of(name.substring(0, at)));
-            Bounds all = bounds.withDefaultsFrom(ScenarioModels.defaultBounds(file.scenario()));
+            Bounds all = bounds.or(ScenarioModels.defaultBounds(file.scenario()));
             long nanos = Units.nanos(name.substring(at + 1));
             Coverage coverage = Coverage.of(file.scenario(), all, wanted);
             KernelModel model = ScenarioModels.createModelFromRun(file, nanos, all, coverage.checked());
             return new ExploreTarget(
                     name,
                     List.of(),
-                    Algorithms.namesKernelClass(file.scenario().cluster()),
+                    Algorithms.usesKernelClass(file.scenario().cluster()),
                     model.bounds(),
                     model,
                     coverage);
@@ -100,13 +100,13 @@ public record ExploreTarget(
             Predicate<Proposition> wanted,
             UnaryOperator<Scenario> asExplored) {
         Scenario scenario = asExplored.apply(source.scenario());
-        Bounds all = bounds.withDefaultsFrom(ScenarioModels.defaultBounds(scenario));
+        Bounds all = bounds.or(ScenarioModels.defaultBounds(scenario));
         Coverage coverage = Coverage.of(scenario, all, wanted);
         boolean hasFiles = source.files() != null && !source.files().texts().isEmpty();
         return new ExploreTarget(
                 source.name(),
                 hasFiles ? ScenarioYaml.write(scenario).lines().toList() : lines,
-                Algorithms.namesKernelClass(scenario.cluster()),
+                Algorithms.usesKernelClass(scenario.cluster()),
                 all,
                 ScenarioModels.createModel(scenario, all, coverage.checked()),
                 coverage);

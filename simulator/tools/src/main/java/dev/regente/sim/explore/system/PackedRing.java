@@ -39,13 +39,13 @@ public final class PackedRing implements Model<Long> {
     }
 
     /** Creates the model of one ring, in which the ids 1 to n ascend in the direction in which messages travel. */
-    public static PackedRing inOrder(int nodes) {
+    public static PackedRing withAscendingIds(int nodes) {
         checkNodeCount("chang-roberts-tla", nodes, MAX_NODES);
         return new PackedRing(nodes, List.of(IntStream.range(0, nodes).boxed().toList()));
     }
 
     /** Creates a model that covers every order of the ids around the ring. */
-    public static PackedRing inEveryOrder(int nodes) {
+    public static PackedRing withEveryIdOrder(int nodes) {
         checkNodeCount("chang-roberts-rings", nodes, MAX_NODES_IN_EVERY_ORDER);
         List<List<Integer>> orders = List.of(List.of());
         for (int id = 0; id < nodes; id++) {
@@ -101,7 +101,7 @@ public final class PackedRing implements Model<Long> {
         return state & ~(15L << 8 * id) | place << 8 * id;
     }
 
-    private static boolean hasBegun(long state, int node) {
+    private static boolean hasTakenFirstStep(long state, int node) {
         return (state >>> 8 * node + 4 & 1) != 0;
     }
 
@@ -149,7 +149,7 @@ public final class PackedRing implements Model<Long> {
     public List<Action> actions(Long state) {
         List<Action> actions = new ArrayList<>();
         for (int node = 0; node < nodes; node++) {
-            if (!hasBegun(state, node)) {
+            if (!hasTakenFirstStep(state, node)) {
                 actions.add(new Move(node, Move.NONE));
             } else {
                 for (int id = 0; id < nodes; id++) {
@@ -234,13 +234,13 @@ public final class PackedRing implements Model<Long> {
     }
 
     @Override
-    public List<String> describeState(Long state) {
+    public List<String> show(Long state) {
         List<String> lines = new ArrayList<>();
         for (int node = 0; node < nodes; node++) {
             int here = node + 1;
             long role = readRole(state, node);
             lines.add(formatNode(node) + (isStarter(state, node) ? " starter" : "")
-                    + (hasBegun(state, node) ? "" : " not begun")
+                    + (hasTakenFirstStep(state, node) ? "" : " not begun")
                     + (role == WON ? " won" : role == LOST ? " lost" : " candidate") + " waiting="
                     + IntStream.range(0, nodes)
                             .filter(id -> readIdPosition(state, id) == here)

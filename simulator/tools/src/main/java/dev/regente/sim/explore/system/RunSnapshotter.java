@@ -8,7 +8,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.Waiting;
 import dev.regente.sim.core.World;
-import dev.regente.sim.determinism.OwnKernel;
+import dev.regente.sim.determinism.UserKernelChecks;
 import dev.regente.sim.explore.kernel.ClusterSnapshot;
 import dev.regente.sim.explore.kernel.NodeState;
 import dev.regente.sim.explore.kernel.StateChecks;
@@ -32,7 +32,7 @@ final class RunSnapshotter implements Checker {
 
     private RunSnapshotter(StateChecks checks) {
         this.checks = checks;
-        this.memory = checks.begin();
+        this.memory = checks.initialMemory();
     }
 
     /** Replays the run up to the virtual time {@code atNanos} and returns a snapshot of the cluster. */
@@ -44,10 +44,10 @@ final class RunSnapshotter implements Checker {
             // Each call of step() executes one event, until no event is left before the requested time.
         }
         for (NodeId node : simulation.nodes()) {
-            if (simulation.isUp(node) && !cluster.isSaveTested()) {
-                OwnKernel.requireSaved(
+            if (simulation.isUp(node) && !cluster.isSaveKnownComplete()) {
+                UserKernelChecks.requireFullySavedState(
                         simulation.kernel(node, cluster.kernelName()),
-                        cluster.kernel(node, simulation.incarnation(node) > 1),
+                        cluster.createKernel(node, simulation.incarnation(node) > 1),
                         () -> "on " + node + " at this moment");
             }
         }
@@ -84,8 +84,8 @@ final class RunSnapshotter implements Checker {
         NodeState state = new NodeState(true, life, 0, 0, world.now(), null, List.of(), Map.of(), List.of(), 0, 0);
         Step step = new Step(
                 kind, node, null, state, state, List.of(), List.of(), occurrence.notices(), List.of(), "", null);
-        if (checks.concerns(step)) {
-            memory = checks.after(memory, step, broken -> {});
+        if (checks.affectsMemory(step)) {
+            memory = checks.updateMemory(memory, step, broken -> {});
         }
     }
 

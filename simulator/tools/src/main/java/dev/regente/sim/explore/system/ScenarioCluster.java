@@ -11,8 +11,8 @@ import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.sim.algorithm.Algorithms;
 import dev.regente.sim.core.Program;
-import dev.regente.sim.determinism.OwnKernel;
-import dev.regente.sim.election.MemberOperator;
+import dev.regente.sim.determinism.UserKernelChecks;
+import dev.regente.sim.election.MembershipOperator;
 import dev.regente.sim.explore.kernel.ExploredCluster;
 import dev.regente.sim.explore.kernel.NodeState;
 import dev.regente.sim.explore.kernel.StateChecks;
@@ -55,7 +55,7 @@ final class ScenarioCluster implements ExploredCluster {
             throw new ScenarioException("system " + scenario.system() + " runs " + parts.size()
                     + " kernels on each node; explore supports only one kernel per node");
         }
-        OwnKernel.findClass(scenario).ifPresent(OwnKernel::requireNoStaticState);
+        UserKernelChecks.findClass(scenario).ifPresent(UserKernelChecks::requireNoStaticState);
         this.part = parts.get(0).name();
         this.confirms =
                 parts.get(0).kernel() instanceof ElectionKernel || parts.get(0).kernel() instanceof LeaseKernel;
@@ -98,15 +98,15 @@ final class ScenarioCluster implements ExploredCluster {
      * second time, so this method asks twice if {@code restarted} is true.
      */
     @Override
-    public Kernel<?> kernel(NodeId node, boolean restarted) {
+    public Kernel<?> createKernel(NodeId node, boolean restarted) {
         Program fresh = createProgram();
         Kernel<?> first = fresh.parts(node).get(0).kernel();
         return restarted ? fresh.parts(node).get(0).kernel() : first;
     }
 
     @Override
-    public boolean isSaveTested() {
-        return !Algorithms.namesKernelClass(scenario.cluster());
+    public boolean isSaveKnownComplete() {
+        return !Algorithms.usesKernelClass(scenario.cluster());
     }
 
     @Override
@@ -117,7 +117,7 @@ final class ScenarioCluster implements ExploredCluster {
     @Override
     public boolean isWithinBounds(Kernel<?> kernel) {
         return kernel instanceof ElectionKernel election
-                ? election.record().promisedTerm() <= terms
+                ? election.termRecord().promisedTerm() <= terms
                 : !(kernel instanceof LeaseKernel candidate) || candidate.highestTerm() <= terms;
     }
 
@@ -127,7 +127,7 @@ final class ScenarioCluster implements ExploredCluster {
     }
 
     @Override
-    public boolean keepsOnlyLast(String store) {
+    public boolean keepsOnlyLatestRecord(String store) {
         return program.keepsOnlyLast(part, store);
     }
 
@@ -137,12 +137,12 @@ final class ScenarioCluster implements ExploredCluster {
     }
 
     @Override
-    public boolean reportsLinks() {
+    public boolean reportsConnectionChanges() {
         return connected;
     }
 
     @Override
-    public boolean deliversStartMessages() {
+    public boolean deliversStartupMessagesFirst() {
         return confirms;
     }
 
@@ -151,7 +151,7 @@ final class ScenarioCluster implements ExploredCluster {
      * changes the membership, returns membership changes instead.
      */
     @Override
-    public List<Asking> asks(Object application, int node, NodeState state) {
+    public List<Asking> listRequests(Object application, int node, NodeState state) {
         List<Asking> all = new ArrayList<>();
         if (confirms && scenario.changesMembers()) {
             for (List<Configuration.Member> members : findNextMemberships(state)) {
@@ -182,7 +182,7 @@ final class ScenarioCluster implements ExploredCluster {
                 TermRecord.fromValue(records.get(records.size() - 1)).configuration();
         if (present == null) {
             // No membership is stored yet, so the first change only stores the initial voters.
-            Roster first = MemberOperator.settings(scenario, nodes().get(0));
+            Roster first = MembershipOperator.initialRoster(scenario, nodes().get(0));
             return List.of(nodes().stream()
                     .map(id -> createMember(id, first.contains(id) && first.votes(id), 0))
                     .toList());

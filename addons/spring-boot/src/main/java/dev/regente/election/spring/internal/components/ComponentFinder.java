@@ -69,7 +69,7 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
         return Stream.of(beans.getBeanDefinitionNames())
                 .filter(name -> !beans.getBeanDefinition(name).isAbstract())
                 .filter(name -> beans.findAnnotationOnBean(name, LeaderOnly.class, false) != null)
-                .map(ComponentFinder::publicName)
+                .map(ComponentFinder::toPublicBeanName)
                 .distinct()
                 .toList();
     }
@@ -78,7 +78,7 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
      * Returns the name under which the application knows a bean. A scoped bean has a second, internal name for the
      * target of its proxy.
      */
-    public static String publicName(String name) {
+    public static String toPublicBeanName(String name) {
         return ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
     }
 
@@ -116,7 +116,7 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
     private void orderAfterOtherBeans(List<String> componentNames) {
         Stream.of(beans.getBeanNamesForType(Lifecycle.class, false, false))
                 .filter(name -> !name.equals(LeaderOnlyComponents.BEAN_NAME) && !componentNames.contains(name))
-                .filter(name -> components.stream().anyMatch(each -> each.uses(name))
+                .filter(name -> components.stream().anyMatch(each -> each.dependsOn(name))
                         || (beans.isTypeMatch(name, SmartLifecycle.class)
                                 && beans.getBean(name, SmartLifecycle.class).isAutoStartup()))
                 .forEach(name -> beans.registerDependentBean(name, LeaderOnlyComponents.BEAN_NAME));
@@ -189,11 +189,11 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
         if (hasSearched
                 && beans.containsBeanDefinition(name)
                 && AnnotatedElementUtils.hasAnnotation(AopProxyUtils.ultimateTargetClass(bean), LeaderOnly.class)
-                && components.stream().noneMatch(each -> each.name().equals(publicName(name)))) {
+                && components.stream().noneMatch(each -> each.name().equals(toPublicBeanName(name)))) {
             LOG.warn(
                     "the @LeaderOnly bean '{}' is created after the application's start, and never runs: put @LeaderOnly on"
                             + " its @Bean method",
-                    publicName(name));
+                    toPublicBeanName(name));
         }
         return bean;
     }

@@ -61,7 +61,7 @@ final class LeaderOnlyComponent {
         return bean instanceof Phased phased ? phased.getPhase() : 0;
     }
 
-    boolean uses(String beanName) {
+    boolean dependsOn(String beanName) {
         return dependencies.contains(beanName);
     }
 

@@ -69,12 +69,12 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
         this.timeout = timeout;
     }
 
-    List<String> names() {
+    List<String> componentNames() {
         return finder.components().stream().map(LeaderOnlyComponent::name).toList();
     }
 
     /** Makes the watcher thread check the leadership now. Does not block. */
-    public void wake() {
+    public void wakeWatcher() {
         changes.release();
     }
 
@@ -112,9 +112,9 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     @Override
     public void start() {
         running = true;
-        if (!names().isEmpty()) {
+        if (!componentNames().isEmpty()) {
             if (elections.getIfAvailable() == null) {
-                throw SettingException.noElection("the components " + names());
+                throw SettingException.noElection("the components " + componentNames());
             }
             LeaderElection election = elections.getObject();
             group.markUsed();
@@ -133,7 +133,9 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
                     runOneLeadership(election);
                 } catch (RuntimeException | Error e) {
                     LOG.error(
-                            "unexpected error while starting or stopping the components {}; trying again", names(), e);
+                            "unexpected error while starting or stopping the components {}; trying again",
+                            componentNames(),
+                            e);
                 }
                 awaitChange(null);
             }
@@ -144,10 +146,10 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     }
 
     private void runOneLeadership(LeaderElection election) throws InterruptedException {
-        finder.components().forEach(each -> each.stopIfStartedByOthers(this::wake));
+        finder.components().forEach(each -> each.stopIfStartedByOthers(this::wakeWatcher));
         stopAll(null);
         Lead lead = election.lead().orElse(null);
-        if (lead == null || !group.work().begin(String.join(", ", names()))) {
+        if (lead == null || !group.runningWork().begin(String.join(", ", componentNames()))) {
             return;
         }
         boolean mayStepDown = !hasSteppedDown
@@ -158,7 +160,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
             stepsDown = !runAll(lead, mayStepDown);
             stopAll(lead);
         } finally {
-            group.work().end();
+            group.runningWork().end();
         }
         if (stepsDown && lead.isValid()) {
             stepDown((Election) election, lead);
@@ -166,7 +168,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     }
 
     private boolean shouldRun(Lead lead) {
-        return running && lead.isValid() && !group.work().isPaused();
+        return running && lead.isValid() && !group.runningWork().isPaused();
     }
 
     /**
@@ -194,9 +196,9 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
             if (trying == failed) {
                 missing.stream()
                         .filter(each ->
-                                !each.shouldRun() && missing.stream().noneMatch(other -> each.uses(other.name())))
+                                !each.shouldRun() && missing.stream().noneMatch(other -> each.dependsOn(other.name())))
                         .findFirst()
-                        .ifPresentOrElse(next -> next.start(this::wake), () -> startedIn = lead);
+                        .ifPresentOrElse(next -> next.start(this::wakeWatcher), () -> startedIn = lead);
             }
             awaitChange(lead);
         }
@@ -216,7 +218,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
             LOG.warn(
                     "leadership was lost while the components {} were running, so the next leader may start"
                             + " them before they have stopped here",
-                    names());
+                    componentNames());
         }
         while (!remaining.isEmpty()) {
             if (stuck == null && hasElapsed(timeout, began)) {
@@ -255,7 +257,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
         election.stepDown(Collections.max(List.of(STEP_DOWN, unnoticed)));
     }
 
-    /** Waits for {@link #wake}, the end of the lease, or the next poll. */
+    /** Waits for {@link #wakeWatcher}, the end of the lease, or the next poll. */
     private void awaitChange(@Nullable Lead lead) throws InterruptedException {
         long remaining = lead == null ? 0 : lead.remaining().toNanos();
         if (changes.tryAcquire(
@@ -276,14 +278,14 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
             return;
         }
         thread = null;
-        wake();
+        wakeWatcher();
         try {
             TimeUnit.NANOSECONDS.timedJoin(watcher, TimeUnit.NANOSECONDS.convert(timeout));
             if (watcher.isAlive()) {
                 LOG.error(
                         "the components {} have not all stopped after {} s, and another node may start them too."
                                 + " To wait longer, raise regente.stop-timeout",
-                        names(),
+                        componentNames(),
                         timeout.toSeconds());
                 watcher.interrupt();
                 watcher.join(1000);

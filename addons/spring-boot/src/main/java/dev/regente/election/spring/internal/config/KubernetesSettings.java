@@ -29,7 +29,7 @@ public record KubernetesSettings(Environment environment) {
     }
 
     public SlotStore createSlotStore() {
-        return createLeases().slots(new NodeSettings(environment).cluster());
+        return createLeases().slots(new NodeSettings(environment).clusterName());
     }
 
     /**

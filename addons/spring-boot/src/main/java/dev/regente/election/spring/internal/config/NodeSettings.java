@@ -70,7 +70,7 @@ public record NodeSettings(Environment environment) {
 
     /** Returns the directory in which scheduled runs (slots) are recorded, or null if it is not set. */
     @Nullable
-    public Path slots() {
+    public Path slotsDirectory() {
         return resolvePath("regente.slots", read("regente.slots", Path.class).orElse(null));
     }
 
@@ -90,7 +90,7 @@ public record NodeSettings(Environment environment) {
      * Returns the name of the cluster. Applications that share a database need names of their own, or they would take
      * part in one election.
      */
-    public String cluster() {
+    public String clusterName() {
         String given = environment.getProperty("regente.cluster");
         if (given != null || !usesLeaseStore()) {
             return given == null ? DEFAULT_CLUSTER : given;
@@ -120,7 +120,7 @@ public record NodeSettings(Environment environment) {
      * Returns the number of this node: {@code regente.node}, or else the number of the peer whose host is this machine
      * or pod, or else 1.
      */
-    public String node() {
+    public String nodeNumber() {
         String host = environment.getProperty("HOSTNAME", "");
         String given = environment.getProperty("regente.node");
         if (given != null || host.isEmpty()) {

@@ -91,7 +91,7 @@ public record DatabaseSettings(NodeSettings settings, ApplicationDatabase databa
             slots = slots.orInSchema(schema);
         }
         slots = createsTables() ? slots : slots.neverCreateTables();
-        return settings.usesDatabase() ? slots.inCluster(settings.cluster()) : slots;
+        return settings.usesDatabase() ? slots.inCluster(settings.clusterName()) : slots;
     }
 
     public JdbcGuard createGuard(String resource) {

@@ -42,14 +42,14 @@ public final class DedicatedConnections implements AutoCloseable {
     private final DataSource dataSource;
     private final AtomicBoolean hasBegun = new AtomicBoolean();
     /** The dedicated pool once it has passed its check; null while the application's pool is used. */
-    private final AtomicReference<@Nullable HikariCopy> checked = new AtomicReference<>();
+    private final AtomicReference<@Nullable HikariPoolCopy> checked = new AtomicReference<>();
 
     /**
      * Set during {@link #callOnDedicated}, and inherited by the threads that the lease store starts for its statements.
      */
     private final ThreadLocal<Boolean> forcesDedicated = new InheritableThreadLocal<>();
 
-    private volatile @Nullable HikariCopy copy;
+    private volatile @Nullable HikariPoolCopy copy;
     private volatile boolean hasWarned;
     private volatile boolean isClosed;
 
@@ -60,7 +60,7 @@ public final class DedicatedConnections implements AutoCloseable {
          * Writes {@code random} through {@link #dataSource}, and returns whether a read inside {@link #callOnDedicated}
          * finds that value.
          */
-        boolean passes(DedicatedConnections connections, long random) throws Exception;
+        boolean seesSameTables(DedicatedConnections connections, long random) throws Exception;
     }
 
     /**
@@ -108,7 +108,7 @@ public final class DedicatedConnections implements AutoCloseable {
             return copy.borrow();
         }
         // The first caller is about to look up a table, which must happen through the application's pool.
-        HikariCopy dedicated = openOnce() ? null : checked.get();
+        HikariPoolCopy dedicated = openOnce() ? null : checked.get();
         if (dedicated != null) {
             try {
                 return dedicated.borrow();
@@ -135,14 +135,14 @@ public final class DedicatedConnections implements AutoCloseable {
         try {
             closeCopy();
             copy = HAS_HIKARI && !isClosed
-                    ? TenantFreeConnector.openOnNewThread(() -> HikariCopy.of(application, purpose, maxSize))
+                    ? TenantFreeConnector.openOnNewThread(() -> HikariPoolCopy.of(application, purpose, maxSize))
                     : null;
             if (copy == null) {
                 warnOnce("only the settings of a HikariCP pool can be copied, and this DataSource is of another type");
                 return;
             }
             for (int i = 0; i < ATTEMPTS && checked.get() == null; i++) {
-                checked.set(check.passes(this, new SecureRandom().nextLong(1, Long.MAX_VALUE)) ? copy : null);
+                checked.set(check.seesSameTables(this, new SecureRandom().nextLong(1, Long.MAX_VALUE)) ? copy : null);
             }
             if (checked.get() == null) {
                 retryLater("a new connection with the pool's settings does not see the same tables");
@@ -178,7 +178,7 @@ public final class DedicatedConnections implements AutoCloseable {
     }
 
     private void closeCopy() {
-        HikariCopy dedicated = copy;
+        HikariPoolCopy dedicated = copy;
         if (dedicated != null) {
             dedicated.close();
         }

@@ -8,7 +8,7 @@ import dev.regente.election.spring.CurrentToken;
 import dev.regente.election.spring.TransactionFence;
 import dev.regente.election.spring.internal.database.DatabaseSettings;
 import dev.regente.election.spring.internal.database.DedicatedConnections;
-import dev.regente.election.spring.internal.database.HikariCopy;
+import dev.regente.election.spring.internal.database.HikariPoolCopy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -73,7 +73,7 @@ public final class GuardedTransactions implements TransactionFence, SmartInitial
         limit = settings.fenceTimeout();
         database = bean instanceof TransactionAwareDataSourceProxy proxy ? proxy.getTargetDataSource() : bean;
         jdbc = new JdbcTemplate(database);
-        dedicated = DedicatedConnections.HAS_HIKARI && HikariCopy.isPool(database)
+        dedicated = DedicatedConnections.HAS_HIKARI && HikariPoolCopy.isPool(database)
                 ? settings.tokenRegistrationConnections()
                 : null;
         registrationSource = dedicated == null ? database : dedicated.dataSource();
@@ -182,10 +182,10 @@ public final class GuardedTransactions implements TransactionFence, SmartInitial
      */
     private boolean tryRegisterWithTemporaryPool(JdbcGuard guard, Connection connection, long token)
             throws SQLException {
-        if (dedicated == null || !dedicated.awaitsFirstCheck() || !HikariCopy.isExhausted(database)) {
+        if (dedicated == null || !dedicated.awaitsFirstCheck() || !HikariPoolCopy.isExhausted(database)) {
             return false;
         }
-        try (HikariCopy spare = HikariCopy.of(database, "fences", 1)) {
+        try (HikariPoolCopy spare = HikariPoolCopy.of(database, "fences", 1)) {
             guard.prepare(spare);
             guard.seal(spare, token, limit);
         }

@@ -90,7 +90,7 @@ final class GroupBalancer {
 
     private long currentLoad() {
         return groups.stream().filter(BalancedGroup::countsTowardsLoad).count()
-                + (main.isUsed() && main.leads() ? 1 : 0);
+                + (main.isUsed() && main.isLeader() ? 1 : 0);
     }
 
     /**
@@ -130,7 +130,7 @@ final class GroupBalancer {
         }
 
         boolean countsTowardsLoad() {
-            return election.isLeader() ? !group.work().isPaused() : ownClaim != null;
+            return election.isLeader() ? !group.runningWork().isPaused() : ownClaim != null;
         }
 
         void balance() {
@@ -190,11 +190,11 @@ final class GroupBalancer {
          * group's other jobs are paused meanwhile.
          */
         private boolean tryStepDown(Lead lead) {
-            RunningWork work = group.work();
+            RunningWork work = group.runningWork();
             work.beginTransfer();
             try {
                 work.awaitEnd(config.lease());
-                if (!work.names().isEmpty() || !lead.isValid()) {
+                if (!work.runningWorkNames().isEmpty() || !lead.isValid()) {
                     return false;
                 }
                 LOG.info("the job group {} moves to an instance that leads fewer groups", election.name());

@@ -37,7 +37,7 @@ public final class JobGroup {
         return election.get();
     }
 
-    public boolean leads() {
+    public boolean isLeader() {
         LeaderElection now = election();
         return now != null && now.isLeader();
     }
@@ -51,7 +51,7 @@ public final class JobGroup {
         isUsed = true;
     }
 
-    public RunningWork work() {
+    public RunningWork runningWork() {
         return work;
     }
 
@@ -79,14 +79,14 @@ public final class JobGroup {
     private List<String> awaitEnd(Duration atMost) {
         // Usually the running work is only a brief periodic check that finds no job due.
         work.awaitEnd(atMost.compareTo(QUIET_WAIT) < 0 ? atMost : QUIET_WAIT);
-        List<String> names = work.names();
+        List<String> names = work.runningWorkNames();
         if (!names.isEmpty()) {
             LOG.info(
                     "waiting up to {} s for this work to end before giving up leadership: {}",
                     atMost.toSeconds(),
                     names);
             work.awaitEnd(atMost);
-            names = work.names();
+            names = work.runningWorkNames();
         }
         return names;
     }
@@ -95,7 +95,7 @@ public final class JobGroup {
      * Transfers leadership gracefully. A leader without a port cannot reach a successor, so it refuses before stopping
      * any work.
      */
-    public CompletableFuture<HandOffResult> transfer(Election real, int target) {
+    public CompletableFuture<HandOffResult> transferLeadership(Election real, int target) {
         if (real.isLeader() && real.port() == 0) {
             return CompletableFuture.completedFuture(new HandOffResult(
                     false,

@@ -48,7 +48,7 @@ public final class JobGroups {
     }
 
     /** Returns the group of the application's own election, which has all work without a named group. */
-    public JobGroup main() {
+    public JobGroup mainGroup() {
         return main;
     }
 
@@ -108,7 +108,7 @@ public final class JobGroups {
             }
             balancer = new GroupBalancer(node.config(), stores.get(), main, factories.get()::wasEligible);
         }
-        group.work().start();
+        group.runningWork().resume();
         Election election = node.election(name).open();
         elections.put(name, election);
         balancer.add(election, group);
@@ -117,12 +117,12 @@ public final class JobGroups {
     /** Stops new jobs from starting, and leaves the elections of the groups that have no running job. */
     public synchronized void beginStop() {
         running = false;
-        groups.values().forEach(group -> group.work().stop());
+        groups.values().forEach(group -> group.runningWork().pause());
         if (balancer != null) {
             balancer.stop();
         }
         elections.forEach((name, election) -> {
-            if (groups.get(name).work().names().isEmpty()) {
+            if (groups.get(name).runningWork().runningWorkNames().isEmpty()) {
                 elections.remove(name);
                 election.close();
             }

@@ -73,13 +73,13 @@ public final class RunningWork {
         endingLead = lead;
     }
 
-    /** Pauses new work until {@link #start}. */
-    public synchronized void stop() {
+    /** Pauses new work until {@link #resume}. */
+    public synchronized void pause() {
         stopping = true;
     }
 
     /** Lets work begin again after a stop. */
-    public synchronized void start() {
+    public synchronized void resume() {
         stopping = false;
     }
 
@@ -87,7 +87,7 @@ public final class RunningWork {
      * Returns the names of the running work, excluding the job that triggered the shutdown: waiting for it would
      * deadlock.
      */
-    synchronized List<String> names() {
+    synchronized List<String> runningWorkNames() {
         return works.stream()
                 .filter(work -> work.thread() != Thread.currentThread() && !isInExit(work.thread()))
                 .map(Work::name)
@@ -108,7 +108,7 @@ public final class RunningWork {
     synchronized void awaitEnd(Duration atMost) {
         try {
             long left = TimeUnit.NANOSECONDS.convert(atMost);
-            while (left > 0 && !names().isEmpty()) {
+            while (left > 0 && !runningWorkNames().isEmpty()) {
                 // Wake up periodically, because a thread that calls System.exit sends no notification.
                 long before = System.nanoTime();
                 TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, RECHECK_NANOS));

@@ -79,7 +79,7 @@ public final class JobFactory {
                     && (schedule.hasOtherSchedules() || !schedule.slots().isEmpty());
             method.setGroup(groups.getOrCreate(group == null ? "" : group, isScheduled));
             if (method.annotation().exactlyOnce() && schedule.hasOtherSchedules()) {
-                throw ExactlyOnceRules.noFixedScheduleException(method.name());
+                throw ExactlyOnceJobFactory.noFixedScheduleException(method.name());
             } else if (schedule.slots().isEmpty()) {
                 continue;
             }
@@ -108,14 +108,16 @@ public final class JobFactory {
                 named.add(method);
             }
         });
-        Map<LeaderOnlyMethod, String> replaced =
-                store instanceof JdbcSlots database ? SimilarNames.renameCollisions(named, all, database) : Map.of();
+        Map<LeaderOnlyMethod, String> replaced = store instanceof JdbcSlots database
+                ? JobNameCollisions.renameCollisions(named, all, database)
+                : Map.of();
         named.forEach(method -> method.setJob(createJob(method, schedules.get(method), store)));
         // Keep the former name of a job that was renamed because of a name collision. Instances that do not have the
         // colliding job yet still use that name.
         replaced.forEach((method, name) -> method.job().renamedFrom(name));
         added.stream()
-                .filter(method -> !schedules.containsKey(method) && (usesDatabase || method.group() != groups.main()))
+                .filter(method ->
+                        !schedules.containsKey(method) && (usesDatabase || method.group() != groups.mainGroup()))
                 .forEach(this::addLock);
         hasCreatedStartupJobs = true;
     }
@@ -132,7 +134,8 @@ public final class JobFactory {
         SlotStore store = stores.get();
         if (store != null) {
             String given = properties.resolveStringValue(method.annotation().name());
-            JobLock lock = JobLock.of(given == null || given.isEmpty() ? nameWithBean(method) : shorten(given), store);
+            JobLock lock =
+                    JobLock.of(given == null || given.isEmpty() ? beanQualifiedName(method) : shorten(given), store);
             setSilenceLimit(method, lock::silenceLimit);
             method.setExclusiveCalls(new ExclusiveCalls(method.name(), lock, store));
         }
@@ -159,10 +162,10 @@ public final class JobFactory {
     private ScheduledJob createJob(LeaderOnlyMethod method, SpringSchedule schedule, @Nullable SlotStore store) {
         LeaderOnly annotation = method.annotation();
         ScheduledJob job = annotation.exactlyOnce()
-                ? ExactlyOnceRules.createJob(method, schedule.all(), store, beans)
+                ? ExactlyOnceJobFactory.createJob(method, schedule.combinedSchedule(), store, beans)
                 : ScheduledJob.of(
                         method.name(),
-                        schedule.all(),
+                        schedule.combinedSchedule(),
                         store,
                         (slot, token) ->
                                 method.runSlot(slot, token, () -> method.callForJob(MethodInvocation::proceed)));
@@ -175,8 +178,8 @@ public final class JobFactory {
         long created = System.nanoTime();
         long delay = TimeUnit.NANOSECONDS.convert(schedule.initialDelay());
         JobGroup group = method.group();
-        job.runsWhile(() -> !group.work().isPaused() && System.nanoTime() - created >= delay);
-        if (group != groups.main()) {
+        job.runsWhile(() -> !group.runningWork().isPaused() && System.nanoTime() - created >= delay);
+        if (group != groups.mainGroup()) {
             job.takesOverWhenLate();
         }
         if (annotation.catchUp() != -1) {
@@ -186,7 +189,7 @@ public final class JobFactory {
             // A new release of the application may add or remove another bean with the same method, which changes the
             // job's name. So runs recorded under the other possible name count too.
             boolean hasDefault = method.name().equals(method.defaultName());
-            String former = hasDefault ? nameWithBean(method) : method.defaultName();
+            String former = hasDefault ? beanQualifiedName(method) : method.defaultName();
             if (!owners.containsKey(former)) {
                 job.renamedFrom(former);
             }
@@ -205,8 +208,8 @@ public final class JobFactory {
         String name = properties.resolveStringValue(method.annotation().name());
         if (name == null || name.isEmpty()) {
             boolean unique = !hasCreatedStartupJobs
-                    && all.stream().noneMatch(other -> !other.isSameAs(method) && hasSameDefault(other, method));
-            name = unique ? shorten(method.defaultName()) : nameWithBean(method);
+                    && all.stream().noneMatch(other -> !other.isSameAs(method) && hasSameDefaultName(other, method));
+            name = unique ? shorten(method.defaultName()) : beanQualifiedName(method);
         }
         String owner = owners.putIfAbsent(name, method.description());
         if (owner != null && !owner.equals(method.description())) {
@@ -217,7 +220,7 @@ public final class JobFactory {
         return name;
     }
 
-    private static String nameWithBean(LeaderOnlyMethod method) {
+    private static String beanQualifiedName(LeaderOnlyMethod method) {
         return shorten(method.beanName() + "." + method.method().getName());
     }
 
@@ -225,7 +228,7 @@ public final class JobFactory {
         return name.substring(Math.max(0, name.length() - SlotStore.LONGEST_NAME));
     }
 
-    private static boolean hasSameDefault(LeaderOnlyMethod one, LeaderOnlyMethod other) {
+    private static boolean hasSameDefaultName(LeaderOnlyMethod one, LeaderOnlyMethod other) {
         return one.annotation().name().isEmpty() && one.defaultName().equals(other.defaultName());
     }
 }

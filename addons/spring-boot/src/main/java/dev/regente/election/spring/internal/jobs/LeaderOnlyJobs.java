@@ -76,7 +76,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
 
     /** Returns the group of the application's own election, which has all work without a named group. */
     public JobGroup mainGroup() {
-        return groups.main();
+        return groups.mainGroup();
     }
 
     /** Returns the elections of the job groups in which this instance is a candidate. */
@@ -103,7 +103,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
 
     /** Forgets the methods of a bean that is destroyed. */
     void remove(Object bean) {
-        methods.stream().filter(method -> method.target() == bean).forEach(method -> method.cancel(false));
+        methods.stream().filter(method -> method.target() == bean).forEach(method -> method.cancelPollTask(false));
         methods.removeIf(method -> method.target() == bean);
     }
 
@@ -145,7 +145,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     /** Schedules the jobs' catch-up tasks. Spring calls this method when it starts scheduling. */
     public void onSchedulingStarted(ScheduledTaskRegistrar registrar) {
         scheduler = registrar;
-        if (SpringReports.HAS_OBSERVATIONS) {
+        if (SpringRunReporter.HAS_OBSERVATIONS) {
             RunObservations.ignoreCallsOf(registrar, beans, this::isJob);
         }
         methods.forEach(this::schedule);
@@ -172,7 +172,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         if (registrar == null) {
             return;
         }
-        method.setReports(new SpringReports(method, registrar, this::findSpringTasks));
+        method.setReporter(new SpringRunReporter(method, registrar, this::findSpringTasks));
         if (method.job() != null) {
             method.setPollTask(new CatchUpTask(method, () -> catchUp(method)).schedule(registrar));
         } else if (method.exclusiveCalls() != null) {
@@ -182,15 +182,16 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
 
     private void callAgainIfWaiting(LeaderOnlyMethod method) {
         method.exclusiveCalls().lookForTableOnce();
-        if (method.exclusiveCalls().isWaiting() && !groupOf(method).work().isPaused()) {
+        if (method.exclusiveCalls().isWaiting()
+                && !groupOf(method).runningWork().isPaused()) {
             method.callAgain();
         }
     }
 
     private void catchUp(LeaderOnlyMethod method) {
         runDueSlots(method);
-        method.reports().restoreLastOutcome();
-        method.drainFailures().forEach(method.reports()::passToErrorHandler);
+        method.reporter().restoreLastOutcome();
+        method.drainFailures().forEach(method.reporter()::passToErrorHandler);
     }
 
     /**
@@ -199,7 +200,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
      */
     private void runForScheduler(LeaderOnlyMethod method) throws Throwable {
         runDueSlots(method);
-        SpringReports reports = method.reports();
+        SpringRunReporter reports = method.reporter();
         if (reports == null) {
             return;
         }
@@ -215,7 +216,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
 
     private int runDueSlots(LeaderOnlyMethod method) {
         ScheduledJob job = method.job();
-        RunningWork work = groupOf(method).work();
+        RunningWork work = groupOf(method).runningWork();
         LeaderElection election = groupOf(method).election();
         if (job == null || election == null || !work.begin(method.name())) {
             return 0;
@@ -234,7 +235,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         if (method != null && method.isCalledByJob()) {
             return method.proceedForJob(invocation);
         }
-        RunningWork work = groupOf(method).work();
+        RunningWork work = groupOf(method).runningWork();
         if (method != null && method.job() != null && !work.isOnThisThread() && method.isCalledByScheduler()) {
             runForScheduler(method);
             return null;
@@ -253,7 +254,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
                 CurrentRun.setSlot(null);
             }
             boolean ran = runIfLeader(name, method, invocation);
-            if (!ran && (method == null || !SpringSchedule.repeats(method.method()))) {
+            if (!ran && (method == null || !SpringSchedule.isRecurring(method.method()))) {
                 warnWithoutLeader(name, groupOf(method).election());
             }
             if (!ran && !skipped.contains(name) && (method == null || !method.isCalledByScheduler())) {
@@ -312,7 +313,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         });
         ExclusiveCalls exclusive = method == null ? null : method.exclusiveCalls();
         if (exclusive != null && method.isCalledByScheduler()) {
-            exclusive.run(() -> !group.work().isPaused() && election.isLeader(), call);
+            exclusive.run(() -> !group.runningWork().isPaused() && election.isLeader(), call);
         } else {
             call.run();
         }
@@ -349,7 +350,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
 
     @Override
     public void start() {
-        mainGroup().work().start();
+        mainGroup().runningWork().resume();
         groups.start();
         running = true;
     }
@@ -361,7 +362,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     @Override
     public void stop() {
         long began = System.nanoTime();
-        mainGroup().work().stop();
+        mainGroup().runningWork().pause();
         groups.beginStop();
         mainGroup().awaitEndOrWarn(stopTimeout);
         groups.endStop(began);
@@ -389,7 +390,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
 
     @Override
     public void destroy() {
-        methods.forEach(method -> method.cancel(true));
+        methods.forEach(method -> method.cancelPollTask(true));
         groups.close();
     }
 

@@ -65,7 +65,7 @@ public final class LeaderOnlyMethod {
     private final Queue<Throwable> unhandled = new ConcurrentLinkedQueue<>();
 
     private volatile @Nullable Throwable lastReported;
-    private volatile @Nullable SpringReports reports;
+    private volatile @Nullable SpringRunReporter reports;
     private volatile @Nullable JobGroup group;
     private volatile @Nullable ScheduledJob job;
     private volatile @Nullable ExclusiveCalls exclusiveCalls;
@@ -161,7 +161,7 @@ public final class LeaderOnlyMethod {
 
     /** Returns the reporter for the method's runs, or null if scheduling is not enabled. */
     @Nullable
-    SpringReports reports() {
+    SpringRunReporter reporter() {
         return reports;
     }
 
@@ -171,7 +171,7 @@ public final class LeaderOnlyMethod {
         return failure == lastReported;
     }
 
-    void setReports(SpringReports newReports) {
+    void setReporter(SpringRunReporter newReports) {
         reports = newReports;
     }
 
@@ -199,7 +199,7 @@ public final class LeaderOnlyMethod {
     }
 
     /** Cancels the periodic task that catches up missed runs. */
-    void cancel(boolean interruptsRun) {
+    void cancelPollTask(boolean interruptsRun) {
         ScheduledTask task = pollTask;
         if (task != null) {
             task.cancel(interruptsRun);
@@ -224,7 +224,7 @@ public final class LeaderOnlyMethod {
     }
 
     private void runAndReport(Callable<?> work) throws Exception {
-        SpringReports spring = reports;
+        SpringRunReporter spring = reports;
         if (spring == null) {
             work.call();
             return;
@@ -271,7 +271,7 @@ public final class LeaderOnlyMethod {
      * only its own calls.
      */
     void runWithoutSlot(MethodInvocation call) throws Throwable {
-        SpringReports spring = reports;
+        SpringRunReporter spring = reports;
         if (spring == null || CALLED_AGAIN.get() != this) {
             call.proceed();
             return;

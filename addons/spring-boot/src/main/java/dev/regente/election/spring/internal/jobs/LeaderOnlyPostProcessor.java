@@ -96,7 +96,7 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
         if (!methods.isEmpty()) {
             Object target = AopProxyUtils.getSingletonTarget(bean);
             Object called = target == null ? bean : target;
-            String name = ComponentFinder.publicName(beanName);
+            String name = ComponentFinder.toPublicBeanName(beanName);
             List<LeaderOnlyMethod> withSchedule = methods.entrySet().stream()
                     .filter(each ->
                             !SpringSchedule.findAnnotations(each.getKey()).isEmpty())
@@ -123,7 +123,7 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
                     + " has a group and no schedule: add @Scheduled, or remove the group");
         }
         if (annotation.exactlyOnce() && SpringSchedule.findAnnotations(method).isEmpty()) {
-            throw ExactlyOnceRules.noFixedScheduleException(type.getSimpleName() + "." + method.getName());
+            throw ExactlyOnceJobFactory.noFixedScheduleException(type.getSimpleName() + "." + method.getName());
         }
         if (method.getReturnType() != void.class) {
             throw new IllegalStateException("a @LeaderOnly method must return void, but "

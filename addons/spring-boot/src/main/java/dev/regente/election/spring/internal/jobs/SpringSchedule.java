@@ -39,7 +39,7 @@ public record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolea
     }
 
     /** Returns whether the method has a recurring schedule, as opposed to a one-time task. */
-    public static boolean repeats(Method method) {
+    public static boolean isRecurring(Method method) {
         return findAnnotations(method).stream()
                 .anyMatch(each -> each.fixedDelay() >= 0
                         || each.fixedRate() >= 0
@@ -83,7 +83,7 @@ public record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolea
     }
 
     /** Returns the union of all schedules with fixed times. */
-    public Schedule all() {
+    public Schedule combinedSchedule() {
         return slots.size() == 1 ? slots.get(0) : new Union(slots);
     }
 

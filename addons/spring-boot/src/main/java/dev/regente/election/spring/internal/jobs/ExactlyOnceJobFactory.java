@@ -1,0 +1,47 @@
+package dev.regente.election.spring.internal.jobs;
+
+import dev.regente.election.schedule.JdbcSlots;
+import dev.regente.election.schedule.Schedule;
+import dev.regente.election.schedule.ScheduledJob;
+import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.config.SettingException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Creates {@link LeaderOnly#exactlyOnce} jobs, and fails startup where the guarantee cannot be given. This class uses
+ * none of Spring's transaction classes, because they may be missing.
+ */
+final class ExactlyOnceJobFactory {
+    private ExactlyOnceJobFactory() {}
+
+    static SettingException noFixedScheduleException(String job) {
+        return SettingException.exactlyOnceImpossible(
+                job,
+                "it does not run only at fixed times",
+                "give it only cron or fixedRate schedules, with one initialDelay");
+    }
+
+    static ScheduledJob createJob(
+            LeaderOnlyMethod method, Schedule schedule, @Nullable SlotStore store, BeanFactory beans) {
+        String name = method.name();
+        if (!(store instanceof JdbcSlots slots)) {
+            throw SettingException.exactlyOnceImpossible(
+                    name,
+                    "its runs are not recorded in a database, so they cannot be committed together with its"
+                            + " writes",
+                    "give the application a DataSource and remove regente.slots; with Kubernetes or a SlotStore of your own,"
+                            + " declare the bean SlotStore.inDatabase(dataSource)");
+        } else if (method.isAsync()) {
+            throw SettingException.exactlyOnceImpossible(
+                    name, "it is @Async, and would run outside the transaction", "remove @Async");
+        } else if (!ClassUtils.isPresent(
+                "org.springframework.jdbc.datasource.DataSourceUtils", ExactlyOnceJobFactory.class.getClassLoader())) {
+            throw SettingException.exactlyOnceImpossible(
+                    name, "the application lacks Spring's JDBC transactions", "add spring-boot-starter-jdbc");
+        }
+        return ScheduledJob.exactlyOnce(name, schedule, slots, new SlotTransaction(method, slots, beans));
+    }
+}

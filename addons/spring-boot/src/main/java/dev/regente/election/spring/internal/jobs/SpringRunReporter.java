@@ -1,0 +1,96 @@
+package dev.regente.election.spring.internal.jobs;
+
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.spring.LeaderOnly;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Reports the runs of one method where Spring reports those of any scheduled method: as observations, to the
+ * scheduler's {@code ErrorHandler}, and in {@code /actuator/scheduledtasks}. Spring cannot do that itself, because one
+ * call by the scheduler may perform no run or several, and a missed run is caught up without such a call. Thread-safe.
+ */
+final class SpringRunReporter {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
+    /** Whether Spring has observations of scheduled methods, which version 6.1 added. */
+    static final boolean HAS_OBSERVATIONS =
+            isPresent("org.springframework.scheduling.support.ScheduledTaskObservationContext");
+    /** Whether Spring records the outcome of a task's last run, which version 6.2 added. */
+    private static final boolean HAS_OUTCOMES = isPresent("org.springframework.scheduling.config.TaskExecutionOutcome");
+
+    private final LeaderOnlyMethod method;
+    private final ScheduledTaskRegistrar registrar;
+    private final @Nullable TaskOutcome outcome;
+
+    /** Creates the reporter of one method. {@code tasks} supplies all scheduled tasks of the application. */
+    SpringRunReporter(
+            LeaderOnlyMethod method, ScheduledTaskRegistrar registrar, Supplier<Iterable<ScheduledTask>> tasks) {
+        this.method = method;
+        this.registrar = registrar;
+        this.outcome = HAS_OUTCOMES ? new TaskOutcome(method, tasks) : null;
+    }
+
+    private static boolean isPresent(String type) {
+        return ClassUtils.isPresent(type, SpringRunReporter.class.getClassLoader());
+    }
+
+    /** Runs the work and reports it. Rethrows the work's exception. */
+    void run(Callable<?> work) throws Exception {
+        Callable<?> observed = HAS_OBSERVATIONS ? () -> RunObservations.observe(registrar, method, work) : work;
+        if (outcome == null) {
+            observed.call();
+        } else {
+            outcome.runAndRecord(observed);
+        }
+    }
+
+    /**
+     * Restores the outcome of the last actual run in {@code /actuator/scheduledtasks}. Spring overwrites it after each
+     * of its calls, even one that ran nothing.
+     */
+    void restoreLastOutcome() {
+        if (outcome != null) {
+            outcome.publishLastOutcome();
+        }
+    }
+
+    /**
+     * If the last run failed, restores that outcome after the scheduler's current call, which Spring will record as a
+     * success.
+     */
+    void restoreFailureAfterThisCall() {
+        if (outcome != null && outcome.hasFailed()) {
+            trySubmit(outcome::publishLastOutcome);
+        }
+    }
+
+    /**
+     * Passes a failure to the scheduler's {@code ErrorHandler}. It does so in a separate task, because a handler that
+     * throws would cancel a periodic task.
+     */
+    void passToErrorHandler(Throwable failure) {
+        if (!trySubmit(() -> ReflectionUtils.rethrowRuntimeException(failure))) {
+            LOG.error("{} failed while the scheduler was shutting down", method.name(), failure);
+        }
+    }
+
+    private boolean trySubmit(Runnable task) {
+        TaskScheduler scheduler = registrar.getScheduler();
+        try {
+            if (scheduler != null) {
+                var unused = scheduler.schedule(new CatchUpTask(method, task), Instant.now());
+            }
+            return scheduler != null;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
+    }
+}

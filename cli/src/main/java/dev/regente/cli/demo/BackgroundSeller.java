@@ -1,0 +1,213 @@
+package dev.regente.cli.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.regente.election.loop.Waits;
+import dev.regente.sales.client.model.Outcome;
+import dev.regente.sales.client.model.ReportQuery;
+import dev.regente.sales.client.model.Sale;
+import dev.regente.sales.client.model.SalesClient;
+import dev.regente.sales.client.model.SalesException;
+import dev.regente.sales.client.model.SalesQuery;
+import dev.regente.sales.file.model.Place;
+import java.math.BigDecimal;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A client of the demo's sales cluster that records twenty sales a second while it is enabled, and regularly checks
+ * that the coordinator still has all acknowledged sales. One thread does both in turn, so no sale is in progress during
+ * a check. The client uses its own seller account, so no other client changes the number of that seller's sales.
+ */
+final class BackgroundSeller implements AutoCloseable {
+    static final String CPF = "67890123456";
+    private static final long PERIOD_MILLIS = 50;
+    private static final long CHECK_NANOS = 3_000_000_000L;
+    private static final int MAX_WAITS = 20;
+    private static final int PAGE_SIZE = 500;
+
+    /**
+     * The statistics that the cluster's status page shows for this client.
+     *
+     * @param acknowledged the number of acknowledged sales
+     * @param count the result of the last check; null before the first one
+     * @param sells whether the client is selling now
+     * @param waits how long the first answer of each new coordinator took, the oldest first
+     */
+    record Statistics(boolean sells, long acknowledged, CheckResult count, List<FailoverWait> waits) {}
+
+    /**
+     * The result of comparing the coordinator's sales with the acknowledged ones.
+     *
+     * @param of the number of acknowledged sales
+     * @param lost how many of them are missing
+     * @param doubled how many sales the coordinator has beyond the acknowledged ones
+     */
+    record CheckResult(long atMillis, long of, long lost, long doubled) {}
+
+    /** The time at which a request was sent during a failover, and how long its answer took. */
+    record FailoverWait(long atMillis, long millis) {}
+
+    private final Nodes nodes;
+    private final Thread thread = Waits.createDaemon("steady-client", this::run);
+    private final Deque<FailoverWait> waits = new ArrayDeque<>();
+    private boolean selling;
+    private long acknowledged;
+    private CheckResult count;
+
+    // The following fields are used only by this client's own thread.
+    private SalesClient seller;
+    private SalesClient manager;
+    private List<Place> stores = List.of();
+    private Sale pending;
+    private long sentNanos;
+    private long acknowledgedCents;
+    private long checkedNanos;
+    private String answeredBy = "";
+
+    BackgroundSeller(Nodes nodes) {
+        this.nodes = nodes;
+        thread.start();
+    }
+
+    /** Starts or stops selling. */
+    synchronized void setSelling(boolean enabled) {
+        selling = enabled;
+        notifyAll();
+    }
+
+    synchronized Statistics statistics() {
+        return new Statistics(selling, acknowledged, count, List.copyOf(waits));
+    }
+
+    /**
+     * Blocks until selling is enabled for the first time, and returns whether it is enabled now. After the first sale
+     * this method no longer blocks, so that the checks continue.
+     */
+    private synchronized boolean awaitWork() throws InterruptedException {
+        while (!selling && acknowledged == 0) {
+            wait();
+        }
+        return selling;
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                boolean sells = awaitWork();
+                long next = System.currentTimeMillis() + PERIOD_MILLIS;
+                sellAndVerify(sells);
+                TimeUnit.MILLISECONDS.sleep(next - System.currentTimeMillis());
+            }
+        } catch (InterruptedException e) {
+            // The client was closed.
+            return;
+        }
+    }
+
+    private void sellAndVerify(boolean sells) throws InterruptedException {
+        try {
+            if (seller == null) {
+                logIn();
+            }
+            boolean changed = (sells || pending != null) && sellOne();
+            if (changed || System.nanoTime() - checkedNanos > CHECK_NANOS) {
+                verifyTotals();
+                checkedNanos = System.nanoTime();
+            }
+        } catch (SalesException e) {
+            if (e.kind() == SalesException.Kind.SESSION_ENDED) {
+                seller = null;
+            } else if (e.kind() == SalesException.Kind.REFUSED && e.outcome() == Outcome.NOT_DONE) {
+                pending = null;
+            }
+            // In all other cases no coordinator is available, and the same sale is sent again with the same id.
+        }
+    }
+
+    private void logIn() throws SalesException, InterruptedException {
+        manager = SampleUsers.logInManager(nodes, new ClusterWatch(nodes));
+        stores = manager.fetchStores();
+        SalesClient client = SampleUsers.newClient(nodes);
+        if (manager.fetchSellers().stream().noneMatch(account -> account.id().equals(CPF))) {
+            manager.addUser(CPF, "Demo", 1990, SampleUsers.PASSWORD, "seller");
+        }
+        client.login(CPF, SampleUsers.PASSWORD);
+        seller = client;
+    }
+
+    /**
+     * Records the pending sale, or a new one.
+     *
+     * @return whether a different node answered than last time
+     */
+    private boolean sellOne() throws SalesException {
+        if (pending == null) {
+            ThreadLocalRandom random = ThreadLocalRandom.current();
+            String amount = BigDecimal.valueOf(random.nextLong(1, 100_00), 2).toPlainString();
+            pending = Sale.datedToday(
+                    UUID.randomUUID(), stores.get(random.nextInt(stores.size())).id(), amount);
+            sentNanos = System.nanoTime();
+        }
+        seller.recordSale(pending);
+        long millis = (System.nanoTime() - sentNanos) / 1_000_000;
+        acknowledgedCents += parseCents(pending.amount());
+        pending = null;
+        // The first entry of the client's node list is the node that answered most recently.
+        String by = seller.nodes().get(0).toString();
+        boolean changed = !by.equals(answeredBy);
+        synchronized (this) {
+            acknowledged++;
+            if (changed && !answeredBy.isEmpty()) {
+                waits.addLast(new FailoverWait(System.currentTimeMillis() - millis, millis));
+            }
+            if (waits.size() > MAX_WAITS) {
+                waits.removeFirst();
+            }
+        }
+        answeredBy = by;
+        return changed;
+    }
+
+    private void verifyTotals() throws SalesException {
+        JsonNode total = manager.fetchReport(new ReportQuery(ReportQuery.Kind.SELLER, CPF, null, null, null, null));
+        long recordedCount = total.path("count").asLong();
+        long sum = parseCents(total.path("total").asText());
+        if (recordedCount != acknowledged || sum != acknowledgedCents) {
+            // Add the sales that a manager has voided, because they are missing from the report but are not lost.
+            SalesQuery query = new SalesQuery(null, null, CPF, null, null, true, PAGE_SIZE, null);
+            while (query != null) {
+                JsonNode page = manager.fetchSales(query);
+                for (JsonNode sale : page.path("sales")) {
+                    recordedCount++;
+                    sum += parseCents(sale.path("amount").asText());
+                }
+                query = page.path("next").isTextual()
+                        ? query.withCursor(page.path("next").asText())
+                        : null;
+            }
+        }
+        // If the count is right but the sum is wrong, one sale is missing and another is duplicated.
+        long swapped = recordedCount == acknowledged && sum != acknowledgedCents ? 1 : 0;
+        CheckResult now = new CheckResult(
+                System.currentTimeMillis(),
+                acknowledged,
+                Math.max(swapped, acknowledged - recordedCount),
+                Math.max(swapped, recordedCount - acknowledged));
+        synchronized (this) {
+            count = now;
+        }
+    }
+
+    private static long parseCents(String amount) {
+        return new BigDecimal(amount).movePointRight(2).longValueExact();
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

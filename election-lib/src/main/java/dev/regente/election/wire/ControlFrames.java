@@ -1,0 +1,71 @@
+package dev.regente.election.wire;
+
+/**
+ * Defines and encodes the frames on channel 0, which control a connection. The first byte of a payload gives its kind.
+ */
+public final class ControlFrames {
+    /** A greeting: a {@link Hello} follows in the payload. */
+    public static final int HELLO = 1;
+
+    /** A refusal: the reason follows as a text, and the sender closes the connection. */
+    public static final int REFUSED = 2;
+
+    /** Asks the peer whether it is alive. */
+    public static final int PROBE = 3;
+
+    /** The answer to {@link #PROBE}. */
+    public static final int PROBE_ANSWER = 4;
+
+    /** Starts the handshake with a shared key: {@code dev.regente.election.security.KeyHandshake}. */
+    public static final int KEY_OPEN = 5;
+
+    /** The answer to {@link #KEY_OPEN}, with the proof of the accepting side. */
+    public static final int KEY_ACCEPT = 6;
+
+    /** The proof of the dialling side. */
+    public static final int KEY_PROOF = 7;
+
+    /** An admin request, sent instead of a greeting: the name of the cluster, and the request as a text. */
+    public static final int QUESTION = 8;
+
+    /** The answer to {@link #QUESTION}, as a text. The sender then closes the connection. */
+    public static final int ANSWER = 9;
+
+    /** The longest admin request or answer, in bytes. */
+    public static final int MAX_ANSWER = 65_536;
+
+    /** The longest reason of a refusal, in bytes. */
+    public static final int MAX_REASON = 2048;
+
+    private ControlFrames() {}
+
+    /** Returns the payload of a greeting. */
+    public static byte[] encodeHello(Hello hello) {
+        return new ByteWriter().writeByte(HELLO).writeBytes(hello.encode()).toByteArray();
+    }
+
+    /** Returns the payload of an admin request to a node of this cluster. */
+    public static byte[] encodeAdminRequest(String cluster, String text) {
+        return new ByteWriter()
+                .writeByte(QUESTION)
+                .writeText(cluster)
+                .writeText(text)
+                .toByteArray();
+    }
+
+    /** Returns the payload of an answer. */
+    public static byte[] encodeAdminAnswer(String text) {
+        return new ByteWriter().writeByte(ANSWER).writeText(text).toByteArray();
+    }
+
+    /** Returns the payload of a refusal. */
+    public static byte[] encodeRefusal(String reason) {
+        String cut = reason.length() > 500 ? reason.substring(0, 500) : reason;
+        return new ByteWriter().writeByte(REFUSED).writeText(cut).toByteArray();
+    }
+
+    /** Returns the payload of a frame that has only a kind. */
+    public static byte[] encodeKindOnly(int kind) {
+        return new byte[] {(byte) kind};
+    }
+}

@@ -1,0 +1,52 @@
+package dev.regente.sales.client.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.regente.sales.file.RecordedSales;
+import dev.regente.sales.file.text.SafeText;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/**
+ * Reads the recorded sales from the servers, so that an import can find duplicates.
+ *
+ * @param progress receives the number of sales in each page of results
+ */
+public record RemoteRecordedSales(SalesClient client, IntConsumer progress) implements RecordedSales<SalesException> {
+    private static final int PAGE = 500;
+
+    @Override
+    public boolean hasSale(String id) throws SalesException {
+        return client.findResource("/api/sales/" + id).isPresent();
+    }
+
+    @Override
+    public Optional<String> findImportedFileName(UUID id) throws SalesException {
+        return client.findResource("/api/imports/" + id)
+                .map(found -> SafeText.of(found.path("file").asText("")));
+    }
+
+    @Override
+    public void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws SalesException {
+        SalesQuery query = new SalesQuery(from.toString(), to.toString(), null, store, null, null, PAGE, null);
+        while (query != null) {
+            JsonNode page = client.fetchSales(query);
+            page.path("sales").forEach(sale -> each.accept(parseRecordedSale(sale)));
+            progress.accept(page.path("sales").size());
+            query = page.hasNonNull("next") ? query.withCursor(page.path("next").asText()) : null;
+        }
+    }
+
+    private static Recorded parseRecordedSale(JsonNode sale) {
+        return new Recorded(
+                sale.path("id").asText(),
+                sale.path("date").asText(),
+                sale.path("store").asText(),
+                sale.path("seller").asText(),
+                sale.path("amount").asText(),
+                sale.path("voided").asBoolean(),
+                sale.hasNonNull("payment") || sale.hasNonNull("customer"));
+    }
+}

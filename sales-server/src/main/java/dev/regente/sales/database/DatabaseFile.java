@@ -1,0 +1,99 @@
+package dev.regente.sales.database;
+
+import dev.regente.sales.replica.Position;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.sqlite.SQLiteConfig;
+
+/** Opens and prepares a node's SQLite file, and reads its metadata. */
+final class DatabaseFile {
+    private static final int SCHEMA = 2;
+    /** A checkpoint runs when the write-ahead log has this many pages of 4 KiB. */
+    private static final int CHECKPOINT_PAGES = 16_000;
+    /** Cache of the writing connection, outside the Java heap. */
+    private static final int CACHE_KIB = 16_000;
+    /** How long a reader waits while another program locks the file. */
+    private static final int READER_TIMEOUT_MILLIS = 5_000;
+    /**
+     * How long the writer waits for a locked file. The time is short, because clients are waiting and another node can
+     * take over.
+     */
+    private static final int WRITER_TIMEOUT_MILLIS = 1_000;
+
+    private DatabaseFile() {}
+
+    /** Opens a connection whose commits do not wait for the disk. */
+    static Connection connect(Path file, boolean readOnly) throws SQLException {
+        SQLiteConfig config = new SQLiteConfig();
+        config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+        config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
+        config.setBusyTimeout(readOnly ? READER_TIMEOUT_MILLIS : WRITER_TIMEOUT_MILLIS);
+        config.enforceForeignKeys(false);
+        // Otherwise the driver queries the generated keys after each insert.
+        config.setGetGeneratedKeys(false);
+        Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file, config.toProperties());
+        try (Statement statement = connection.createStatement()) {
+            if (readOnly) {
+                statement.execute("PRAGMA query_only = true");
+            } else {
+                // Sales change the same pages again and again. Infrequent checkpoints write each page only once for
+                // many transactions.
+                statement.execute("PRAGMA wal_autocheckpoint = " + CHECKPOINT_PAGES);
+                // A large cache helps, because each sale changes four indexes and a rejected batch has to be rolled
+                // back.
+                statement.execute("PRAGMA cache_size = -" + CACHE_KIB);
+                statement.execute("PRAGMA temp_store = MEMORY");
+            }
+        }
+        connection.setAutoCommit(readOnly);
+        return connection;
+    }
+
+    /**
+     * Creates the tables in a new file, and rejects a file that this node cannot use.
+     *
+     * @throws DatabaseException if the file has another schema version or belongs to another node
+     */
+    static void prepare(Path file, String node, Statements statements) {
+        long version = statements.queryNumber("PRAGMA user_version");
+        if (version > SCHEMA) {
+            throw new DatabaseException(file + " was written by a newer release (schema version " + version
+                    + "). Upgrade this node; it supports only version " + SCHEMA);
+        }
+        if (version > 0 && version < SCHEMA) {
+            throw new DatabaseException(file + " was written by a pre-release build (schema version " + version
+                    + "). Stop the node and move sales.db, sales.db-wal and sales.db-shm away. The"
+                    + " node will rebuild them from the log");
+        }
+        if (version == 0) {
+            statements.runFile("V" + SCHEMA + ".sql");
+            statements.run("PRAGMA user_version = " + SCHEMA);
+            statements.run("INSERT INTO meta (name, value) VALUES ('node', ?)", node);
+        }
+        SchemaAdditions.addMissing(
+                statements,
+                statements.queryAll("PRAGMA table_info(sales)", row -> row.getString("name")),
+                "TEXT",
+                "INTEGER");
+        String owner = statements.readMeta("node").orElse("nobody");
+        if (!owner.equals(node)) {
+            throw new DatabaseException(
+                    file + " belongs to " + owner + ", not to " + node + ": give each node its own --data");
+        }
+    }
+
+    static Position readPosition(Statements reading) {
+        return new Position(Long.parseLong(reading.readMeta("applied_term").orElse("0")), reading.readAppliedIndex());
+    }
+
+    /**
+     * Returns the log position of the last snapshot installed from another node, or {@link Position#START} if there was
+     * none.
+     */
+    static Position readInstalledPosition(Statements reading) {
+        return reading.readMeta("installed").map(Position::parse).orElse(Position.START);
+    }
+}

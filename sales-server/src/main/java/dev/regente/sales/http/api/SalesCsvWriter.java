@@ -1,0 +1,185 @@
+package dev.regente.sales.http.api;
+
+import dev.regente.sales.database.SaleFilter;
+import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesView;
+import dev.regente.sales.domain.Cents;
+import dev.regente.sales.domain.Chain;
+import dev.regente.sales.domain.CommandCodec;
+import dev.regente.sales.domain.Cpf;
+import dev.regente.sales.domain.Sale;
+import dev.regente.sales.domain.Store;
+import dev.regente.sales.domain.User;
+import dev.regente.sales.file.text.CsvLine;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Problem;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** Writes sales as a CSV file of any length, page by page. No thread waits for the client. */
+final class SalesCsvWriter {
+    private static final int PAGE_SIZE = 1000;
+    /** The index of the amount column. */
+    private static final int AMOUNT_COLUMN = 7;
+
+    private static final String COLUMNS =
+            "id,date,store,store_name,chain_name,seller,seller_name,amount,product,note,voided,void_reason";
+    private static final String DETAIL_COLUMNS = ",payment,customer,original";
+
+    /** The format of the file. */
+    enum Form {
+        /** The format for programs, with commas as separators and with decimal points. */
+        PROGRAMS(",", "", COLUMNS, DETAIL_COLUMNS),
+        /**
+         * The format for spreadsheets that use decimal commas, as Portuguese ones do. Spreadsheets need a byte order
+         * mark to recognize UTF-8.
+         */
+        SPREADSHEET(
+                ";",
+                "\uFEFF",
+                "id;data;loja;nome_da_loja;rede;vendedor;nome_do_vendedor;valor;produto;observação;cancelada;motivo",
+                ";pagamento;cliente;original");
+
+        private final String separator;
+        private final String byteOrderMark;
+        private final String columns;
+        private final String detailColumns;
+
+        Form(String separator, String byteOrderMark, String columns, String detailColumns) {
+            this.separator = separator;
+            this.byteOrderMark = byteOrderMark;
+            this.columns = columns;
+            this.detailColumns = detailColumns;
+        }
+
+        static Form parse(String name) {
+            return switch (name) {
+                case "programs" -> PROGRAMS;
+                case "spreadsheet" -> SPREADSHEET;
+                default -> throw Problem.of(400, "bad-for", "the parameter 'for' must be programs or spreadsheet");
+            };
+        }
+    }
+
+    private final Exchange exchange;
+    private final SalesData data;
+    private final Form form;
+    private final Executor threads;
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+    /**
+     * Whether to add the columns introduced after release 0.1. For compatibility with old clients, these columns are
+     * omitted until the database has applied an entry of a newer format.
+     */
+    private boolean detailColumns;
+
+    // These maps cache names and stores that were read from the database.
+    private final Map<Cpf, String> sellers = new HashMap<>();
+    private final Map<String, Store> stores = new HashMap<>();
+    private final Map<String, String> chains = new HashMap<>();
+
+    private SalesCsvWriter(Exchange exchange, SalesData data, Form form, Executor threads) {
+        this.exchange = exchange;
+        this.data = data;
+        this.form = form;
+        this.threads = threads;
+    }
+
+    /**
+     * Sends all matching sales. If something fails midway, the connection is aborted, so that the client does not
+     * mistake a partial file for a complete one.
+     *
+     * @param threads runs the database reads
+     */
+    static CompletableFuture<Void> write(
+            Exchange exchange, SalesData data, SaleFilter filter, Form form, Executor threads) {
+        exchange.setHeader("Content-Disposition", "attachment; filename=sales.csv")
+                .beginResponse(200, "text/csv; charset=utf-8");
+        SalesCsvWriter csv = new SalesCsvWriter(exchange, data, form, threads);
+        if (exchange.isHead()) {
+            exchange.write(true, new byte[0]);
+            csv.done.complete(null);
+        } else {
+            csv.writePage(filter, true);
+        }
+        return csv.done;
+    }
+
+    private void writePage(SaleFilter filter, boolean first) {
+        try {
+            StringBuilder text = new StringBuilder();
+            List<SalesView.ListedSale> page = data.read(view -> {
+                if (first) {
+                    text.append(formatHeader(view));
+                }
+                List<SalesView.ListedSale> found = view.listSales(filter, PAGE_SIZE);
+                found.forEach(listed -> appendRow(text, listed.sale(), view));
+                return found;
+            });
+            boolean last = page.size() < PAGE_SIZE;
+            exchange.write(last, text.toString().getBytes(StandardCharsets.UTF_8))
+                    .whenCompleteAsync(
+                            (written, failure) -> {
+                                if (failure != null) {
+                                    done.completeExceptionally(failure);
+                                } else if (last) {
+                                    done.complete(null);
+                                } else {
+                                    writePage(filter.forPageAfter(page.get(PAGE_SIZE - 1)), false);
+                                }
+                            },
+                            threads);
+        } catch (RuntimeException e) {
+            done.completeExceptionally(e);
+        }
+    }
+
+    private String formatHeader(SalesView view) {
+        detailColumns = view.formatVersion() > CommandCodec.VERSION;
+        return form.byteOrderMark + form.columns + (detailColumns ? form.detailColumns : "") + "\r\n";
+    }
+
+    private void appendRow(StringBuilder text, Sale sale, SalesView view) {
+        Store store =
+                stores.computeIfAbsent(sale.store(), id -> view.findStore(id).orElseThrow());
+        List<String> fields = new ArrayList<>(List.of(
+                sale.id(),
+                sale.date().toString(),
+                sale.store(),
+                store.name(),
+                chains.computeIfAbsent(
+                        store.chain(), id -> view.findChain(id).map(Chain::name).orElse("")),
+                sale.seller().digits(),
+                sellers.computeIfAbsent(
+                        sale.seller(), cpf -> view.findUser(cpf).map(User::name).orElse("")),
+                Cents.format(sale.cents()),
+                sale.product(),
+                sale.note(),
+                sale.voided().isPresent() ? "yes" : "no",
+                sale.voided().map(Sale.Voiding::reason).orElse("")));
+        if (detailColumns) {
+            fields.addAll(List.of(
+                    sale.details().payment(),
+                    sale.details().customer(),
+                    sale.details().original()));
+        }
+        for (int i = 0; i < fields.size(); i++) {
+            text.append(i == 0 ? "" : form.separator)
+                    .append(i == AMOUNT_COLUMN ? formatAmount(fields.get(i)) : escapeField(fields.get(i)));
+        }
+        text.append("\r\n");
+    }
+
+    private String escapeField(String text) {
+        return form == Form.SPREADSHEET ? CsvLine.formatSpreadsheetField(text) : CsvLine.formatField(text);
+    }
+
+    /** Formats an amount. It is not escaped, because spreadsheets do not treat a negative number as a formula. */
+    private String formatAmount(String amount) {
+        return form == Form.SPREADSHEET ? amount.replace('.', ',') : amount;
+    }
+}

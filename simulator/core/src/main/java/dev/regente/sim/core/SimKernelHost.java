@@ -1,0 +1,299 @@
+package dev.regente.sim.core;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.kernel.Value;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The simulated {@link Host} of one kernel (a deterministic state machine, also called a part) in one process: it
+ * carries out the kernel's sends, timers, writes and random choices. It rejects the same misuse as the production host.
+ */
+final class SimKernelHost<M> implements Host<M> {
+    private static final long MAX_DELAY = Long.MAX_VALUE / 4;
+    private static final int MIN_PURGE = 32;
+
+    private final Engine simulation;
+    private final SimNode node;
+    final String name;
+    final long nameHash;
+    final Kernel<M> kernel;
+    private Map<String, Timer> timers; // looked up by name; never iterated where order matters
+    private Timer recentTimer;
+    private int purgeAbove = MIN_PURGE;
+    private Map<String, Choices.Stream> choices; // looked up by name, never iterated
+    private long tickets;
+    private long localNow;
+    private boolean handling;
+    long lastAskNanos;
+    /** The list to which the effects of the current event are added; null if they are not logged. */
+    List<HandlerDeterminismCheck.Effect> effectLog;
+
+    /** A timer that was started at least once. */
+    static final class Timer {
+        final String name;
+        final long hash;
+        final Event.TimerFired<Object> fired;
+        /** The timer's item in the queue. If the timer was restarted since, the item is rescheduled when it is due. */
+        QueuedEvent.Timeout queued;
+        /** The queue item from the timer's last firing, kept for reuse because most timers are restarted many times. */
+        QueuedEvent.Timeout spare;
+
+        boolean running;
+        long localDue;
+        long due;
+        /** The sequence number of the timer's last start, which distinguishes the starts. */
+        long order;
+        /** The number of the event that started the timer. */
+        long cause = -1;
+
+        Timer(String name) {
+            this.name = name;
+            this.hash = StableHash.ofText(name);
+            this.fired = new Event.TimerFired<>(name);
+        }
+
+        /** Adds {@code item} to the event queue, at the due time of the timer's most recent start. */
+        void enqueue(QueuedEvent.Timeout item, Engine simulation) {
+            item.order = order;
+            queued = item;
+            simulation.queue.add(item, due, order);
+        }
+    }
+
+    SimKernelHost(Engine simulation, SimNode node, Program.Part<M> part) {
+        this.simulation = simulation;
+        this.node = node;
+        this.name = part.name();
+        this.nameHash = simulation.nameHash(name);
+        this.kernel = part.kernel();
+    }
+
+    /**
+     * Lets the kernel handle an event. The caller must ensure that a message in the event has the kernel's message
+     * type.
+     */
+    @SuppressWarnings("unchecked")
+    void handle(Event<?> event) {
+        localNow = node.clock.toLocalNanos(simulation.now);
+        handling = true;
+        try {
+            kernel.on((Event<M>) event, this);
+        } finally {
+            handling = false;
+        }
+    }
+
+    @Override
+    public long now() {
+        requireHandling();
+        return localNow;
+    }
+
+    @Override
+    public void send(NodeId to, M message) {
+        requireHandling();
+        logEffect("send to ", to, message);
+        simulation.links.send(node, this, to, message);
+    }
+
+    @Override
+    public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
+        requireHandling();
+        if (atMostNanos < atLeastNanos) {
+            throw new IllegalArgumentException(
+                    "timer " + timer + " from " + atLeastNanos + " to " + atMostNanos + " ns: an empty range");
+        }
+        if (effectLog != null) {
+            logEffect("start timer " + timer + " " + atLeastNanos + ".." + atMostNanos, "", null);
+        }
+        Timer started = getOrCreateTimer(timer);
+        simulation.fingerprint.mix(Fingerprint.EFFECTS, started.hash + 31 * atLeastNanos + atMostNanos);
+        long lo = clampDelay(atLeastNanos);
+        long hi = clampDelay(atMostNanos);
+        started.cause = simulation.currentEvent;
+        simulation.occurrence.retimed = true;
+        long delay = lo == hi ? lo : node.timerStream().between(lo, hi);
+        scheduleTimer(started, localNow + delay);
+    }
+
+    private void scheduleTimer(Timer started, long localDue) {
+        started.running = true;
+        started.localDue = localDue;
+        started.due = Math.max(simulation.now, node.clock.toVirtualNanos(localDue));
+        started.order = simulation.queue.nextSequence();
+        if (started.queued != null && started.queued.time <= started.due) {
+            // The queued item is due earlier and is rescheduled then. This keeps frequently renewed timeouts cheap.
+            return;
+        }
+        if (started.queued != null) {
+            started.queued.cancelled = true;
+        }
+        QueuedEvent.Timeout item = started.spare == null ? new QueuedEvent.Timeout(node, this, started) : started.spare;
+        started.spare = null;
+        started.enqueue(item, simulation);
+    }
+
+    /** Returns the running timers by name, each with the moment of virtual time at which it is due. */
+    SortedMap<String, Long> runningTimers() {
+        SortedMap<String, Long> running = new TreeMap<>();
+        for (Timer timer : allTimers()) {
+            if (timer.running) {
+                running.put(timer.name, timer.due);
+            }
+        }
+        return running;
+    }
+
+    private Collection<Timer> allTimers() {
+        return timers == null ? List.of() : timers.values();
+    }
+
+    /** Forgets the timers of a process that has ended. */
+    void discardTimers() {
+        timers = null;
+        recentTimer = null;
+    }
+
+    /** Reschedules all running timers after the node's clock was set. */
+    void rescheduleTimers() {
+        List<Timer> running = new ArrayList<>(allTimers());
+        running.removeIf(timer -> !timer.running);
+        running.sort(Comparator.comparingLong(timer -> timer.order));
+        running.forEach(timer -> scheduleTimer(timer, timer.localDue));
+    }
+
+    /** Subtracts {@code nanos} from all times. */
+    void shiftTimesBack(long nanos) {
+        lastAskNanos -= nanos;
+        for (Timer timer : allTimers()) {
+            timer.due -= nanos;
+            timer.cause = -1;
+        }
+    }
+
+    /** Limits a delay, so that no sum of times overflows. */
+    private static long clampDelay(long nanos) {
+        return Math.min(Math.max(0, nanos), MAX_DELAY);
+    }
+
+    @Override
+    public void stopTimer(String timer) {
+        requireHandling();
+        logEffect("stop timer ", timer, null);
+        Timer stopped = timers == null ? null : timers.get(timer);
+        if (stopped != null) {
+            simulation.occurrence.retimed |= stopped.running;
+            stopped.running = false;
+            if (timers.size() > MIN_PURGE) {
+                // A kernel may stop thousands of timers before the first is due, and tracing scans all timers at every
+                // event, so stopped ones are removed.
+                timers.remove(timer);
+                recentTimer = null;
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a fast path: equal names are nearly always the same object
+    private Timer getOrCreateTimer(String timerName) {
+        if (recentTimer != null && recentTimer.name == timerName) {
+            return recentTimer;
+        }
+        if (timers == null) {
+            timers = new HashMap<>(4);
+        }
+        Timer timer = timers.get(timerName);
+        if (timer == null) {
+            if (timers.size() >= purgeAbove) {
+                timers.values()
+                        .removeIf(old -> !old.running && old.queued == null); // drop timers that were used only once
+                purgeAbove = Math.max(MIN_PURGE, timers.size() * 2);
+            }
+            timer = new Timer(timerName);
+            timers.put(timerName, timer);
+        }
+        recentTimer = timer;
+        return timer;
+    }
+
+    @Override
+    public long persist(String store, Value record) {
+        requireHandling();
+        logEffect("persist in ", store, record);
+        long ticket = ++tickets;
+        node.addUnsyncedWrite(this, store, ticket, record);
+        simulation.occurrence.written.add(new Occurrence.Written(store, ticket, record));
+        return ticket;
+    }
+
+    @Override
+    public int choose(String label, int n) {
+        requireHandling();
+        if (n < 1) {
+            throw new IllegalArgumentException("no choice " + label + " among " + n);
+        }
+        if (choices == null) {
+            choices = new HashMap<>(4);
+        }
+        Choices.Stream stream = choices.get(label);
+        if (stream == null) {
+            stream = simulation.choices.stream("node/" + node.id.number() + "/" + name + "/" + label);
+            choices.put(label, stream);
+        }
+        int chosen = stream.choose(n);
+        if (effectLog != null) {
+            logEffect("choose " + label + " of " + n, "", chosen);
+        }
+        return chosen;
+    }
+
+    @Override
+    public void publish(Notice notice) {
+        requireHandling();
+        logEffect("publish", "", notice);
+        simulation.occurrence.notices.add(notice);
+    }
+
+    @Override
+    public void explain(Explanation explanation) {
+        requireHandling();
+        logEffect("explain", "", explanation);
+        simulation.occurrence.explanations.add(explanation);
+    }
+
+    private void logEffect(String what, Object which, Object content) {
+        if (effectLog != null) {
+            effectLog.add(new HandlerDeterminismCheck.Effect(what + which, content));
+        }
+    }
+
+    /** Returns the time on the node's clock at the last event. */
+    long localNow() {
+        return localNow;
+    }
+
+    long lastWriteTicket() {
+        return tickets;
+    }
+
+    int timerCount() {
+        return allTimers().size();
+    }
+
+    private void requireHandling() {
+        if (!handling) {
+            throw new IllegalStateException("the host of " + node.id + " is used outside its kernel's handler");
+        }
+    }
+}

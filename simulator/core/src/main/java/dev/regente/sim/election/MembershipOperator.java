@@ -1,0 +1,174 @@
+package dev.regente.sim.election;
+
+import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.Configuration.Member;
+import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+
+/**
+ * A simulated operator who carries out the membership changes of {@link Fault.Members}. Like the library's command for
+ * changing members, the operator repeatedly asks the current leader for the next step: a new node joins as an observer
+ * first, voters change one at a time, and a leader that is to leave transfers leadership.
+ */
+public final class MembershipOperator {
+    private static final long PAUSE_NANOS = 5_000_000;
+
+    private final List<NodeId> initialVoters;
+    private final boolean inOneStep;
+    private final BiPredicate<NodeId, Roster> mayChange;
+    private Set<NodeId> wanted = Set.of();
+    private boolean isChanging;
+    /** The nodes that were the only voter, or were requested to be, before a later membership change. */
+    private final Set<NodeId> onlyVoters = new TreeSet<>();
+
+    /**
+     * Creates an operator with no change in progress.
+     *
+     * @param inOneStep whether to change all voters at once, which nodes refuse unless the protocol rule "one voter at
+     *     a time" is disabled
+     * @param mayChange tests whether the application on a given leader currently allows a given new membership
+     */
+    public MembershipOperator(Scenario scenario, boolean inOneStep, BiPredicate<NodeId, Roster> mayChange) {
+        this.initialVoters = scenario.firstVoters();
+        this.inOneStep = inOneStep;
+        this.mayChange = mayChange;
+    }
+
+    /**
+     * Returns the members with which a node is configured. A node that joins later knows the initial voters and itself,
+     * but the initial voters do not know that node.
+     */
+    public static Roster initialRoster(Scenario scenario, NodeId node) {
+        List<Roster.Member> members = new ArrayList<>();
+        List<NodeId> initialVoters = scenario.firstVoters();
+        initialVoters.forEach(id -> members.add(new Roster.Member(id, Roster.Role.VOTER, 0)));
+        if (!initialVoters.contains(node)) {
+            members.add(new Roster.Member(node, Roster.Role.OBSERVER, 0));
+        }
+        return new Roster(members);
+    }
+
+    /** Returns the voters of the newest configuration that any running node knows. */
+    public List<NodeId> currentVoters(World world) {
+        return findNewestConfiguration(world)
+                .map(configuration -> List.copyOf(configuration.voters()))
+                .orElse(initialVoters);
+    }
+
+    /** Returns the target voters while a change is in progress, and otherwise the current voters. */
+    public List<NodeId> targetVoters(World world) {
+        return isChanging ? List.copyOf(wanted) : currentVoters(world);
+    }
+
+    private static Optional<Configuration> findNewestConfiguration(World world) {
+        return world.nodes().stream()
+                .filter(world::isUp)
+                .map(node -> kernelOf(world, node).configuration())
+                .filter(Objects::nonNull)
+                .max(Comparator.comparing(Configuration::id));
+    }
+
+    private static ElectionKernel kernelOf(World world, NodeId node) {
+        return world.kernel(node, ElectionProgram.PART, ElectionKernel.class);
+    }
+
+    /**
+     * Returns whether the given node was once the only voter. With an old or empty disk, it could then form a majority
+     * alone although the cluster now has other voters.
+     */
+    boolean wasOnlyVoter(NodeId node) {
+        return onlyVoters.contains(node);
+    }
+
+    /** Starts to change the cluster's voters to {@code voters}, replacing any change in progress. */
+    public void startChangeTo(Simulation simulation, List<NodeId> voters) {
+        Collection<NodeId> before = wanted.isEmpty() ? initialVoters : wanted;
+        if (before.size() == 1) {
+            onlyVoters.addAll(before);
+        }
+        wanted = new TreeSet<>(voters);
+        if (!isChanging) {
+            isChanging = true;
+            pollLeader(simulation);
+        }
+    }
+
+    private void pollLeader(Simulation simulation) {
+        for (NodeId node : simulation.nodes()) {
+            if (simulation.isUp(node) && !simulation.isPaused(node)) {
+                ElectionKernel kernel = kernelOf(simulation, node);
+                if (kernel.token() > 0 && isChangeComplete(kernel)) {
+                    isChanging = false;
+                    return;
+                }
+                if (kernel.token() > 0) {
+                    requestNextStep(simulation, node, kernel);
+                }
+            }
+        }
+        simulation.at(simulation.now() + PAUSE_NANOS, this::pollLeader);
+    }
+
+    private boolean isChangeComplete(ElectionKernel leader) {
+        Configuration present = leader.configuration();
+        return present == null
+                ? wanted.size() == initialVoters.size() && wanted.containsAll(initialVoters)
+                : present.voters().equals(wanted)
+                        && leader.findVotersAwaitedForChange().isEmpty();
+    }
+
+    private void requestNextStep(Simulation simulation, NodeId leader, ElectionKernel kernel) {
+        List<Member> members = nextMembers(kernel.configuration(), leader);
+        if (members == null) {
+            simulation.ask(leader, ElectionProgram.PART, new ElectionAsk.HandOff(null));
+        } else if (mayChange.test(leader, new Configuration(0, 0, members).toRoster(leader))) {
+            simulation.ask(leader, ElectionProgram.PART, new ElectionAsk.ChangeMembers(members));
+        }
+    }
+
+    /** Returns the members after the next step; null if the leader must transfer leadership first. */
+    private List<Member> nextMembers(Configuration present, NodeId leader) {
+        if (present == null) {
+            return initialVoters.stream()
+                    .map(id -> new Member(id, Roster.Role.VOTER, 0, "", 0))
+                    .toList();
+        }
+        List<Member> members = new ArrayList<>(present.members());
+        if (inOneStep && members.stream().map(Member::id).toList().containsAll(wanted) && wanted.contains(leader)) {
+            members.removeIf(each -> !wanted.contains(each.id()));
+            members.replaceAll(each -> new Member(each.id(), Roster.Role.VOTER, 0, "", each.identity()));
+            return members;
+        }
+        for (NodeId joining : wanted) {
+            if (!present.voters().contains(joining)) {
+                boolean observes = members.removeIf(each -> each.id().equals(joining)) && !inOneStep;
+                members.add(new Member(joining, observes ? Roster.Role.VOTER : Roster.Role.OBSERVER, 0, "", 0));
+                return members;
+            }
+        }
+        for (Member leaving : present.members()) {
+            if (leaving.votes()
+                    && !wanted.contains(leaving.id())
+                    && !leaving.id().equals(leader)) {
+                members.remove(leaving);
+                return members;
+            }
+        }
+        return wanted.contains(leader) ? members : null;
+    }
+}

@@ -1,0 +1,175 @@
+package dev.regente.sim.replay;
+
+import dev.regente.sim.causality.FailureOutline;
+import dev.regente.sim.core.Trace;
+import dev.regente.sim.files.RunFiles;
+import dev.regente.sim.run.RunFile;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Units;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+/**
+ * Builds the failure message of a simulation test. It contains the violation, followed by the faults and an outline of
+ * the shrunk run (the smallest run found with the same violation). Then come the commands that replay the original and
+ * the shrunk run, and the election's events in detail. Both runs are saved as files.
+ *
+ * <p>The system property {@code regente.shrink} limits the time spent on shrinking; the default is ten seconds. All
+ * failures in one JVM share a budget of six times that, because a property-testing tool that does its own shrinking
+ * makes a test fail many times.
+ */
+public final class FailureMessage {
+
+    private static final int MAX_TRACE_LINES = 30;
+    private static final int MAX_HISTORY_LINES = 50;
+    private static final int FAILURES_TO_SHRINK = 6;
+    private static final AtomicLong SPENT_NANOS = new AtomicLong();
+
+    private final ScenarioRun run;
+    private final ScenarioRun.Outcome outcome;
+    private final Path path;
+    private Optional<PageWriter> page = Optional.empty();
+    private boolean detailsInFile;
+
+    /** Writes an HTML page that shows a run. */
+    public interface PageWriter {
+        /** Replays the recorded run and writes the page to the given file. */
+        void write(ScenarioRun run, RunFile recorded, Path file) throws IOException;
+    }
+
+    /** Prepares the message for a run that violated a property or missed an expectation. */
+    public FailureMessage(ScenarioRun run, ScenarioRun.Outcome outcome) {
+        this.run = run;
+        this.outcome = outcome;
+        this.path =
+                GeneratedRun.FAILURES.resolve(GeneratedRun.fileName(outcome)).toAbsolutePath();
+    }
+
+    /** Makes {@link #saveRunsAndBuildMessage} also produce an HTML page of the smallest failing run. */
+    public FailureMessage withPage(PageWriter writer) {
+        page = Optional.of(writer);
+        return this;
+    }
+
+    /**
+     * Makes {@link #saveRunsAndBuildMessage} put the election's details into a file instead of the message. This suits tests of
+     * applications, whose authors rarely need them.
+     */
+    public FailureMessage withDetailsInFile() {
+        detailsInFile = true;
+        return this;
+    }
+
+    /**
+     * Saves the runs and returns the message.
+     *
+     * @param place a label that tells this run apart from the test's other runs; empty if there is only one
+     * @param replay a function that returns the shell commands for replaying a saved run
+     */
+    public String saveRunsAndBuildMessage(String place, Function<Path, List<String>> replay) {
+        try {
+            return String.join("\n", saveRunsAndBuildLines(place, replay)) + "\n";
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot save the failing run as " + path, e);
+        }
+    }
+
+    private List<String> saveRunsAndBuildLines(String place, Function<Path, List<String>> replay) throws IOException {
+        RunFile file = RunFile.of(run, outcome);
+        RunFiles.save(file, path);
+        Trace.Tail tail = new Trace.Tail(MAX_TRACE_LINES);
+        List<String> differences = Replay.of(run, file, tail).differences();
+        List<String> lines = new ArrayList<>(List.of(file.violation()));
+        if (!place.isEmpty()) {
+            lines.add("(" + place + ", " + outcome.events() + " events)");
+        }
+        differences.forEach(
+                each -> lines.add("NOT DETERMINISTIC: replaying this run gave a different result: " + each));
+        Optional<Shrinker.Result> shrunk = differences.isEmpty() ? shrink(file, lines) : Optional.empty();
+        Optional<Shrinker.Result> smaller =
+                shrunk.filter(result -> result.after().compareTo(result.before()) < 0);
+        smaller.ifPresent(result -> lines.add("shrunk" + (result.complete() ? "" : " so far") + ": "
+                + result.after().toShortString()));
+        addOutlineAndWritePage(smaller.map(Shrinker.Result::shrunk).orElse(file), lines);
+        replay.apply(path).forEach(command -> lines.add("replay it: " + command));
+        if (smaller.isPresent()) {
+            RunFiles.save(smaller.get().shrunk(), resolveWithSuffix("-shrunk.run"));
+            replay.apply(resolveWithSuffix("-shrunk.run"))
+                    .forEach(command -> lines.add("replay the shrunk one: " + command));
+        }
+        List<String> details =
+                new ArrayList<>(shrunk.map(this::explainViolation).orElse(List.of()));
+        details.add("how it ended:");
+        details.addAll(tail.lines());
+        if (detailsInFile) {
+            lines.add("the steps of the election: " + Files.write(resolveWithSuffix(".txt"), details));
+        } else {
+            lines.addAll(details);
+        }
+        return lines;
+    }
+
+    private Optional<Shrinker.Result> shrink(RunFile file, List<String> lines) {
+        long most = Units.nanos(System.getProperty("regente.shrink", "10s"));
+        long budget = Math.min(most, FAILURES_TO_SHRINK * most - SPENT_NANOS.get());
+        if (budget <= 0) {
+            return Optional.empty();
+        }
+        long begun = System.nanoTime();
+        try {
+            return Optional.of(new Shrinker(run.system(), file)
+                    .continueWhile(() -> System.nanoTime() - begun < budget)
+                    .shrink());
+        } catch (IllegalArgumentException e) {
+            lines.add("not shrunk: " + e.getMessage());
+            return Optional.empty();
+        } finally {
+            SPENT_NANOS.addAndGet(System.nanoTime() - begun);
+        }
+    }
+
+    /** Adds a run's faults and outline to {@code lines}, and writes its HTML page if {@link #withPage} was called. */
+    private void addOutlineAndWritePage(RunFile file, List<String> lines) throws IOException {
+        ScenarioRun shown = new ScenarioRun(run.system(), file.scenario());
+        FailureOutline outline = new FailureOutline();
+        ScenarioRun.Outcome again = Replay.of(shown, file, List.of(outline)).outcome();
+        List<String> faults = file.scenario().faults().stream()
+                .filter(fault -> fault.atNanos() <= again.virtualNanos())
+                .map(fault -> "  - " + fault.text())
+                .toList();
+        lines.add(faults.isEmpty() ? "faults: none" : "faults:");
+        lines.addAll(faults.subList(Math.max(0, faults.size() - FailureOutline.MAX_STEPS), faults.size()));
+        if (faults.size() > FailureOutline.MAX_STEPS) {
+            lines.add("  (and " + (faults.size() - FailureOutline.MAX_STEPS) + " earlier ones)");
+        }
+        lines.add("what happened:");
+        lines.addAll(outline.formatSteps());
+        lines.add("      Broken: " + again.firstFailure());
+        if (page.isPresent()) {
+            page.get().write(shown, file, resolveWithSuffix(".html"));
+            lines.add("view it: " + resolveWithSuffix(".html").toUri());
+        }
+    }
+
+    private List<String> explainViolation(Shrinker.Result result) {
+        List<String> history = CausalHistory.explain(run.system(), result.shrunk(), result.property());
+        int left = Math.max(0, history.size() - MAX_HISTORY_LINES);
+        List<String> lines = new ArrayList<>(List.of("what led to it:"));
+        if (left > 0) {
+            lines.add("      (" + left + " lines before this)");
+        }
+        lines.addAll(history.subList(left, history.size()));
+        return lines;
+    }
+
+    private Path resolveWithSuffix(String ending) {
+        return path.resolveSibling(path.getFileName().toString().replaceAll("\\.run$", ending));
+    }
+}
