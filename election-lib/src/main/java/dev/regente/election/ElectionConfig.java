@@ -295,8 +295,8 @@ public record ElectionConfig(
         Duration holdDown = Duration.ofNanos(policy.holdDownNanos());
         check(
                 policy.kind() != PreemptionPolicy.Kind.AFTER_STABLE || holdDown.compareTo(least) > 0,
-                "the hold-down (" + Durations.format(holdDown) + ") must be longer than the " + name + " ("
-                        + Durations.format(least) + ")");
+                "the hold-down before preemption (afterStable, " + Durations.format(holdDown)
+                        + ") must be longer than the " + name + " (" + Durations.format(least) + ")");
     }
 
     /**

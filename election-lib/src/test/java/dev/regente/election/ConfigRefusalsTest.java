@@ -77,18 +77,20 @@ class ConfigRefusalsTest {
     private static Stream<Row> preemptions() {
         return Stream.of(
                 row(
-                        "the hold-down must be positive, not 0 ns",
+                        "the hold-down before preemption (afterStable) must be positive, not 0 ns",
                         b -> b.preemption(Preemption.afterStable(Duration.ZERO))),
                 row(
-                        "the hold-down must be at most 365 days, not 36500. To turn preemption off, use the policy manual or sticky",
+                        "the hold-down before preemption (afterStable) must be at most 365 days, not 36500. To turn preemption off, use the policy manual or sticky",
                         b -> b.preemption(Preemption.afterStable(ChronoUnit.FOREVER.getDuration()))),
                 row(
-                        "the hold-down (500 ms) must be longer than the timeout (500 ms)",
+                        "the hold-down before preemption (afterStable, 500 ms) must be longer than the timeout (500 ms)",
                         b -> b.preemption(Preemption.afterStable(ms(500)))),
-                row("the hold-down (2000 ms) must be longer than the lease (2000 ms)", b -> b.lease(ms(2000))
-                        .preemption(Preemption.afterStable(ms(2000)))),
-                row("the hold-down (400 ms) must be longer than the timeout (500 ms)", b -> b.safety(Safety.TOKENS)
-                        .preemption(Preemption.afterStable(ms(400)))));
+                row(
+                        "the hold-down before preemption (afterStable, 2000 ms) must be longer than the lease (2000 ms)",
+                        b -> b.lease(ms(2000)).preemption(Preemption.afterStable(ms(2000)))),
+                row(
+                        "the hold-down before preemption (afterStable, 400 ms) must be longer than the timeout (500 ms)",
+                        b -> b.safety(Safety.TOKENS).preemption(Preemption.afterStable(ms(400)))));
     }
 
     private static Stream<Row> places() {

@@ -286,15 +286,15 @@ final class ExplanationSentences {
         Matcher lists = Pattern.compile("\\[n\\d+(, n\\d+)*]|^n\\d+$|(?<= )n\\d+(?= has )")
                 .matcher(text);
         StringBuilder result = new StringBuilder();
-        int end = 0;
+        int copiedUpTo = 0;
         while (lists.find()) {
             String numbers = lists.group().replaceAll("[\\[\\]n]", "").replaceFirst(", (\\d+)$", " and $1");
-            result.append(text, end, lists.start())
+            result.append(text, copiedUpTo, lists.start())
                     .append(numbers.contains(" ") ? "nodes " : "node ")
                     .append(numbers);
-            end = lists.end();
+            copiedUpTo = lists.end();
         }
-        return result.append(text.substring(end)).toString();
+        return result.append(text.substring(copiedUpTo)).toString();
     }
 
     /** Lists all details but one in parentheses; returns an empty text if there are no others. */

@@ -29,11 +29,13 @@ public record PreemptionPolicy(Kind kind, long holdDownNanos) {
     /** Refuses a hold-down that is not positive where one is needed. */
     public PreemptionPolicy {
         if (kind == Kind.AFTER_STABLE && holdDownNanos <= 0) {
-            throw new IllegalArgumentException("the hold-down must be positive, not " + holdDownNanos + " ns");
+            throw new IllegalArgumentException(
+                    "the hold-down before preemption (afterStable) must be positive, not " + holdDownNanos + " ns");
         }
         if (holdDownNanos > MAX_DAYS * DAY_NANOS) {
-            throw new IllegalArgumentException("the hold-down must be at most " + MAX_DAYS + " days, not "
-                    + holdDownNanos / DAY_NANOS + ". To turn preemption off, use the policy manual or sticky");
+            throw new IllegalArgumentException(
+                    "the hold-down before preemption (afterStable) must be at most " + MAX_DAYS + " days, not "
+                            + holdDownNanos / DAY_NANOS + ". To turn preemption off, use the policy manual or sticky");
         }
     }
 

@@ -114,7 +114,8 @@ public final class ElectionChecks implements Checker {
     private void checkElected(NodeId node, long token, World world) {
         Long before = heldTokens.put(node, token);
         if (before != null) {
-            world.violation("paired-notices", node, "elected " + token + " while it still holds " + before);
+            world.violation(
+                    "paired-notices", node, "elected with token " + token + " while it still holds token " + before);
         }
         if (token == 0) {
             return; // an algorithm without terms

@@ -22,7 +22,7 @@ public final class ReplicaExplorable implements Explorable {
 
     @Override
     public String description() {
-        return "replicas of the sales log, under an election that guarantees only one holder per token";
+        return "replicas of the sales log, with an election whose only guarantee is that tokens are unique";
     }
 
     /**

@@ -131,7 +131,8 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
         Long before = now.open().put(node, token);
         if (before != null) {
             broken.accept(new BrokenProperty(
-                    "paired-notices", node + ": elected " + token + " while it still holds " + before));
+                    "paired-notices",
+                    node + ": elected with token " + token + " while it still holds token " + before));
         }
         if (exclusivity == Exclusivity.SELF_DECLARED && now.open().size() > 1) {
             broken.accept(new BrokenProperty("one-leader-at-a-time", now.open().keySet() + " lead"));

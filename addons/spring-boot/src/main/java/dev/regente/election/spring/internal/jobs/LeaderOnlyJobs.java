@@ -374,8 +374,9 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         List<String> names = runningMethodNames();
         if (!names.isEmpty() && reason != RevokeReason.RENEWED) {
             LOG.warn(
-                    "leadership was lost while {} is running. The next leader may start it again before this"
-                            + " run ends, if this node stops sending heartbeats or the job has no lock in a store",
+                    "leadership was lost while {} is running, so the next leader may start it again before this"
+                            + " run ends. If the job has a lock in the database or in Kubernetes, that prevents a"
+                            + " second run only while this node keeps renewing the lock",
                     String.join(", ", names));
         }
     }
