@@ -20,10 +20,14 @@ import java.util.TreeSet;
  * The Bully algorithm (H. Garcia-Molina, "Elections in a Distributed Computing System", IEEE Trans. Computers, 1982) as
  * a nominator, which chooses the next candidate: the highest live node campaigns, and tells lower ones not to.
  *
- * <p>Two things differ from the textbook, because a node that cannot win must not delay the others. First comes a
- * pre-vote: a node asks others to wait only if a majority would vote for it. And a higher node answers {@link Alive}
- * ({@code OK} in traces) only if its own pre-vote has reached a majority, else {@link Cannot}; one that answered Alive
- * and did not become active in time is skipped for a time that doubles.
+ * <p>Two things differ from the textbook, because a node that cannot win must not delay the others:
+ *
+ * <ul>
+ *   <li>A pre-vote comes first: a node asks others to wait only if a majority would vote for it.
+ *   <li>A higher node answers {@link Alive} ({@code OK} in traces) only if its own pre-vote has reached a majority, and
+ *       otherwise {@link Cannot}. If it answers Alive and does not become the leader in time, it is skipped for a time
+ *       that doubles with each failure.
+ * </ul>
  */
 public final class BullyNominator implements Nominator {
     private static final String PRECHECK = "PRECHECK";
@@ -37,7 +41,7 @@ public final class BullyNominator implements Nominator {
         CHECKING,
         /** Waiting for the answers of the higher nodes. */
         ASKING,
-        /** Waiting for a higher node to become active. */
+        /** Waiting for a higher node to become the leader. */
         WAITING,
         /** Campaigning, because no higher node does. */
         STANDING
@@ -108,7 +112,7 @@ public final class BullyNominator implements Nominator {
      * Returns how long to wait for an OK. On slow links that is two round trips, because a higher node holds its own
      * pre-vote before it answers. If this node campaigned earlier, the two would ask for the same term and could defeat
      * each other again and again. If the setting {@code staggers} is off, the deadline is that of release 0.5.0, so
-     * that its recorded runs replay.
+     * that simulations recorded with that release still replay.
      */
     private long okDeadlineNanos() {
         boolean allowsForPreVote = node.deadlines().isSlow() && node.settings().staggers();

@@ -19,8 +19,8 @@ import java.util.List;
 
 /**
  * Implements the safety level {@code classic}: the Bully algorithm as courses teach it (after H. Garcia-Molina, 1982),
- * for comparison. A node that finds no higher one alive leads at once; a node that starts, or hears a lower
- * coordinator, holds an election.
+ * for comparison. It calls the leader the <i>coordinator</i>. A node that finds no higher one alive leads at once; a
+ * node that starts, or hears a lower coordinator, holds an election.
  */
 public final class ClassicBully extends ClassicKernel {
     private static final String ANSWER = "ANSWER";
@@ -204,6 +204,7 @@ public final class ClassicBully extends ClassicKernel {
         }
     }
 
+    /** Handles a request from the application on this node. */
     @Override
     public void asked(Ask ask, Host<ElectionMessage> host) {
         if (ask instanceof ElectionAsk.Learn news && roster.contains(news.peer().id())) {

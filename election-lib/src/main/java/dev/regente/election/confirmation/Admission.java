@@ -20,16 +20,22 @@ import java.util.TreeSet;
  * Decides whether this node may vote with its current data directory, which is called its <i>disk</i> (rule R13).
  *
  * <p>A node with an empty disk cannot know how an earlier disk voted under its id. It therefore follows the leader, but
- * neither votes nor acknowledges heartbeats, until it is <i>admitted</i>. That happens when a majority of the nodes is
- * new, so that they form a new cluster; when all other voters confirm that they never knew another disk for this node;
- * or when an operator has requested a replacement, and every other voter whose disk is not lost too has sent its record
- * of votes.
+ * neither votes nor acknowledges heartbeats, until it is <i>admitted</i>. That happens in any of these cases:
+ *
+ * <ul>
+ *   <li>A majority of the nodes is new, so that they form a new cluster.
+ *   <li>All other voters confirm that they never knew another disk for this node.
+ *   <li>An operator has requested a replacement, and every other voter whose disk is not lost too has sent its record
+ *       of votes.
+ * </ul>
  *
  * <p>A disk that was restored from an older copy (a <i>returned</i> disk) may lack votes in the same way, and so may a
- * running node after a clone of it has taken part. Both go through the replacement without an operator, because the
- * disk is known to belong to this node.
+ * running node after a clone (another process on a copy of its disk) has taken part. Both go through the replacement
+ * without an operator, because the disk is known to belong to this node.
  *
- * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>A disk's <i>identity</i> is a random number. A node's <i>boot number</i> counts its starts. A <i>greeting</i> is
+ * the first message on a connection. A voter's <i>promised term</i> is the highest term in which it has voted. The
+ * numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class Admission {
     static final String RETRY = "ADMISSION";
@@ -80,7 +86,7 @@ final class Admission {
 
     private long longestLeaseNanos;
 
-    /** Why the host cannot write to this disk for now; empty if it can. */
+    /** Why this disk cannot be written for now; empty if it can. */
     private String diskProblem = "";
 
     Admission(LocalNode node, Voter voter, Outbox outbox, Peers peers, Follower follower, Listener listener) {
@@ -107,8 +113,8 @@ final class Admission {
     }
 
     /**
-     * Returns why this node may not vote, or null if it may. These texts appear in recorded runs and must not change;
-     * {@code ExplanationSentences} matches them by pattern, and turns them into sentences for people.
+     * Returns why this node may not vote, or null if it may. These texts appear in recorded simulations and must not
+     * change; {@code ExplanationSentences} matches them by pattern, and turns them into sentences for people.
      */
     String findNonVotingReason() {
         NodeId shownBy = voter.termRecord().conflicts().staleBy();
@@ -162,8 +168,8 @@ final class Admission {
     }
 
     /**
-     * Returns whether this node must first learn the members from a running node, because its settings list no voter
-     * that could accept its disk.
+     * Returns whether this node must first learn the member list from a running node, because its settings list no
+     * voter that could accept its disk.
      */
     private boolean awaitsMembers() {
         if (node.hasVote()) {
@@ -189,7 +195,7 @@ final class Admission {
         scheduleRetry();
     }
 
-    /** Continues a replacement with the members that this node has just learned of. */
+    /** Continues a replacement with the member list that this node has just learned. */
     void onMembersChanged() {
         // The field and the stored flag differ when an observer with a replaced or restored disk turns out to be a
         // voter.
@@ -498,7 +504,7 @@ final class Admission {
         forced = state.flag("forced", forced);
         longestLeaseNanos = state.number("longestLeaseNanos", longestLeaseNanos);
         state.byNode("accepted", "accepted", "term", accepted);
-        // This field is saved only if it is not empty, so that recorded runs keep their fingerprints.
+        // This field is saved only if it is not empty, so that the hashes of recorded simulations do not change.
         if (state.optional("lostToo", !alsoLost.isEmpty())) {
             state.nodes("lostToo", alsoLost);
         } else {

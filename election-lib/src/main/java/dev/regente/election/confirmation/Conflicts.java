@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable results of meeting nodes whose membership history conflicts with this node's (rule R15).
+ * What this node stores after it finds that a peer's history of membership changes conflicts with its own (rule R15).
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  *

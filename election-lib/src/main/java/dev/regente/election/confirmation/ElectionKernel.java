@@ -26,17 +26,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The election kernel of a node whose leaders are confirmed by a majority (levels {@code tokens} and {@code leased}).
- * The node follows a leader until it suspects that the leader has failed. Its {@link Nominator} then finds the next
- * candidate, which needs the votes and acknowledgements of a majority.
+ * The election protocol of one node, as a deterministic state machine (a <i>kernel</i>), for clusters in which a
+ * majority of voters elects the leader (safety levels {@code tokens} and {@code leased}). The node follows a leader
+ * until it suspects that the leader has failed. Its {@link Nominator} then finds the next candidate, which needs the
+ * votes and acknowledgements of a majority.
  *
- * <p>This class only dispatches events. The package description lists the classes that handle the events. A <i>disk</i>
- * is a node's data directory.
+ * <p>This class only dispatches events. The package description lists the classes that handle the events.
  *
- * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>A <i>disk</i> is a node's data directory, identified by a random number (its <i>identity</i>). The numbered rules
+ * are in {@code docs/internals/protocol/confirmation.md}.
  */
 public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
-    /** The explanation key for a running node that finds that its disk may lack votes that were given under its id. */
+    /**
+     * The key of the {@link Explanation} that a running node gives when it finds that its disk is an outdated copy,
+     * which may lack votes.
+     */
     public static final String RETURNED_FROM_COPY = "returned-from-copy";
 
     private static final String STEP_DOWN_END = "STAND-AGAIN";
@@ -141,7 +145,9 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return voter.hasWriteFailed();
     }
 
-    /** Returns whether this disk may vote: see rule R13. */
+    /**
+     * Returns whether this disk may vote. A new or restored one may not until the other voters have accepted it (R13).
+     */
     public boolean isAdmitted() {
         return admission.isAdmitted();
     }
@@ -165,14 +171,14 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return known == null ? 0 : known;
     }
 
-    /** Returns the members since the last change; null if there was none. */
+    /** Returns the member list since the last change; null if there was none. */
     public @Nullable Configuration configuration() {
         return roles.members.current();
     }
 
     /**
-     * Returns the voters that must store the present members before the leader can change them again; empty if a
-     * majority has.
+     * Returns the voters that must store the current member list before the leader can change it again; empty if a
+     * majority has stored it.
      */
     public Set<NodeId> findVotersAwaitedForChange() {
         return roles.members.findAwaitedVoters();
@@ -188,14 +194,15 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return voter.termRecord().disk().peers().findIdentity(peer);
     }
 
-    /** Returns whether this disk is stale, so that the node has left the election (R15). */
+    /** Returns whether this disk has lost membership changes, so that the node has left the election (R15). */
     public boolean isStale() {
         return historyCheck.isStale();
     }
 
     /**
-     * Returns whether {@code peer} is ignored because the membership histories conflict (R15), or because a clone has
-     * superseded its process (R13). Other kernels on this node must then not exchange messages with it either.
+     * Returns whether {@code peer} is ignored because the membership histories conflict (R15), or because a newer
+     * process has used a copy of the peer's disk (R13). Other protocols on this node must then not exchange messages
+     * with the peer either.
      */
     public boolean ignores(NodeId peer) {
         return historyCheck.ignores(peer) || peers.processes.isSuperseded(peer);
@@ -288,6 +295,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         roles.members.start();
     }
 
+    /** Continues with what waited for the disk write with this number. */
     @Override
     public void durable(long ticket, Host<ElectionMessage> host) {
         roles.members.onDurable(ticket);
@@ -387,6 +395,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
     // ------------------------------------------------------------------ requests of the application
 
+    /** Handles a request from the application on this node. */
     @Override
     public void asked(Ask ask, Host<ElectionMessage> host) {
         if (ask instanceof ElectionAsk.HandOff handOff) {
@@ -457,8 +466,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
     /**
      * Handles a period in which this node's clock was stopped, as in a suspended machine. The lease has ended earlier
-     * than the clock shows, and the send stamps of pending heartbeats are wrong. The periods in which this voter
-     * refuses other candidates only last longer, which is safe.
+     * than the clock shows, and the send times of pending heartbeats are wrong. The periods in which this voter refuses
+     * other candidates only last longer, which is safe.
      */
     private void handleClockGap(long nanos) {
         node.explain("clock-gap", "millis", LocalNode.toMillis(nanos), "led", roles.leader.holdsToken());
@@ -503,7 +512,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         state.part("handOffs", transfers::saveOrRestoreFields);
         roles.saveOrRestoreFields(state);
         historyCheck.saveOrRestoreFields(state);
-        // This field is saved only after a change, so that recorded runs keep their fingerprints.
+        // This field is saved only after a change, so that the hashes of recorded simulations do not change.
         if (state.optional("members", roles.members.hasState())) {
             state.part("members", roles.members::saveOrRestoreFields);
         } else {

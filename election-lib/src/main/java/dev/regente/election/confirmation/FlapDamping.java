@@ -7,9 +7,9 @@ import dev.regente.election.protocol.PreemptionPolicy;
 import java.util.TreeMap;
 
 /**
- * Delays the return of a preferred leader that keeps gaining and quickly losing the leadership (flapping). Every node
- * records the leaderships that it sees, and the current leader decides. So a preferred leader gains nothing by
- * restarting and forgetting its history.
+ * Delays the return of a preferred (highest-ranked) node that keeps gaining and quickly losing the leadership
+ * (flapping). Every node records the leaderships that it sees, and the current leader decides. So the preferred node
+ * gains nothing by restarting and forgetting its history.
  *
  * <p>A leadership shorter than half the hold-down (the time that a node must follow before it may take over) doubles
  * the time that the same node must wait before its next takeover, up to sixteen-fold. One doubling is undone by a

@@ -8,7 +8,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Tracks which leader this node follows, and whether it suspects that the leader has failed. */
+/**
+ * Tracks which leader this node follows, and whether it suspects that the leader has failed.
+ *
+ * <p>After its start, a node waits a while (the <i>start grace</i>) for the first messages of its peers
+ * (<i>greetings</i>), which may name a leader. A leader is <i>active</i> once a majority has acknowledged it.
+ */
 public final class Follower {
     /** The timer that fires when no heartbeat has arrived for the timeout. */
     public static final String LEADER_SILENT = "LEADER-SILENT";
@@ -24,8 +29,8 @@ public final class Follower {
     /** Whether this node knows the leader only from other nodes, and receives no heartbeats itself. */
     private boolean hearsay;
     /**
-     * Whether there is no leader, or it was silent, released its leadership or closed its connection, and was not heard
-     * since.
+     * Whether this node has no leader that it trusts. Set at the start, and when the leader is silent, resigns or
+     * closes its connection. Cleared when a leader is heard.
      */
     private boolean suspected = true;
 

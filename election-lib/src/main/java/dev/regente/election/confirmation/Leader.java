@@ -37,7 +37,10 @@ final class Leader {
     private long leadTerm;
     /** Whether the lead term was given up or lost. It never becomes active again. */
     private boolean ended;
-    /** The token that this node holds, 0 if none. Lower than {@link #leadTerm} while a renewal runs. */
+    /**
+     * The token that this node holds, 0 if none. Lower than {@link #leadTerm} while this leader is moving to a higher
+     * term.
+     */
     private long token;
 
     private long leadEndNanos;
@@ -47,7 +50,7 @@ final class Leader {
      */
     private Release release;
 
-    /** The send stamp of the newest heartbeat that each voter acknowledged. */
+    /** The send time of the newest heartbeat that each voter acknowledged. */
     private final TreeMap<NodeId, Long> acks = new TreeMap<>();
     /** Since when each voter has acknowledged heartbeats without an interruption as long as the timeout. */
     private final TreeMap<NodeId, Long> followingSince = new TreeMap<>();

@@ -63,8 +63,8 @@ final class LeadershipTransfers {
     }
 
     /**
-     * Transfers the leadership to the highest-ranked eligible follower, unless there is none or another transfer is
-     * waiting for the application's consent.
+     * Transfers the leadership to the highest-ranked eligible follower, if there is one. Does nothing while another
+     * transfer is waiting for the application's consent.
      */
     void offerToBestFollower() {
         NodeId target = findBestFollower();

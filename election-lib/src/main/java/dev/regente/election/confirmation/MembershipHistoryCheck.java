@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This node ignores such a peer. It stops permanently only on proof that its own disk is the stale one.
  *
- * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>A <i>configuration</i> is one version of the member list. A disk's <i>identity</i> is a random number. A disk is
+ * <i>stale</i> if it has lost membership changes. The numbered rules are in {@code
+ * docs/internals/protocol/confirmation.md}.
  */
 final class MembershipHistoryCheck {
     /** What a message shows about its sender. */
@@ -112,7 +114,7 @@ final class MembershipHistoryCheck {
     // ------------------------------------------------------------------ messages
 
     /**
-     * Checks the sender's history, and returns whether the kernel may handle the message. Called first for every
+     * Checks the sender's history, and returns whether the election may handle the message. Called first for every
      * message, even during startup.
      */
     boolean checkAndAccept(NodeId from, ElectionMessage message) {
@@ -181,7 +183,7 @@ final class MembershipHistoryCheck {
     private Verdict classify(
             NodeId from, ElectionMessage message, Configuration.Id id, @Nullable Configuration theirs) {
         if (isOfEarlierCluster(message)) {
-            // A node that is not admitted yet accepts the message, so that it notices if the old cluster still runs.
+            // A node that may not vote yet accepts the message, so that it notices if the old cluster still runs.
             return hasVote() ? Verdict.EARLIER : Verdict.SAME;
         }
         Configuration mine = roles.members.current();
@@ -250,8 +252,8 @@ final class MembershipHistoryCheck {
     }
 
     /**
-     * Returns whether the sender may belong to the cluster from before the restore, although it knows this disk: a node
-     * without a vote accepts any disk, and its message about the earlier one may have been lost.
+     * Returns whether the sender may belong to the cluster from before the restore, although it knows this node's new
+     * disk. A sender without a vote accepts any disk, and its message that named the earlier disk may have been lost.
      */
     private boolean mayPredateRestore(NodeId from, ElectionMessage message) {
         boolean votesThere = message.body() instanceof NewMembers news
@@ -292,8 +294,8 @@ final class MembershipHistoryCheck {
     // ------------------------------------------------------------------ state
 
     /**
-     * Saves or restores this part of the kernel's state. Each field is saved only if it is set, so that recorded runs
-     * keep their fingerprints.
+     * Saves or restores the state of this object. Each field is saved only if it is set, so that the hashes of recorded
+     * simulations do not change.
      */
     void saveOrRestoreFields(StateFields state) {
         restored = state.optional("restored", restored) && state.flag("restored", restored);

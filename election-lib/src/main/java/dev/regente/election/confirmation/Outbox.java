@@ -84,7 +84,7 @@ final class Outbox {
         }
     }
 
-    /** Queues a step for the kernel to perform as soon as all earlier writes are durable. */
+    /** Queues a step for the {@link ElectionKernel} to perform as soon as all earlier writes are durable. */
     void enqueueStep(Next step) {
         if (isDurable(lastTicket)) {
             ready.add(step);

@@ -12,7 +12,8 @@ import dev.regente.election.protocol.Rule;
  * counting the votes that the peer has forgotten (rule R13). {@link Admission} is the counterpart that runs on that
  * peer.
  *
- * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>A disk's <i>identity</i> is a random number. A node's <i>boot number</i> counts its starts. A restore raises that
+ * number by {@link TermRecord.Disk#LEAP}. The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 record PeerDisks(
         LocalNode node, Voter voter, Outbox outbox, Peers peers, Admission admission, Admission.Listener listener) {
@@ -46,8 +47,7 @@ record PeerDisks(
     }
 
     /**
-     * Handles the request of a known disk that was restored from a copy. Only a restore makes the boot number (the
-     * count of starts) so high.
+     * Handles the request of a known disk that was restored from a copy. Only a restore makes the boot number so high.
      */
     private void handleRestoredDisk(NodeId from, int boot) {
         if (peers.recordReadmissionRequest(from, boot)) {

@@ -29,7 +29,9 @@ import dev.regente.election.protocol.Rule;
  * Receives messages of other nodes: checks the sender of each, and passes the message to the component that is
  * responsible for its type.
  *
- * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>A <i>greeting</i> is the first message on a connection. A <i>configuration</i> is one version of the member list.
+ * A <i>disk</i> is a node's data directory, identified by a random number (its <i>identity</i>). A node's <i>boot
+ * number</i> counts its starts. The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class PeerMessages {
     private final LocalNode node;
@@ -91,9 +93,9 @@ final class PeerMessages {
             return;
         }
         if (body instanceof ReplaceRequest) {
-            // A process that was superseded by a clone has raised its boot number (its count of starts) by the time
-            // this answer arrives, and ignores it. A process of release 0.5.0 or earlier raises it only after its
-            // admission, and is not heard until then.
+            // A process that was superseded by another one on a copy of its disk has raised its boot number by the time
+            // this answer arrives, and ignores it. A process of release 0.5.0 or earlier raises it only once it may
+            // vote again, and is not heard until then.
             disks.handleReplaceRequest(from, message.boot(), message.identity());
             return;
         }

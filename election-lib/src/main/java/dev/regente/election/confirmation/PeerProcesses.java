@@ -16,8 +16,8 @@ import java.util.TreeSet;
  * same or a higher boot number. A superseded process may lack the votes of the other. It is ignored until it raises its
  * own boot number, which it can only do by giving up its vote.
  *
- * <p>This needs a host that reports the session (a random number of the process) of each connection. Without one,
- * {@link Peers} compares only boot numbers.
+ * <p>This needs the program that runs the election (the <i>host</i>) to report the <i>session</i> of each connection: a
+ * random number of the peer's process. Without sessions, {@link Peers} compares only boot numbers.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
@@ -137,7 +137,7 @@ final class PeerProcesses {
         return hasRoom ? returnedBoot + TermRecord.Disk.LEAP / 2 : returnedBoot;
     }
 
-    /** Saves the state only if the host reports sessions, so that recorded runs keep their fingerprints. */
+    /** Saves the state only if the host reports sessions, so that the hashes of recorded simulations do not change. */
     void saveOrRestoreFields(StateFields state) {
         if (state.optional("sessions", !sessions.isEmpty())) {
             state.byNode("sessions", "of", "number", sessions);

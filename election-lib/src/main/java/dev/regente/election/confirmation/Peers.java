@@ -12,7 +12,9 @@ import java.util.TreeSet;
  * Tracks the identity of each peer's data directory (<i>disk</i>) and its boot number (how often it has started), and
  * decides whose messages and votes count (rule R13).
  *
- * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>A disk's <i>identity</i> is a random number. A peer whose disk was restored from a copy requests
+ * <i>readmission</i>: the right to vote again. The numbered rules are in {@code
+ * docs/internals/protocol/confirmation.md}.
  */
 final class Peers {
     private final LocalNode node;
@@ -127,7 +129,7 @@ final class Peers {
         state.byNode("boots", "of", boots, (rec, boot) -> rec.with("number", boot), rec -> rec.integer("number"));
         state.byNode("heardNanos", "of", "number", lastHeardNanos);
         state.byNode("meetings", "of", "number", identityWriteTickets);
-        // Both fields are saved only if they are not empty, so that recorded runs keep their fingerprints.
+        // Both fields are saved only if they are not empty, so that the hashes of recorded simulations do not change.
         if (state.optional("forgetful", !forgetful.isEmpty())) {
             state.nodes("forgetful", forgetful);
         } else {

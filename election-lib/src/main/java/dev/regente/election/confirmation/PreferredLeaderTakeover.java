@@ -10,10 +10,17 @@ import dev.regente.election.protocol.PreemptionPolicy;
 import java.util.TreeSet;
 
 /**
- * Asks the leader to transfer the leadership to this node, if this node has a higher rank. The node must be eligible,
- * and must have been a follower for a configured time (the <i>hold-down</i>), with two-way links to a majority that
- * includes the leader. It never campaigns against an active leader, and the leader may make it wait longer: see {@link
- * FlapDamping}.
+ * Asks the leader to transfer the leadership to this node, if this node has a higher rank. This node never campaigns
+ * against an active leader. It asks only if all of these hold:
+ *
+ * <ul>
+ *   <li>It is eligible to lead.
+ *   <li>It has been a follower for a configured time, the <i>hold-down</i>.
+ *   <li>During that time, a majority that includes the leader has answered its <i>probes</i>: pre-votes that only test
+ *       the links.
+ * </ul>
+ *
+ * <p>The leader may demand a longer wait: see {@link FlapDamping}.
  */
 final class PreferredLeaderTakeover {
     static final String HOLD_DOWN = "HOLD-DOWN";
@@ -66,8 +73,7 @@ final class PreferredLeaderTakeover {
         answered.clear();
         answered.add(node.self());
         node.startTimer(PROBE, node.settings().timeoutNanos());
-        // Probes use negative round numbers, so that their answers are not mistaken for answers to the nominator's
-        // pre-vote.
+        // Probes use negative round numbers, so that their answers are not mistaken for answers to a real pre-vote.
         node.sendToVoters(new PreCheck(-probeNumber, null));
     }
 

@@ -17,11 +17,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the members of the cluster (rule R14). The first configuration comes from the settings. An active leader can
- * replace it by one whose majorities all overlap with the current ones. A node that is not the leader adopts the newest
- * configuration that it hears of. A <i>disk</i> is a node's data directory.
+ * Changes the members of the cluster (rule R14). A <i>configuration</i> is one version of the member list. The first
+ * one comes from the settings. An active leader can replace it by one whose majorities all overlap with the current
+ * ones. A node that is not the leader adopts the newest configuration that it hears of.
  *
- * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>A <i>disk</i> is a node's data directory, identified by a random number (its <i>identity</i>). The numbered rules
+ * are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class Reconfiguration {
     private final LocalNode node;
@@ -36,7 +37,7 @@ final class Reconfiguration {
     private final TreeSet<NodeId> storedBy = new TreeSet<>();
 
     /**
-     * Creates the component, which starts with the members of the settings.
+     * Starts with the member list of the settings.
      *
      * @param greet asks a new member to repeat its first message (its greeting), which was ignored while it was not a
      *     member
@@ -150,7 +151,10 @@ final class Reconfiguration {
         }
     }
 
-    /** Admits the disk that the configuration names for a new voter, which can then skip the checks for a new disk. */
+    /**
+     * Accepts the disk that the configuration names for a new voter. That disk may vote at once, without the usual
+     * checks for a new disk.
+     */
     private void admit(Configuration.Member added) {
         if (!added.id().equals(node.self())) {
             Long known = peers.findIdentity(added.id());

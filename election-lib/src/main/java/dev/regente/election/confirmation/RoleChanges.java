@@ -23,7 +23,9 @@ import java.util.function.Function;
  * Changes the role of this node: it follows, suspects its leader, campaigns, wins, leads, and gives up its leadership.
  * The state of each role is in {@link Follower}, {@link Candidate} and {@link Leader}, which do not know each other.
  *
- * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>The <i>nominator</i> is the algorithm, such as Bully or Ring, that chooses the next candidate. A <i>release</i> is
+ * a leader's statement that it has given up its term. A winner is <i>active</i> once a majority has acknowledged its
+ * heartbeat. The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class RoleChanges implements Nominator.Confirmation {
     static final String RETRY = "RETRY";
@@ -121,7 +123,9 @@ final class RoleChanges implements Nominator.Confirmation {
         return !follower.isInStartGrace() && !leader.isSendingHeartbeats() && follower.isSuspected();
     }
 
-    /** Ends the wait after a start early, if all voters have sent greetings and none of them follows a leader. */
+    /**
+     * Ends the wait after a start early, if all voters have sent their first message and none of them follows a leader.
+     */
     void endStartGraceIfAllGreeted() {
         if (node.isStarted()
                 && eligibility.findNonVotingReason() == null
@@ -581,7 +585,7 @@ final class RoleChanges implements Nominator.Confirmation {
 
     // ------------------------------------------------------------------ state
 
-    /** Saves or restores the state. The names must not change: recorded runs contain them. */
+    /** Saves or restores the state. The names must not change: recorded simulations contain them. */
     void saveOrRestoreFields(StateFields state) {
         state.part("preChecks", preVotes::saveOrRestoreFields);
         state.part("watch", follower::saveOrRestoreStartGrace);

@@ -8,20 +8,21 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A voter's durable votes, written as one record before any message that depends on them is sent. A <i>disk</i> is a
- * node's data directory, and a <i>barrier</i> is the period after acknowledging a leader in which a voter supports no
- * other node.
+ * A voter's durable votes, written as one record before any message that depends on them is sent.
  *
- * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>A <i>disk</i> is a node's data directory. It is <i>admitted</i> once it may vote, which a new or restored one may
+ * not at first. A <i>boot</i> is one start of the node. A <i>barrier</i> is the time, one lease long, in which a voter
+ * that has acknowledged a leader supports no other node. The numbered rules are in {@code
+ * docs/internals/protocol/confirmation.md}.
  *
  * @param promisedTerm the highest term in which this node has voted or acknowledged, 0 if none. It supports no lower
  *     term
  * @param promisedTo the candidate that got the vote in that term; never cleared without raising the term
- * @param ackedTerm the highest term in which a leader was acknowledged, or may be without a further write
+ * @param ackedTerm the highest term in which this node has acknowledged a leader, or may do so without a further write
  * @param ackedLeader the leader acknowledged in that term; overwritten, but never cleared
  * @param leaseNanos the longest barrier that may still be in force when this voter restarts (rule R5)
  * @param disk the disk that holds the record
- * @param configuration the newest configuration (rule R14); null if the members are still those in the settings
+ * @param configuration the newest member list (rule R14); null if the members are still those in the settings
  * @param conflicts the conflicts with other nodes' membership histories (rule R15)
  */
 public record TermRecord(
@@ -78,8 +79,8 @@ public record TermRecord(
         }
 
         /**
-         * Marks that this record may be older than the node's last vote. A disk that is not admitted yet only records
-         * the copy, which takes effect at its admission: until then it is not known to belong to this node.
+         * Marks that this record may be older than the node's last vote. If the disk is not admitted yet, it may not
+         * belong to this node at all. Then only {@code newCopy} is recorded, and takes effect at the admission.
          */
         Disk asRestoredFromCopy(long newCopy) {
             boolean voted = admitted || returned;

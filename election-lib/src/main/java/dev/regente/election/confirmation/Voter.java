@@ -25,9 +25,11 @@ import dev.regente.election.protocol.Rule;
  * <i>quarantine</i> (R5).
  *
  * <p>The record in memory may be ahead of the one on disk. That is safe, because a message that depends on a write
- * waits in the {@link Outbox} until the write is durable. The node's data directory is called its <i>disk</i>.
+ * waits in the {@link Outbox} until the write is durable.
  *
- * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>The <i>record</i> is this node's {@link TermRecord}. A <i>disk</i> is a node's data directory; it is
+ * <i>admitted</i> once it may vote. A node's <i>boot number</i> counts its starts. The numbered rules are in {@code
+ * docs/internals/protocol/confirmation.md}.
  */
 final class Voter {
     private final LocalNode node;
@@ -35,8 +37,9 @@ final class Voter {
 
     private TermRecord record;
     /**
-     * The highest term in which a leader was acknowledged. It is lower than in the record while that contains a vote
-     * that was not acknowledged yet. After a restart the two cannot be told apart, and the vote counts as acknowledged.
+     * The highest term in which a leader was acknowledged. The record stores an acknowledgement in advance with each
+     * vote, so this field is lower than the record's until the first heartbeat. After a restart it takes the record's
+     * value.
      */
     private long ackedTerm;
     /** If set, this voter helps only {@link #barrierLeader} until {@link #barrierUntilNanos}. */
@@ -47,7 +50,7 @@ final class Voter {
     private long barrierTerm;
 
     private long barrierUntilNanos;
-    /** The end of the quarantine. By then all barriers that an earlier process may have given have ended. */
+    /** The end of the quarantine. By then any barrier from before the restart has ended. */
     private long quarantineUntilNanos;
     /** Whether a write has failed. No vote or acknowledgement may be given any more then (R1). */
     private boolean writeFailed;
@@ -307,8 +310,8 @@ final class Voter {
     }
 
     /**
-     * Records that this disk asks to replace a lost one. This must be known after a restart: once the others know this
-     * disk, their greetings do not show any more that it had a predecessor.
+     * Records that this disk asks to replace a lost one. This must survive a restart: once the peers have accepted this
+     * disk, their messages no longer reveal that this node had another one.
      */
     void markReplacing() {
         if (!record.disk().replacing()) {
@@ -355,12 +358,12 @@ final class Voter {
         return write(record.disk().withPeer(peer, identity, 0));
     }
 
-    /** Stores the boot number with which the disk of a peer has returned from a copy. */
+    /** Stores the boot number with which the disk of a peer was restored from a copy. */
     void storeRestoredBoot(NodeId peer, long identity, int boot) {
         write(record.disk().withPeer(peer, identity, boot));
     }
 
-    /** Stores the members (rule R14). Returns the ticket of the write. */
+    /** Stores the member list (rule R14). Returns the number of the write. */
     long storeConfiguration(Configuration configuration) {
         record = record.with(configuration);
         return outbox.write(record, Next.NOTHING);
@@ -389,7 +392,7 @@ final class Voter {
         barrierUntilNanos = state.number("barrierUntilNanos", barrierUntilNanos);
         quarantineUntilNanos = state.number("quarantineUntilNanos", quarantineUntilNanos);
         writeFailed = state.flag("mute", writeFailed);
-        // This field is saved only if it is true, so that recorded runs keep their fingerprints.
+        // This field is saved only if it is true, so that the hashes of recorded simulations do not change.
         hasClone = state.optional("hasClone", hasClone) && state.flag("hasClone", hasClone);
         outbox.saveOrRestoreFields(state);
     }

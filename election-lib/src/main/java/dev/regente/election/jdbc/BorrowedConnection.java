@@ -92,9 +92,9 @@ public final class BorrowedConnection implements AutoCloseable {
 
     /**
      * Borrows a connection that is in no transaction. A transaction-aware {@code DataSource} hands out the connection
-     * of the running transaction, which a commit here would end. A pool without auto-commit may also leave one open, by
-     * its own test query; but the pool rolls that transaction back when the connection is returned, so borrowing again
-     * distinguishes the two cases.
+     * of the running transaction, which a commit here would end. The test query of a pool without auto-commit may also
+     * leave a transaction open. The pool rolls that transaction back when the connection is returned, so borrowing
+     * again distinguishes the two cases.
      */
     static BorrowedConnection borrowOutsideTransaction(DataSource database) throws SQLException {
         for (int attempt = 0; attempt < MAX_BORROWS; attempt++) {

@@ -24,7 +24,8 @@ public record Table(String name) {
 
     /**
      * Returns the rows of a query once they are as durable as an acknowledged write. On PostgreSQL, a commit whose wait
-     * for the standby was cancelled is visible without being replicated; the commit of a later lock waits for it again.
+     * for the standby was cancelled is visible without being replicated; this method therefore locks the rows, because
+     * committing that lock waits for the standby again.
      */
     public <T> List<T> queryReplicated(Connection connection, String sql, Sql.Row<T> reader, @Nullable Object... values)
             throws SQLException {

@@ -8,10 +8,10 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the application's work in a transaction that begins with a statement of the library, and commits only if that
- * same transaction is still open. JDBC does not report when a transaction has ended early: after a caught error,
- * PostgreSQL's {@code commit()} rolls back and returns normally, and after a deadlock or DDL, MySQL continues in a new
- * transaction.
+ * Runs the application's work in a transaction that begins with a statement of the library (the <i>claim</i>, which
+ * writes or locks a row), and commits only if that same transaction is still open. JDBC does not report when a
+ * transaction has ended early: after a caught error, PostgreSQL's {@code commit()} rolls back and returns normally, and
+ * after a deadlock or DDL, MySQL continues in a new transaction.
  */
 public final class Transaction {
     private static final String SAVEPOINT = "SAVEPOINT regente_transaction";

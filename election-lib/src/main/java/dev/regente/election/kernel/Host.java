@@ -37,7 +37,8 @@ public interface Host<M> {
      * later ones too.
      *
      * @param store the name of the store, which keeps all its records or only the last one, as configured in the host
-     * @return the ticket, which grows by one with every write of this kernel, across all stores
+     * @return the <i>ticket</i>: a number for this write, which grows by one with every write of this kernel, across
+     *     all stores
      */
     long persist(String store, Value record);
 
@@ -49,7 +50,7 @@ public interface Host<M> {
      */
     int choose(String label, int n);
 
-    /** Publishes a notice on this node. */
+    /** Publishes an event to the application and to the other kernels on this node. */
     void publish(Notice notice);
 
     /** Publishes the reason why something was refused or ignored, or why a step was taken. */

@@ -1,6 +1,9 @@
 package dev.regente.election.kernel;
 
-/** Thrown by a kernel when an invariant is broken. The host then stops the node and reports the reason. */
+/**
+ * Thrown by a protocol's state machine ({@link Kernel}) when an invariant is broken. The program that runs it then
+ * stops the node and reports the reason.
+ */
 public final class InvariantBroken extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

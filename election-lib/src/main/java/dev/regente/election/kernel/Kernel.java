@@ -3,10 +3,10 @@ package dev.regente.election.kernel;
 /**
  * A protocol as a deterministic state machine.
  *
- * <p>The host calls {@link #on} from one thread at a time; a handler runs to completion, never blocks and starts no
- * thread. A kernel reads no clock, draws no random number, does no I/O and logs nothing: events are its only input, and
- * the host is its only output. Two kernels in equal states that get equal events have equal effects and end in equal
- * states.
+ * <p>The {@link Host} (the program that runs the kernel, such as a server or the simulator) calls {@link #on} from one
+ * thread at a time; a handler runs to completion, never blocks and starts no thread. A kernel reads no clock, draws no
+ * random number, does no I/O and logs nothing: events are its only input, and the host is its only output. Two kernels
+ * in equal states that get equal events have equal effects and end in equal states.
  *
  * <p>A handler throws only {@link InvariantBroken}; the host then stops the node and reports the reason. Bad messages
  * are refused with an {@link Explanation}, never with an exception.

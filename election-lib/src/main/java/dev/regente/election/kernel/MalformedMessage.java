@@ -1,6 +1,8 @@
 package dev.regente.election.kernel;
 
-/** Thrown for bytes that are not a valid message. The host drops and counts them, and logs this once per peer. */
+/**
+ * Thrown for bytes that are not a valid message. The receiving node drops and counts them, and logs this once per peer.
+ */
 public final class MalformedMessage extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -3,17 +3,17 @@ package dev.regente.election.kernel;
 import java.util.List;
 
 /**
- * Translates changes of the cluster's members into requests for a kernel that runs alongside the election. It is called
- * on the event loop, so it must not block or have side effects.
+ * Translates changes of the cluster's member list into requests for an application protocol (a {@link Kernel}) that
+ * runs alongside the election. It is called on the event loop, so it must not block or have side effects.
  */
 @FunctionalInterface
 public interface MemberChanges {
-    /** The implementation for a kernel that does not depend on the members. */
+    /** The implementation for a kernel that does not depend on the member list. */
     MemberChanges IGNORED = (members, isFirstDisk) -> List.of();
 
     /**
-     * Returns the requests that inform the kernel of the new members. Called after each change, and at startup if the
-     * members differ from those in the settings.
+     * Returns the requests that inform the kernel of the new member list. Called after each change, and at startup if
+     * the list differs from the one in the settings.
      *
      * @param isFirstDisk whether this node became a voter with its current data directory, and no earlier directory has
      *     voted under its id
@@ -21,8 +21,8 @@ public interface MemberChanges {
     List<Ask> changed(Roster members, boolean isFirstDisk);
 
     /**
-     * Returns a message for an operator that says why the members cannot be changed to {@code next} yet, or an empty
-     * string if they can. Called on the leader.
+     * Returns a message for an operator that says why the member list cannot be changed to {@code next} yet, or an
+     * empty string if it can. Called on the leader.
      */
     default String whyNotYet(Roster next) {
         return "";

@@ -1,7 +1,8 @@
 package dev.regente.election.kernel;
 
 /**
- * A fact that a kernel publishes on its own node, for the application or for another kernel. Each protocol declares its
- * notices as records. Notices of one kernel are delivered in the order in which it published them.
+ * An event that a {@link Kernel} (a protocol written as a deterministic state machine) publishes on its own node, for
+ * the application or for another kernel. Each protocol declares its notices as records. Notices of one kernel are
+ * delivered in the order in which it published them.
  */
 public interface Notice {}

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The records that an earlier process of this node made durable.
+ * The records that this node wrote to disk before its restart, grouped by the named store to which they were written.
  *
  * @param stores the records of each store in the order of writing, by the name of the store. A store that keeps only
  *     its last record has at most one

@@ -144,7 +144,7 @@ public record Roster(List<Member> members) {
                                 each -> each.role() == Role.VOTER && !each.id().equals(changed.id()));
     }
 
-    /** Returns this roster as plain data, for a kernel's state. */
+    /** Returns this roster as plain data, for a protocol's saved state. */
     public Value toValue() {
         return Value.seq(members, member -> Value.rec("member")
                 .with("node", member.id())

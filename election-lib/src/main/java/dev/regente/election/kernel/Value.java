@@ -8,8 +8,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plain data, for the state of a kernel and its durable records. Immutable, comparable by {@code equals}, printable,
- * and with one binary form ({@link ValueCodec}), which is written to disk and hashed for fingerprints.
+ * Plain data, for the state of a protocol ({@link Kernel}) and its durable records. Immutable, comparable by {@code
+ * equals}, printable, and with one binary form ({@link ValueCodec}), which is written to disk and hashed to compare
+ * simulated runs.
  */
 public sealed interface Value {
 

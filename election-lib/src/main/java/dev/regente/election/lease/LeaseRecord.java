@@ -5,8 +5,9 @@ import java.security.SecureRandom;
 import java.time.Duration;
 
 /**
- * The record that a lease store keeps for one election. It is held by a candidate, free, or held by an unknown process.
- * Every write produces a record that differs from all earlier ones, which makes compare-and-set safe.
+ * The record that a {@link LeaseStore} (a database or Kubernetes) keeps for one election. It is held by a candidate,
+ * free, or held by an unknown process. Every write produces a record that differs from all earlier ones, which makes
+ * compare-and-set safe.
  *
  * @param token the fencing token of the holder, or of the last one
  * @param holder the number of the candidate that holds the record; 0 if it is free or its holder is unknown
@@ -19,7 +20,7 @@ public record LeaseRecord(long token, int holder, long identity, long version) {
 
     /**
      * Creates a record with an unknown holder, to replace one that may have been deleted while its leader was still
-     * running. At the level {@code leased}, each candidate waits a whole lease after it first sees this record.
+     * running. At the safety level {@code leased}, each candidate waits a whole lease after it first sees this record.
      *
      * @param highestToken an upper bound for the tokens that the lost record ever had
      * @param longestLease an upper bound for the lease of the lost record's last holder

@@ -16,8 +16,8 @@ import dev.regente.election.protocol.ElectionNotice.Reason;
  * leader.
  *
  * <p>They are unsafe on purpose, as in courses and papers. There is no term, no majority and no token: a partition, a
- * lost message or a pause gives two leaders, or none for ever. Notices carry the fencing token 0, which no fencing
- * guard accepts.
+ * lost message or a pause gives two leaders, or none for ever. The published events carry the fencing token 0, which no
+ * fencing guard accepts.
  */
 public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
     /** The timer that runs out when the leader is silent. */
@@ -59,7 +59,7 @@ public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Ha
         identity = diskIdentity;
     }
 
-    /** Returns the host passed with the event being handled. */
+    /** Returns the environment (clock, network and timers) of the event that is being handled. */
     protected final Host<ElectionMessage> host() {
         return host;
     }
@@ -126,6 +126,7 @@ public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Ha
         }
     }
 
+    /** Handles a request from the application on this node. */
     @Override
     public void asked(Ask ask, Host<ElectionMessage> current) {
         if (ask instanceof ElectionAsk.Close) {
@@ -136,6 +137,7 @@ public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Ha
         }
     }
 
+    /** Ignores the completion of a disk write, because these algorithms write nothing. */
     @Override
     public final void durable(long ticket, Host<ElectionMessage> current) {
         explain("ignored-write", "level", "classic");

@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a cluster, as set by a leader's membership change (rule R14). Before the first change there is no
- * configuration, and the members come from the settings.
+ * One version of a cluster's member list, as set by a leader's membership change (rule R14). Before the first change
+ * there is no configuration, and the members come from the settings.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  *
@@ -90,12 +90,12 @@ public record Configuration(long term, long version, List<Member> members, Histo
         return new Id(term, version);
     }
 
-    /** Returns these members in the term of a new leader. */
+    /** Returns this member list with the term of a new leader. */
     public Configuration withTerm(long newTerm) {
         return new Configuration(newTerm, version, members, history);
     }
 
-    /** Returns these members with another history. */
+    /** Returns this configuration with another history. */
     public Configuration with(History other) {
         return new Configuration(term, version, members, other);
     }

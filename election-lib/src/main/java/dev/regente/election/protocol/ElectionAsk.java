@@ -6,7 +6,8 @@ import dev.regente.election.kernel.Roster;
 import java.util.List;
 
 /**
- * A request of the application, or of an attached kernel, to the election on its own node.
+ * A request of the application, or of a protocol that shares the election's connections, to the election on its own
+ * node.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
@@ -59,8 +60,8 @@ public sealed interface ElectionAsk extends Ask {
     record ClockGap(long nanos) implements ElectionAsk {}
 
     /**
-     * Ends the leadership that has {@code token}: the application saw its lease run out while the kernel was extending
-     * it.
+     * Ends the leadership that has {@code token}: the application saw its lease run out while the election was
+     * extending it.
      */
     record Expired(long token) implements ElectionAsk {}
 
@@ -74,7 +75,7 @@ public sealed interface ElectionAsk extends Ask {
     record Replace(boolean force) implements ElectionAsk {}
 
     /**
-     * Changes the members, if this node leads. Answered by {@link ElectionNotice.ChangeEnded}.
+     * Changes the member list, if this node leads. Answered by {@link ElectionNotice.ChangeEnded}.
      *
      * @param members all members after the change. The first change must list the current voters, with their addresses.
      *     A new voter whose data directory is not given gets the identity that the leader knows for it
@@ -82,8 +83,8 @@ public sealed interface ElectionAsk extends Ask {
     record ChangeMembers(List<Configuration.Member> members) implements ElectionAsk {}
 
     /**
-     * Sends the members to a peer that has just connected, so that it can compare them before anything else arrives
-     * (rule R15).
+     * Sends the member list to a peer that has just connected, so that the peer can compare it with its own before
+     * anything else arrives (rule R15).
      */
     record TellMembers(NodeId peer) implements ElectionAsk {}
 

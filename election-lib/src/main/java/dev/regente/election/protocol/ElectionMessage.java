@@ -11,14 +11,14 @@ import java.util.Map;
  * <em>boot</em> number (how often it has started), so that messages from before a restart, or from another disk under
  * the same node id, are recognised (rule R13).
  *
- * <p>A <em>barrier</em> is the period after acknowledging a leader in
- * which a voter supports no other node.
- *
- * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>A <i>configuration</i> is one version of the member list. A <i>barrier</i> is the time, one lease long, in which a
+ * voter that has acknowledged a leader supports no other node. A voter's <i>promised term</i> is the highest term in
+ * which it has voted. The <i>row</i> is the election's record in a lease store (a database or Kubernetes). The numbered
+ * rules are in {@code docs/internals/protocol/confirmation.md}.
  *
  * @param identity the random number of the sender's data directory
  * @param boot how many times the sender had started; starts at 1
- * @param content the content; {@link Marked} once the members of the cluster were changed
+ * @param content the content; {@link Marked} once the member list has been changed
  */
 public record ElectionMessage(long identity, int boot, Body content) {
 
@@ -220,7 +220,10 @@ public record ElectionMessage(long identity, int boot, Body content) {
     /** The lease store's answer, with the row after the request. The row is null if the store has failed. */
     public record RowAnswer(long request, RegisterRow row) implements Body {}
 
-    /** The heartbeat from the holder of the lease store's row to the other candidates. The answer repeats the stamp. */
+    /**
+     * The heartbeat from the holder of the lease store's row to the other candidates. The answer repeats {@code
+     * stampNanos}, the send time.
+     */
     public record HoldsRow(RegisterRow row, long stampNanos) implements Body {}
 
     /**
@@ -365,7 +368,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
     }
 
     /**
-     * Ring: names the nominee that a lap has found. The nominee campaigns, and the others wait for it.
+     * Ring: names the candidate (nominee) that a lap has found. That node campaigns, and the others wait for it.
      *
      * @param aboveTerm the highest promised term that the lap has found
      * @param withinNanos how long to wait until the nominee is active
@@ -410,8 +413,8 @@ public record ElectionMessage(long identity, int boot, Body content) {
      *
      * @param toIdentity the accepted disk. {@code toBoot} alone does not identify it: another new disk under the same
      *     id is in its first boot too
-     * @param promisedTerm the highest term that the sender has promised
-     * @param leaseNanos the longest barrier that the sender may have given
+     * @param promisedTerm the sender's promised term
+     * @param leaseNanos the longest barrier that may still be running at the sender
      */
     public record ReplaceAccepted(long toIdentity, int toBoot, long promisedTerm, long leaseNanos) implements Body {}
 

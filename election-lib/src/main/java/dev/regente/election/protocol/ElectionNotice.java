@@ -83,14 +83,14 @@ public sealed interface ElectionNotice extends Notice {
     record DiskReturned(NodeId peer) implements ElectionNotice {}
 
     /**
-     * The members of the cluster have changed. This node may no longer be one of them.
+     * The member list has changed. This node may no longer be in it.
      *
      * @param isFirstDisk whether this node votes with the data directory that it had when it joined
      */
     record MembersChanged(Configuration configuration, boolean isFirstDisk) implements ElectionNotice {}
 
     /**
-     * A change of the members was begun or refused.
+     * A change of the member list was begun or refused.
      *
      * @param refused the reason for the refusal; empty if the change has begun
      */

@@ -40,7 +40,7 @@ public record ElectionSettings(
      * @param leaseNanos D in rule R4: how long a voter supports the leader that it acknowledged; equal on all voters;
      *     used at {@link SafetyLevel#LEASED} only
      * @param driftPpm rho in rule R4, in millionths: clocks run at between (1 - rho) and (1 + rho) times the true rate
-     * @param marginNanos subtracted from the leader's lease in addition to the drift
+     * @param marginNanos a fixed safety margin, subtracted from the leader's lease in addition to the drift
      */
     public record Times(long heartbeatNanos, long timeoutNanos, long leaseNanos, long driftPpm, long marginNanos) {
         /** The default times: heartbeat 100 ms, timeout 500 ms, lease 500 ms, drift 1 %, margin 1 ms. */
@@ -81,7 +81,7 @@ public record ElectionSettings(
         }
     }
 
-    /** Creates the settings of a node that staggers its nominations. */
+    /** Creates the settings of a node that lets higher-ranked nodes try first. */
     public ElectionSettings(
             NodeId self,
             Roster roster,
@@ -135,7 +135,7 @@ public record ElectionSettings(
         return new ElectionSettings(self, roster, safety, times, preemption, asksFirst, keepsNothing, staggers);
     }
 
-    /** Returns these settings with or without staggered nominations. */
+    /** Returns these settings with another value of {@code staggers}. */
     public ElectionSettings withStagger(boolean waitsForTurn) {
         return new ElectionSettings(self, roster, safety, times, preemption, drains, keepsNothing, waitsForTurn);
     }

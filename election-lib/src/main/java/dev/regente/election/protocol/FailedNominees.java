@@ -41,7 +41,7 @@ public final class FailedNominees {
         nodes.clear();
     }
 
-    /** Saves or restores this part of the nominator's state. */
+    /** Saves or restores the state of this object. */
     public void saveOrRestoreFields(StateFields state) {
         state.byNode(
                 "passedOver",

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 public record Fork(@Nullable NodeId soleVoter) {
 
     /**
-     * Returns the fork of two configurations; empty if they may belong to one cluster, as far as their histories show.
+     * Returns the fork of two versions of the member list; empty if they may belong to one cluster, as far as their
+     * histories show.
      */
     public static Optional<Fork> detect(Configuration a, Configuration b) {
         long lower = Math.min(a.version(), b.version());

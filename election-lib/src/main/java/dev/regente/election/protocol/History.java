@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The earlier versions of a {@link Configuration}. The history may be incomplete, because its size is limited and
- * release 0.3 neither stores nor forwards it.
+ * The earlier versions of a cluster's member list ({@link Configuration}). The history may be incomplete, because its
+ * size is limited and release 0.3 neither stores nor forwards it.
  *
  * @param steps the versions before the present one, the oldest first
  * @param removed the ids of former members, in the order of their removal
@@ -23,7 +23,7 @@ public record History(List<Step> steps, List<NodeId> removed) {
     public static final History NONE = new History(List.of(), List.of());
 
     /**
-     * One version of the members.
+     * One version of the member list.
      *
      * @param digest a hash of the members
      * @param soleVoter the only voter, or null if there were several

@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The context that all parts of an election kernel share: this node's identity, settings and connections, and access to
- * its host. Methods that use the host work only during an event.
+ * The context that all classes of the election's state machine share: this node's identity, settings and connections,
+ * and access to its {@link Host}, which provides the clock, network and timers. Methods that use the host work only
+ * during an event.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
@@ -26,7 +27,7 @@ public final class LocalNode {
     private List<NodeId> others;
     private List<NodeId> otherVoters;
     private int quorum;
-    /** The id of the configuration that is on this node's disk. Each message carries it (rule R14). */
+    /** The id of the member list (configuration) that is on this node's disk. Each message carries it (rule R14). */
     private Configuration.Id stored = Configuration.Id.FIRST;
 
     private final Set<NodeId> connectedPeers = new TreeSet<>();
@@ -82,7 +83,7 @@ public final class LocalNode {
         roster = roster.with(member);
     }
 
-    /** Replaces the members (rule R14). */
+    /** Replaces the member list (rule R14). */
     public void setMembers(Roster members) {
         roster = members;
         quorum = members.quorum();
@@ -214,19 +215,19 @@ public final class LocalNode {
         host.stopTimer(timer);
     }
 
-    /** Publishes a notice on this node. */
+    /** Publishes an event to the application and to the other protocols on this node. */
     public void publish(Notice notice) {
         host.publish(notice);
     }
 
-    /** Publishes an explanation with the given key and details; see {@link Explanation#of(String, Object...)}. */
+    /** Publishes the reason for a decision, as a key with details; see {@link Explanation#of(String, Object...)}. */
     public void explain(String key, Object... details) {
         host.explain(Explanation.of(key, details));
     }
 
     // ------------------------------------------------------------------ state
 
-    /** Saves or restores this part of the kernel's state. */
+    /** Saves or restores the state of this object. */
     public void saveOrRestoreFields(StateFields state) {
         identity = state.number("identity", identity);
         boot = state.integer("boot", boot);
@@ -236,7 +237,7 @@ public final class LocalNode {
         if (!roster.equals(before)) {
             updatePeerLists();
         }
-        // This field is saved only after a change, so that recorded runs keep their fingerprints.
+        // This field is saved only after a change, so that the hashes of recorded simulations do not change.
         if (state.optional("storedTerm", !stored.equals(Configuration.Id.FIRST))) {
             stored = new Configuration.Id(
                     state.number("storedTerm", stored.term()), state.number("storedVersion", stored.version()));

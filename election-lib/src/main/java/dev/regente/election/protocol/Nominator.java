@@ -5,8 +5,8 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * Finds the node that should try to lead next. A wrong choice is safe, because only durable votes of a
- * majority make a leader. Called on the kernel's thread, during an event.
+ * Finds the node that should try to lead next. A wrong choice is safe, because only durable votes of a majority make a
+ * leader. The election's state machine (the <i>kernel</i>) calls it while handling an event.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
@@ -54,7 +54,7 @@ public interface Nominator {
     /** Returns the name of the nominator in saved states. */
     String name();
 
-    /** Saves or restores this part of the kernel's state. */
+    /** Saves or restores the state of this object. */
     void saveOrRestoreFields(StateFields state);
 
     /** The operations that a nominator needs from the election kernel, which confirms a nominee as the leader. */
@@ -105,7 +105,7 @@ public interface Nominator {
         /** Starts a campaign. */
         void campaign();
 
-        /** Ends a campaign in favour of another nominee; no effect once it is won. */
+        /** Ends a campaign in favour of another candidate; no effect once it is won. */
         void withdraw();
 
         /** Follows a leader that other nodes report, although its heartbeats do not reach this node. */

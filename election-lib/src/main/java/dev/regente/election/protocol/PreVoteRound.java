@@ -90,7 +90,7 @@ public final class PreVoteRound {
                         : "pre-check: " + yes.size() + " of " + node.quorum() + " needed said yes");
     }
 
-    /** Saves or restores this part of the nominator's state. */
+    /** Saves or restores the state of this object. */
     public void saveOrRestoreFields(StateFields state) {
         round = state.number("round", round);
         state.nodes("yes", yes);

@@ -4,8 +4,8 @@ package dev.regente.election.protocol;
  * Decides whether a higher-ranked node takes over from a lower-ranked leader.
  *
  * @param kind the policy
- * @param holdDownNanos for {@link Kind#AFTER_STABLE}, how long the node must have been a well-connected follower before
- *     it asks for the leadership; otherwise 0
+ * @param holdDownNanos the <i>hold-down</i>: for {@link Kind#AFTER_STABLE}, how long the node must have been a
+ *     well-connected follower before it asks for the leadership; otherwise 0
  */
 public record PreemptionPolicy(Kind kind, long holdDownNanos) {
     /**

@@ -4,9 +4,8 @@ package dev.regente.election.protocol;
  * The parts of the rules R1 to R15 of {@code docs/internals/protocol/confirmation.md} that tests and labs can switch
  * off, to show what breaks without them. The public API has no such switch.
  *
- * <p>A <em>barrier</em> is the period after
- * acknowledging a leader in which a voter supports no other node. A <em>disk</em> is a node's data directory. A
- * <em>release</em> is a leader's statement that it has given up its term.
+ * <p>A <em>barrier</em> is the period after acknowledging a leader in which a voter supports no other node. A
+ * <em>disk</em> is a node's data directory. A <em>release</em> is a leader's statement that it has given up its term.
  */
 public enum Rule {
     /** R1: a candidate's own vote is durable before its first VOTE leaves, and before any vote counts. */
@@ -37,13 +36,13 @@ public enum Rule {
     ONE_ACKED_LEADER(3),
     /** R3: a process leads in its newest won term only; late acknowledgements of an older one activate nothing. */
     ONE_LEAD_TERM(3),
-    /** R4: the lease counts from the send stamp of the heartbeat, not from the arrival of the answer. */
+    /** R4: the lease counts from the time at which the heartbeat was sent, not from the arrival of the answer. */
     LEASE_FROM_SEND(4),
     /** R4: the lease counts from the newest heartbeat that a majority has acknowledged, not just a single voter. */
     QTH_NEWEST_STAMP(4),
-    /** R4: the leader's lease is shorter than the barriers, by the drift of the clocks and by the margin. */
+    /** R4: the leader's lease is shorter than the barriers, by the drift of the clocks and by a fixed safety margin. */
     DRIFT_OFF_THE_LEASE(4),
-    /** R5: a restarted voter waits for the end of a barrier that it may have given before. */
+    /** R5: a restarted voter waits for the end of any barrier that may have been running before the restart. */
     QUARANTINE(5),
     /** R6: whether a node leads is computed from the clock at each query, not kept in a flag that a timer flips. */
     COMPUTED_ANSWER(6),
@@ -64,7 +63,7 @@ public enum Rule {
     PRE_CHECK(9),
     /** R10: a voter does not refuse a candidate because of its rank. */
     PRIORITY_IS_NO_VETO(10),
-    /** R10: a preferred leader that took the leadership and did not keep it waits longer before the next time. */
+    /** R10: a highest-ranked node that took the leadership and did not keep it waits longer before the next time. */
     DAMPED_RETURN(10),
     /** R11: the back-off is reset only after a leadership has lasted, not after a term was won. */
     STABLE_BEFORE_RESET(11),
@@ -78,18 +77,20 @@ public enum Rule {
      * R13: a node whose disk was restored from a copy does not vote until all other voters have reported their votes.
      */
     MUTE_WHEN_RETURNED(13),
-    /** R13: a node that notices that a peer has forgotten a vote stops counting that peer's votes, and tells it. */
+    /**
+     * R13: a node that notices that a peer has forgotten a vote stops counting that peer's votes, and informs the peer.
+     */
     PEERS_REMEMBER(13),
     /** R14: a change adds or removes one voter at most, so that each old majority shares a voter with each new one. */
     ONE_VOTER_AT_A_TIME(14),
     /**
-     * R14: before a change, a majority has stored the present members, and acknowledged the leader with them in its own
-     * term.
+     * R14: before a change, a majority has stored the current member list, and has acknowledged the leader under that
+     * list in the leader's current term.
      */
     MEMBERS_STORED_BEFORE_CHANGE(14),
-    /** R14: a new leader stamps the configuration with its own term. */
+    /** R14: a new leader stores the member list again with its own term. */
     MEMBERS_TAKE_TERM(14),
-    /** R14: a voter gives no vote to a candidate that has older members. */
+    /** R14: a voter gives no vote to a candidate that has an older member list. */
     NO_VOTE_FOR_OLDER_MEMBERS(14),
     /**
      * R15: no node adopts a member list that cannot have evolved from its own, and a node whose disk has forgotten a

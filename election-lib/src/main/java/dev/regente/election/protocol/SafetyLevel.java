@@ -3,7 +3,7 @@ package dev.regente.election.protocol;
 /** The safety level of a cluster; see {@code docs/concepts/guarantees.md}. All nodes must use the same level. */
 public enum SafetyLevel {
     /**
-     * The textbook algorithm: a nominated node leads at once. There is no fencing token, and a partition can cause two
+     * The textbook algorithm: the chosen node leads at once. There is no fencing token, and a partition can cause two
      * leaders.
      */
     CLASSIC,

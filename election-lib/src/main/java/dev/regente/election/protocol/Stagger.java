@@ -5,9 +5,10 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * Staggers the nominations after the loss of a leader, so that the followers start in the order of their rank. Each
- * nomination asks all voters, so a failover in which all start together costs a quadratic number of messages. Usually
- * the highest-ranked node has won before the next one's turn comes.
+ * Staggers the <i>nominations</i> (the attempts to find a new candidate) after the loss of a leader, so that the
+ * followers start in the order of their rank: by priority, then by id. Each nomination asks all voters, so a failover
+ * in which all start together costs a quadratic number of messages. Usually the highest-ranked node has won before the
+ * next one's turn comes.
  *
  * <p>A waiting node answers and votes as usual, and starts at once if another node asks it to campaign. It waits only
  * once for each lost leader, and for a bounded time, so higher-ranked nodes that cannot win delay it but never stop it.
@@ -131,8 +132,8 @@ public final class Stagger {
     }
 
     /**
-     * Saves or restores this part of the kernel's state. Nothing is saved while idle, so recorded runs keep their
-     * fingerprints.
+     * Saves or restores the state of this object. Nothing is saved while idle, so the hashes of recorded simulations do
+     * not change.
      */
     public void saveOrRestoreFields(StateFields state) {
         phase = state.optional(FIELD, phase != Phase.IDLE) ? state.constant(FIELD, phase) : Phase.IDLE;

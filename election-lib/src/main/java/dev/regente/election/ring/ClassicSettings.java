@@ -6,7 +6,7 @@ import dev.regente.election.protocol.ElectionSettings;
 import java.util.List;
 
 /**
- * The settings of a node in a ring at level {@code classic}. Durations are nanoseconds.
+ * The settings of a node in a textbook ring election (safety level {@code classic}). Durations are nanoseconds.
  *
  * @param self this node; if it is not listed in {@code order}, it only follows the leader
  * @param order the nodes in the direction of travel, which must be the same on all nodes

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 
 /**
  * Forwards laps (messages that travel round the ring) to the next node of the ring that acknowledges them. Skips nodes
- * without a connection, nodes that are silent
- * until the deadline of an answer, and nodes that the lap has passed already.
+ * without a connection, nodes that do not acknowledge in time, and nodes that the lap has passed already. The node that
+ * starts a lap is its <i>initiator</i>, and each transmission is a numbered <i>hop</i>.
  */
 final class LapForwarder {
     private static final String HOP = "HOP-";
@@ -62,7 +62,10 @@ final class LapForwarder {
         sendToNodeAfter(node.self(), lap.withNextHop(lastHop));
     }
 
-    /** Sends a lap to the next connected node after {@code last} that it has not passed; its initiator comes last. */
+    /**
+     * Sends a lap to the next connected node after {@code last} that the lap has not passed. The lap's initiator comes
+     * last.
+     */
     private void sendToNodeAfter(NodeId last, Lap lap) {
         NodeId initiator = lap.id().initiator();
         List<NodeId> order = node.roster().voters();

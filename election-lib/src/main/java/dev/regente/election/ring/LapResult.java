@@ -49,7 +49,7 @@ final class LapResult {
         return visited.values().stream().mapToLong(LapEntry::barredNanos).reduce(0, Math::max);
     }
 
-    /** Returns whether a node knows no leader, may be a candidate, and has proven links to a majority. */
+    /** Returns whether a node knows no leader, may be a candidate, and has just had answers from a majority. */
     boolean canWin(LapEntry entry) {
         long proven = entry.proven().stream()
                 .distinct()
@@ -59,8 +59,8 @@ final class LapResult {
     }
 
     /**
-     * Returns the highest-ranked node that can win, or null. A node that has failed as nominee is chosen only if no
-     * other can win.
+     * Returns the highest-ranked node that can win, or null. A node that was chosen earlier and failed to win is chosen
+     * only if no other can win.
      */
     LapEntry findBest() {
         return visited.values().stream()
@@ -71,8 +71,8 @@ final class LapResult {
     }
 
     /**
-     * Returns whether a node that outranks {@code best} may start its own campaign: it refused or missed the lap, but
-     * has agreed to a pre-vote since. Two simultaneous campaigns could split the votes.
+     * Returns whether a node that outranks {@code best} may start its own campaign. That is a node that said no to the
+     * lap or missed it, but has since agreed to a pre-vote. Two simultaneous campaigns could split the votes.
      */
     boolean hasBetterCandidate(LapEntry best, Predicate<NodeId> agreesNow) {
         return node.roster().voters().stream()
@@ -91,7 +91,10 @@ final class LapResult {
         return entry == null || (!entry.yes() && entry.eligible());
     }
 
-    /** Returns whether no connected node that may lead outranks this node; failed nominees do not count. */
+    /**
+     * Returns whether no connected node that may lead outranks this node; nodes that recently failed to win do not
+     * count.
+     */
     boolean isHighestRankedConnectedNode() {
         return node.roster().members().stream()
                 .map(Roster.Member::id)

@@ -32,13 +32,13 @@ final class LapTimeout {
     /** Whether this node has campaigned without waiting for its lap since the last time there was a leader. */
     private boolean hadTurn;
     /**
-     * The higher-ranked nodes that compete with this one. Before this node's turn, they are those that sent a pre-vote,
-     * which ineligible nodes do not. After its turn, they are those that have requested votes since.
+     * The higher-ranked nodes that compete with this one. Before this node's turn, these are the nodes that have sent a
+     * pre-vote (ineligible nodes send none). After the turn, they are the nodes that have requested votes since.
      */
     private final TreeSet<NodeId> rivals = new TreeSet<>();
     /** The number of the turn that starts when the timer fires, from 1; 0 while no lap is awaited. */
     private int turn;
-    /** The term that this node had promised when it sent its lap. */
+    /** The highest term in which this node had voted when it sent its lap. */
     private long promisedTerm;
 
     LapTimeout(Confirmation confirmation) {
@@ -127,8 +127,8 @@ final class LapTimeout {
     }
 
     /**
-     * Saves or restores this part of the nominator's state. Nothing is saved while unused, so recorded runs keep their
-     * fingerprints.
+     * Saves or restores the state of this object. Nothing is saved while unused, so the hashes of recorded simulations
+     * do not change.
      */
     void saveOrRestoreFields(StateFields state) {
         if (state.optional(FIELD, turn > 0 || hadTurn || !rivals.isEmpty())) {

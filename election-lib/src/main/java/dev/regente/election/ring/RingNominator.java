@@ -20,15 +20,24 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The Ring algorithm as a nominator. A message travels round the ring (a <i>lap</i>) and collects the state of each
- * node; the highest-ranked node that can win is then nominated. Based on the algorithms of G. Le Lann (1977), E. Chang
- * and R. Roberts (1979) and the textbooks.
+ * The Ring algorithm as a {@link Nominator}, which only chooses the candidate (the <i>nominee</i>). The nominee still
+ * needs the votes of a majority. A message travels round the ring (a <i>lap</i>) and collects the state of each node;
+ * the highest-ranked node that can win is then nominated. Based on the algorithms of G. Le Lann (1977), E. Chang and R.
+ * Roberts (1979) and the textbooks.
  *
  * <p>The textbooks' lap can fail in many ways. The differences, in the order of {@code
- * docs/internals/protocol/ring.md}: hops are acknowledged and dead successors skipped; a lap has a number, a hop limit
- * and a deadline, after which its initiator starts the next; a node handles each lap once; only a node with proven
- * links to a majority is nominated; voters that the lap did not reach are asked directly; a nominee that does not
- * become active is skipped for a while; and a slow lap is not awaited ({@link LapTimeout}).
+ * docs/internals/protocol/ring.md}:
+ *
+ * <ul>
+ *   <li>Each hop is acknowledged, and dead successors are skipped.
+ *   <li>A lap has a number, a hop limit and a deadline. After the deadline, the node that started the lap starts the
+ *       next.
+ *   <li>A node handles each lap once.
+ *   <li>A node is nominated only if a majority has just answered it.
+ *   <li>Voters that the lap did not reach are asked directly.
+ *   <li>A nominee that does not become the leader is skipped for a while.
+ *   <li>A slow lap is not awaited ({@link LapTimeout}).
+ * </ul>
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
@@ -362,8 +371,9 @@ public final class RingNominator implements Nominator {
     }
 
     /**
-     * Returns whether a lower nominee was chosen before a term in which this node has voted since. On slow links its
-     * campaign is long over when the lap arrives, and after a split vote all nodes would wait for each other.
+     * Returns whether this nomination of a lower-ranked node is outdated, because this node has since voted in a higher
+     * term than the lap found. On slow links the nominee's campaign is long over when the lap arrives. Without this
+     * check, all nodes would wait for each other after a split vote.
      */
     private boolean isOvertaken(Nominated lap) {
         return node.settings().staggers()

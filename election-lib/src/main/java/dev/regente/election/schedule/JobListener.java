@@ -30,8 +30,8 @@ public interface JobListener {
     default void missed(String job, int count) {}
 
     /**
-     * Called when the number of {@linkplain ScheduledJob#overdueSlots overdue slots} changes, on nodes that have the
-     * job and do not lead.
+     * Called when the number of {@linkplain ScheduledJob#overdueSlots overdue runs} changes, on nodes that have the job
+     * and do not lead.
      *
      * @param count the number of overdue runs, which is 0 once the job runs again
      */

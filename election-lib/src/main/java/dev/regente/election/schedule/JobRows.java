@@ -17,9 +17,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the rows of one job in a {@link SlotStore}. A store has only the three columns of a {@link Slot} (a
- * scheduled run); this class names each kind of row and maps it to those columns. Existing installations have stored
- * these names and this mapping, so neither may change. Thread-safe.
+ * Reads and writes the rows of one job in a {@link SlotStore}. A store has only the three columns of a {@link Slot};
+ * this class names each kind of row and maps it to those columns. Existing installations have stored these names and
+ * this mapping, so neither may change. Thread-safe.
+ *
+ * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due. A leader <em>claims</em>
+ * a slot by writing it into a row before the run. A <em>gap</em> is a range of slots that a leader has skipped, for
+ * example because its clock was ahead.
  */
 final class JobRows {
     private static final String SCHEDULE = "/schedule";
@@ -116,7 +120,10 @@ final class JobRows {
         return store.replace(toRowName(key), expected == null ? null : encode(expected), encode(next));
     }
 
-    /** Performs the read or write that a kernel has requested, and passes the result to the step's callback. */
+    /**
+     * Performs the read or write that the job's state machine has requested, and passes the result to the step's
+     * callback.
+     */
     void perform(Step step) throws IOException, SQLException {
         if (step instanceof Step.Read read) {
             read.answer().accept(read(read.key()));
@@ -146,8 +153,8 @@ final class JobRows {
     }
 
     /**
-     * Reads the last scheduled run that was claimed. If {@code now} lies in a gap (a range of runs that a leader
-     * skipped because its clock was ahead), returns the last run that was claimed within that range.
+     * Reads the last scheduled run that was claimed. If {@code now} lies in a gap, returns the last run that was
+     * claimed within that range.
      */
     Optional<Instant> readLastSlotAt(Instant now) throws IOException, SQLException {
         Run last = (Run) read(RowKey.LAST);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets a follower count the scheduled runs (<em>slots</em>) of a job that no node has run in time. The leader cannot
  * always report them, because it may be an instance that does not have this job. Reads the store once at the start, and
- * then only when a slot should have been claimed. Used by one thread at a time.
+ * then only when a slot should have been started. Used by one thread at a time.
  */
 final class OverdueSlots {
     private static final Log LOG = Log.of(ScheduledJob.class);

@@ -37,8 +37,9 @@ import org.jspecify.annotations.Nullable;
  * clock is ahead claims a future slot, the slots before it still run. A changed schedule applies from the time of its
  * deployment.
  *
- * <p>With the built-in stores, a run begins only when the previous one has ended, even if that runs on a former leader,
- * or when the node of the previous run has sent no heartbeat for longer than the {@linkplain #silenceLimit timeout}.
+ * <p>With the built-in stores, a run waits until the previous run has ended, even if that one is on a former leader.
+ * The wait also ends when the node of the previous run has sent no heartbeat for longer than the {@linkplain
+ * #silenceLimit timeout}.
  *
  * <p>A node may fail in the middle of the work, and the next leader cannot know how much was done. The new leader logs
  * this, and skips the slot or {@linkplain #repeatsInterrupted repeats} it. Writes to the database that stores the slots
@@ -329,7 +330,7 @@ public final class ScheduledJob {
         return poll.ran;
     }
 
-    /** One call of {@link #runDue}, which carries out the steps of the kernel. */
+    /** One call of {@link #runDue}, which carries out the steps that the {@link SlotKernel} requests. */
     private final class Poll {
         private final LeaderElection election;
         private final long beganMillis = LockHost.monotonicMillis();

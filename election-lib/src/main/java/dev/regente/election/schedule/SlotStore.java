@@ -10,8 +10,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the last scheduled run (<em>slot</em>) that was claimed for each job. All nodes of a cluster use the same
- * store. Thread-safe; methods block.
+ * Stores the last scheduled run (<em>slot</em>) that a leader has claimed (reserved for itself) for each job. All nodes
+ * of a cluster use the same store. Thread-safe; methods block.
  *
  * @see #inDatabase
  * @see #inFiles

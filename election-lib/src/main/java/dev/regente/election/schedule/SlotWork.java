@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Calls the application's work for a scheduled run (<em>slot</em>) in one of the three {@linkplain Mode modes}, and
- * translates its result or exception into an {@link Outcome} for the kernel.
+ * translates its result or exception into an {@link Outcome} for the job's state machine.
  */
 record SlotWork(Mode mode, Call call) {
     private static final Log LOG = Log.of(ScheduledJob.class);

@@ -14,9 +14,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The Lease object that all elections of a cluster share. It lists the candidates, and stores the highest token and the
- * longest lease duration, so that both survive the deletion of an election's Lease. If this object is deleted, each
- * candidate restores what it has seen with its next heartbeat. Only one thread may use this class at a time.
+ * Reads and updates the Kubernetes Lease object that all elections of a cluster share. The object lists the candidates.
+ * It also stores the highest fencing token and the longest lease duration, so that both survive the deletion of an
+ * election's own Lease. If this object is deleted, each candidate restores what it has seen with its next heartbeat.
+ * Only one thread may use this class at a time.
+ *
+ * <p>A <em>record</em> is the leader and token of one election, as stored in that election's Lease.
  */
 final class ClusterState {
     private static final String STATE = "state";

@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease store session on Kubernetes. It keeps the record of each election in an annotation of that election's Lease,
- * and the candidates in the {@link ClusterState}.
+ * A lease store session on Kubernetes. It keeps the record of each election (its leader and fencing token) in an
+ * annotation of that election's Lease, and the candidates in the {@link ClusterState}.
  *
  * <p>A record is valid only in the Lease object that it was written to, and only while the Lease's {@code
  * holderIdentity} matches the record. A Lease that is new, restored from a backup or cleared by an operator therefore
@@ -151,6 +151,7 @@ final class LeaseSession implements LeaseStore.Session {
         }
     }
 
+    /** Registers urgent lease renewals, to be run between the requests for the list of candidates. */
     @Override
     public void yieldTo(LeaseStore.Operations renewals) {
         state.yieldTo(renewals);

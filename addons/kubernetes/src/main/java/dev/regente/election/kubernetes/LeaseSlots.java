@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  *
  * <p>Both Leases hold a copy of the same data. A change gets the next sequence number, and is written to the first copy
- * and then to the second, which commits it. Each operation begins by making the copies equal. The first copy wins if it
- * is ahead, which completes an interrupted change or restores a deleted second copy; otherwise the second wins. If the
- * first copy is deleted, two changes may get the same number, but they never both succeed.
+ * and then to the second. The second write commits the change. Each operation begins by making the copies equal. If the
+ * first copy has the higher number, it overwrites the second; that completes an interrupted change, or restores a
+ * deleted second copy. Otherwise the second overwrites the first. If the first copy is deleted, two changes may get the
+ * same number, but they never both succeed.
  */
 record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
     private static final String SLOTS = "slots";

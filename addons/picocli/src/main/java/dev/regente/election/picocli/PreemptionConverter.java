@@ -7,7 +7,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /**
  * Converts the command-line value {@code sticky}, {@code manual} or {@code after-stable:3s} to a {@link Preemption}
- * policy.
+ * policy, which decides whether a preferred node takes over from a healthy leader.
  */
 public final class PreemptionConverter implements ITypeConverter<Preemption> {
     private static final String AFTER_STABLE = "after-stable:";

@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 
 /**
  * Gives a {@link LeaderOnly} method the fencing token of its run. The token comes from the election of the method's
- * group, or from the application's election if it has no group.
+ * {@linkplain LeaderOnly#group job group}, or from the application's election if it has no group.
  */
 public final class CurrentToken {
     private CurrentToken() {}

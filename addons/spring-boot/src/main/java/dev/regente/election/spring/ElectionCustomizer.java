@@ -4,7 +4,7 @@ import dev.regente.election.ElectionBuilder;
 
 /**
  * Customizes the election with settings that have no {@code regente.*} property, such as roles, certificates and
- * attached kernels. Declare it as a bean.
+ * application protocols that share the election's connections. Declare it as a bean.
  */
 @FunctionalInterface
 public interface ElectionCustomizer {

@@ -118,9 +118,9 @@ public final class ElectionEndpoint {
     }
 
     /**
-     * Transfers leadership to another node. First waits until {@link LeaderOnly} components and methods have ended, for
-     * at most {@code regente.stop-timeout}; if any of them is still running after that time, this node stays the
-     * leader.
+     * Transfers leadership to another node. First waits until {@link LeaderOnly} beans have stopped and such methods
+     * have ended, for at most {@code regente.stop-timeout}; if any of them is still running after that time, this node
+     * stays the leader.
      *
      * @param target the node number of the next leader; if it is absent, the election chooses the most suitable
      *     follower

@@ -19,6 +19,9 @@ import org.springframework.beans.factory.ObjectProvider;
  * The result of a health indicator, in a form that does not depend on the version of Spring Boot. The indicators exist
  * even without an election, or with a fake one, because a health group that names a missing indicator fails startup.
  *
+ * <p>A <em>component</em> is a lifecycle bean or message listener container that runs only on the leader. A <em>job
+ * group</em> is a named set of scheduled methods that has its own leader.
+ *
  * @param downReason why the indicator is down; empty if it is up
  */
 record ElectionHealth(Optional<String> downReason, Map<String, Object> details) {
@@ -67,7 +70,7 @@ record ElectionHealth(Optional<String> downReason, Map<String, Object> details) 
         return new ElectionHealth(downReason.or(components::whyNotRunning), all);
     }
 
-    /** Returns this result, or DOWN if fenced transactions are waiting for a lock. */
+    /** Returns this result, or DOWN if transactions are waiting for a row lock to check their fencing token. */
     ElectionHealth withBlockedFences(@Nullable FenceWaits waits) {
         return waits == null ? this : new ElectionHealth(downReason.or(waits::describeLongWaits), details);
     }
@@ -81,8 +84,8 @@ record ElectionHealth(Optional<String> downReason, Map<String, Object> details) 
 
     /**
      * Returns the health of the jobs, which is DOWN if this instance cannot run a job that it leads. Overdue runs
-     * appear only in the details: an instance with a new job must become ready, or the old leader, which lacks that
-     * job, would never be replaced.
+     * appear only in the details. A new job is overdue while the old leader lacks it, and reporting DOWN then would
+     * block the deployment that replaces that leader.
      */
     static ElectionHealth checkJobs(LeaderOnlyJobs jobs) {
         Map<String, Object> details = new LinkedHashMap<>();

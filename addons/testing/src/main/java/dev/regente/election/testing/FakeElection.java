@@ -187,6 +187,7 @@ public final class FakeElection implements LeaderElection {
         return isLeader() ? Optional.of(lead) : Optional.empty();
     }
 
+    /** Returns the leader and term that the test has set. Counts as a check for {@link #loseLeadAfter}. */
     @Override
     public synchronized Leadership leadership() {
         isLeader();

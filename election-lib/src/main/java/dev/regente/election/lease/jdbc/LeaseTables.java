@@ -34,7 +34,7 @@ public final class LeaseTables implements LeaseStore.Session {
     private final Table candidates;
     /**
      * The elections that have an unacknowledged write, each with the row that the write expected. A read may show the
-     * result of such a write before it is replicated, and must not confirm a leader until it is.
+     * result of such a write before the write is replicated. That result must not make a node the leader yet.
      */
     private final Map<String, LeaseRecord> inDoubt = new HashMap<>();
 
@@ -129,8 +129,8 @@ public final class LeaseTables implements LeaseStore.Session {
     @Override
     public LeaseRecord compareAndSet(String election, LeaseRecord expected, LeaseRecord next) throws IOException {
         LeaseRecord present = replaceOrRead(election, expected, next);
-        // Try again if the row became the expected one between the update and the read. That happens when the message
-        // about a release arrives before the release is written.
+        // Try again if the row became the expected one between the update and the read. That happens when a leader's
+        // message that it has resigned arrives before that leader has freed the row.
         return present.equals(expected) ? replaceOrRead(election, expected, next) : present;
     }
 

@@ -6,7 +6,10 @@ import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.LocalNode;
 import java.util.Set;
 
-/** The lease of this node while it is the leader. Each successful write of the lease store's row extends it. */
+/**
+ * The lease of this node while it is the leader. Each successful write of the election's row in the lease store (a
+ * database or Kubernetes) extends the lease.
+ */
 final class HeldLease {
     static final String HEARTBEAT = "HEARTBEAT";
     static final String RENEWAL = "RENEWAL";

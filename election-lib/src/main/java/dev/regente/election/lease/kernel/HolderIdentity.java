@@ -4,7 +4,8 @@ import java.time.Duration;
 
 /**
  * Encodes the identity of a process: a random number whose lowest bits contain its lease duration. The duration is
- * therefore stored in the election's row, changes together with the holder in one write, and needs no extra column.
+ * therefore stored in the election's row of the lease store, changes together with the holder in one write, and needs
+ * no extra column.
  *
  * <p>The layout, from the highest bit: a zero; 50 random bits; 3 bits of decimal exponent; 10 bits of milliseconds.
  * Release 0.3 uses negative identities, which contain no duration.

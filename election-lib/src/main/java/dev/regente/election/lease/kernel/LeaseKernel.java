@@ -31,9 +31,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The election kernel of a node that uses a lease store instead of a majority of voters. The node that has written
- * itself into the store's row is the leader, and the term in the row is its token. So each token has one holder,
- * whatever clocks and networks do. The rules are in {@code docs/internals/protocol/register.md}.
+ * The election protocol, as a deterministic state machine (a <i>kernel</i>), of a node that uses a lease store (a
+ * database or Kubernetes) instead of a majority of voters. The node that has written itself into the store's row is the
+ * leader, and the term in the row is its token. So each token has one holder, whatever clocks and networks do. The
+ * rules are in {@code docs/internals/protocol/register.md}.
  *
  * <p>The kernel treats the store like a peer: it sends requests as messages, and answers may arrive late or never. The
  * other candidates are the nodes that have connected. Through the leader's heartbeats they detect its failure within
@@ -51,7 +52,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
 
     /**
      * The name of the saved-state field that says whether a leadership transfer is pending. Releases before 0.6 lack
-     * it, so it is left out of fingerprints too.
+     * it, so it is left out of that hash too.
      */
     public static final String AWAITS_SUCCESSOR = "awaitsSuccessor";
 
@@ -265,6 +266,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         }
     }
 
+    /** Ignores the completion of a disk write, because this kernel writes nothing to disk. */
     @Override
     public void durable(long ticket, Host<ElectionMessage> host) {
         node.explain("ignored-write");
@@ -277,6 +279,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
 
     // ------------------------------------------------------------------ requests of the application
 
+    /** Handles a request from the application on this node. */
     @Override
     public void asked(Ask ask, Host<ElectionMessage> host) {
         if (ask instanceof ElectionAsk.HandOff handOff) {

@@ -25,6 +25,9 @@ import java.util.function.LongUnaryOperator;
  * Moves a node that uses a lease store between its roles: follower, candidate, and leader. The leader is the node that
  * holds the election's <i>row</i>, its record in the store. The role changes when the store answers, when another
  * candidate is heard or suspected, and when the nominator starts a campaign.
+ *
+ * <p>The <i>lease store</i> is a database or Kubernetes. The <i>nominator</i> is the algorithm, such as Bully or Ring,
+ * that chooses the next candidate. An <i>identity</i> is the random number of a process.
  */
 final class LeaseStateMachine implements Nominator.Confirmation {
     /** The timer for the store's answer. When it fires, the node reads the row, in case a message was lost. */
@@ -271,7 +274,10 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         }
     }
 
-    /** Looks for a new leader. At level {@code tokens} nobody waits for the end of a suspected leader's lease. */
+    /**
+     * Looks for a new leader. At the safety level {@code tokens} nobody waits for the end of a suspected leader's
+     * lease.
+     */
     void suspectLeader(String reason) {
         if (follower.isFollowing() && !node.settings().isLeased()) {
             endedIdentity = access.row().identity();
@@ -402,7 +408,8 @@ final class LeaseStateMachine implements Nominator.Confirmation {
 
     /**
      * Returns whether it is worth asking {@code peer} to campaign. The lost leader is excluded, because its connection
-     * may stay open for long, and waiting for its answer would take longer than the staggered turns of all other nodes.
+     * may stay open for long, and waiting for its answer would take longer than all other nodes wait for their turn to
+     * campaign.
      */
     @Override
     public boolean isWorthAsking(NodeId peer) {

@@ -22,8 +22,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers this process in a lease store's list of candidates, and keeps its entry alive. While something prevents
- * that, such as candidates with incompatible settings, the process is not listed and only follows the leader.
+ * Registers this process in the list of candidates of a lease store (a database or Kubernetes), and keeps its entry
+ * alive. While something prevents that, such as candidates with incompatible settings, the process is not listed and
+ * only follows the leader.
  *
  * <p>Methods block for as long as the store does. Used by one thread at a time.
  */

@@ -10,7 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Decides which candidates have compatible settings, and which have died without leaving the list. Reads no clock. */
+/**
+ * Decides which candidates in a lease store's list have compatible settings, and which have died without leaving the
+ * list. Reads no clock.
+ */
 final class CandidateRules {
     private static final Pattern LEASE = Pattern.compile(", lease (\\d{1,16}) (ms|ns)");
 

@@ -10,7 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The event loop's access to the lease store. The default methods are for a node that has no lease store. */
+/**
+ * The event loop's access to the lease store (a database or Kubernetes). The default methods are for a node that has no
+ * lease store.
+ */
 public interface StoreLink {
     /** The link of a node without a lease store. */
     StoreLink NONE = new StoreLink() {};
@@ -33,7 +36,7 @@ public interface StoreLink {
      */
     default void start(EventLoop loop, Supplier<Address> ownAddress, Consumer<Map<NodeId, Address>> onCandidates) {}
 
-    /** Queues a kernel's request to the store. The answer is delivered on the event loop. */
+    /** Queues an election's request to the store. The answer is delivered on the event loop. */
     default void send(String election, byte[] message, Consumer<byte[]> onAnswer) {
         throw new IllegalStateException("this node has no lease store");
     }
@@ -49,7 +52,8 @@ public interface StoreLink {
     }
 
     /**
-     * Adds to the explanation of an election what is wrong with the store, and why this node only follows. Thread-safe.
+     * Extends the description of an election's state with what is wrong with the store, and why this node only follows.
+     * Thread-safe.
      *
      * @param isAlone whether there are other candidates, and none of them is connected
      */

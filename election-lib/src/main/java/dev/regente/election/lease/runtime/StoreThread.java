@@ -31,8 +31,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the kernels' requests to the lease store on a dedicated thread, because the store or its connection pool may
- * block. Requests that are queued meanwhile form a batch.
+ * Executes the requests of the elections' state machines (<i>kernels</i>) to the lease store (a database or Kubernetes)
+ * on a dedicated thread, because the store or its connection pool may block. Requests that are queued meanwhile form a
+ * batch.
  *
  * <p>The thread also performs a periodic <i>upkeep</i>: it renews this node's entry in the list of candidates, and
  * reads that list. The upkeep yields to queued requests, so a leader still renews its lease in time if each answer

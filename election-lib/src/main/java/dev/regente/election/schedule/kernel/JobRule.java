@@ -2,8 +2,12 @@ package dev.regente.election.schedule.kernel;
 
 /**
  * The safety rules of the job protocol. Tests switch off one rule at a time, to show that their checks notice. The
- * public API has no such switch. A <em>slot</em> is one scheduled run, and it is <em>open</em> from the time a leader
- * claims it until it is marked as done.
+ * public API has no such switch.
+ *
+ * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due. A leader <em>claims</em>
+ * a slot by writing it into the store before the run. The slot is then <em>open</em> until it is marked as done. A
+ * claim is <em>unconfirmed</em> if the store did not reply to its write. The <em>run lock</em> keeps runs of the job on
+ * two nodes from overlapping.
  */
 public enum JobRule {
     /** Start work only after the compare-and-set that claims its slot has succeeded. */

@@ -3,6 +3,9 @@ package dev.regente.election.schedule.kernel;
 /**
  * The settings of a job for one poll, which is one check for scheduled runs (<em>slots</em>) that are due.
  *
+ * <p>A leader <em>claims</em> a slot by writing it into the store before the run. The <em>run lock</em> keeps runs of
+ * the job on two nodes from overlapping.
+ *
  * @param catchUp the maximum number of due slots to run; older ones are skipped
  * @param limitMillis how long the run lock stays valid without a heartbeat
  * @param waitsUntilLate whether this leader takes over from one with a larger fencing token only when a slot is late,

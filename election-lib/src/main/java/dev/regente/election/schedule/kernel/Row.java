@@ -2,11 +2,16 @@ package dev.regente.election.schedule.kernel;
 
 import java.time.Instant;
 
-/** A row that a job keeps in its store. */
+/**
+ * A row that a job keeps in its store.
+ *
+ * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due. A leader <em>claims</em>
+ * a slot by writing it into the store before the run.
+ */
 public sealed interface Row {
     /**
-     * The last scheduled run (<em>slot</em>) that was claimed, either in the job's main row or within a gap. A
-     * {@linkplain SlotGaps gap} is a range of slots that a leader skipped because its clock was ahead.
+     * The last slot that was claimed, either in the job's main row or within a gap. A {@linkplain SlotGaps gap} is a
+     * range of slots that a leader skipped because its clock was ahead.
      *
      * @param token the fencing token of the leader that claimed the slot; 0 if the row only records the job's creation
      */
@@ -19,7 +24,7 @@ public sealed interface Row {
     /** The slot that ends a gap. {@code writer} identifies the node, so that the writes of two nodes differ. */
     record GapEnd(Instant slot, long writer) implements Row {}
 
-    /** The fingerprint of the last leader's schedule, and the time from which that schedule applies. */
+    /** The hash of the last leader's schedule, and the time from which that schedule applies. */
     record ScheduleVersion(Instant since, long fingerprint) implements Row {}
 
     /**

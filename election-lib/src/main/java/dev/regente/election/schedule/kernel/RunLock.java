@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * the lock's row with each heartbeat. Another node acquires the lock when it is released, or when the row has not
  * changed for the holder's heartbeat timeout (the <em>limit</em>). Each node measures that time itself, so clocks need
  * not agree.
+ *
+ * <p>This class does no I/O: it returns each read or write as a {@link Step} for the caller to carry out.
  */
 public final class RunLock {
     /**
@@ -59,7 +61,7 @@ public final class RunLock {
         return !isEnabled || isHeld;
     }
 
-    /** Returns whether the host must send heartbeats. */
+    /** Returns whether the caller must send heartbeats. */
     public boolean needsHeartbeats() {
         return isHeld;
     }

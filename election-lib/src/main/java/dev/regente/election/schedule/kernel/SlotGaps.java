@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the ranges of scheduled runs (<em>slots</em>) that a leader has skipped, called <em>gaps</em>. A leader whose
- * clock is a day ahead claims one of tomorrow's slots. Without a record of the gap before that slot, leaders with the
- * correct time would run nothing for a day.
+ * clock is a day ahead claims (reserves in the store) one of tomorrow's slots. Without a record of the gap before that
+ * slot, leaders with the correct time would run nothing for a day.
  *
- * <p>A gap has two rows: the last slot that was claimed in or before it, and the slot that ends it. Only the
- * {@value RowKey#GAPS} gaps that end last are kept, and the slots of a forgotten gap never run. No slot runs twice,
- * because a gap is stored only after the claim that created it. Storing takes three writes (clear the end, write the
- * start, write the end), so that no reader combines the start of one gap with the end of another.
+ * <p>A gap has two rows: the last slot that was claimed in or before it, and the slot that ends it. Only the {@value
+ * RowKey#GAPS} gaps that end last are kept, and the slots of a forgotten gap never run. No slot runs twice, because a
+ * gap is stored only after the claim that created it. Storing takes three writes (clear the end, write the start, write
+ * the end), so that no reader combines the start of one gap with the end of another.
  */
 final class SlotGaps {
     private final KnownRows rows;

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which scheduled runs (<em>slots</em>) of a job this node executes. It is a deterministic state machine
- * without threads, clocks or I/O. About once a second the host begins a <em>poll</em> with {@link #beginPoll}, and then
- * carries out each step that {@link #nextStep} returns until that is null.
+ * without threads, clocks or I/O. About once a second the caller begins a <em>poll</em> with {@link #beginPoll}, and
+ * then carries out each step that {@link #nextStep} returns until that is null.
  *
  * <p>To <em>claim</em> a slot is to write it into the job's row with a compare-and-set. A claimed slot is <em>open</em>
- * until it is marked as done. A poll that finds one slot due reads the last slot, acquires the run lock, claims the
- * slot, does the work, marks the slot as done, and releases the lock.
+ * until it is marked as done. A poll that finds one slot due reads the last slot, acquires the run lock (which keeps
+ * runs on two nodes from overlapping), claims the slot, does the work, marks the slot as done, and releases the lock.
  *
  * <pre>
  *       beginPoll            slot claimed           work ended
@@ -414,7 +414,7 @@ public final class SlotKernel {
         });
     }
 
-    /** Undoes an unconfirmed claim, whose work never started, so that the next leader runs the slot. */
+    /** Undoes a claim whose write got no reply and whose work never started, so that the next leader runs the slot. */
     private @Nullable Step releaseUnstartedClaim(long millis) {
         unconfirmed.discardDisproved(rows);
         Work work = unconfirmed.oldest();

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action that a kernel asks its host to carry out. If a call of the store fails, the host calls the kernel's
- * {@code onStoreFailure} instead of the step's {@code answer}.
+ * An action that a scheduled job's state machine asks its caller to carry out. If a call of the store fails, the caller
+ * invokes the state machine's {@code onStoreFailure} instead of the step's {@code answer}.
  */
 public sealed interface Step {
     /** Reads a row. The answer is null if there is none. */
@@ -17,10 +17,10 @@ public sealed interface Step {
     record Replace(RowKey key, @Nullable Row expected, Row next, Consumer<Boolean> answer) implements Step {}
 
     /**
-     * Runs the application's work for a scheduled run. The host then calls {@link SlotKernel#onWorkEnded}.
+     * Runs the application's work for a scheduled run. The caller then calls {@link SlotKernel#onWorkEnded}.
      *
-     * @param before the content of the row before the claim
-     * @param run the content of the row after the claim
+     * @param before the content of the row before this node reserved the run
+     * @param run the content of the row that reserves the run
      */
     record Work(RowKey key, Run before, Run run) implements Step {}
 }

@@ -6,8 +6,8 @@ import java.time.Instant;
 
 /**
  * Tracks the conflict in which a job's last scheduled run (<em>slot</em>) has a larger fencing token than the current
- * leader. Such a leader claims no slot, so that the tokens of a job never decrease. This class decides when it should
- * ask its election for a larger token.
+ * leader. Such a leader runs no slot, so that the tokens of a job never decrease. This class decides when the leader
+ * should ask its election for a larger token.
  *
  * <p>Usually the leader has just been replaced and does not know it yet. If the conflict persists, tokens have
  * restarted from 1 because all nodes lost their data directories. A third case is a deployment that moves a job into a
@@ -18,8 +18,8 @@ final class TokenConflict {
     private static final int REFUSALS_UNTIL_PERSISTENT = 3;
     private static final Duration LATE_AFTER = Duration.ofSeconds(1);
     /**
-     * An unfinished run that is this old may have been interrupted. If it is still running, the run lock makes the next
-     * run wait.
+     * An unfinished run that is this old may have been interrupted. If it is still running, the job's lock makes the
+     * next run wait.
      */
     private static final Duration LONG_RUN = Duration.ofMinutes(1);
 

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * twice.
  *
  * <p>There are at most two: an earlier claim that was found in the row, and the latest one, which tried to replace it.
+ *
+ * <p>A <em>claim</em> is the write with which a leader reserves a slot in the job's row. The <em>run lock</em> keeps
+ * runs of the job on two nodes from overlapping.
  */
 final class UnconfirmedClaims {
     private final List<Work> claims = new ArrayList<>();

@@ -109,9 +109,9 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
     }
 
     /**
-     * Makes the components start after, and stop before, the other lifecycle beans, even those of the same phase.
-     * Spring starts every bean that another depends on, so this covers only beans that would start anyway: those that
-     * start automatically, and those that a component uses.
+     * Makes the components start after, and stop before, the other lifecycle beans, even those of the same phase. It
+     * does so by registering dependencies, and Spring starts every bean that another depends on. So only beans that
+     * would start anyway are registered: those that start automatically, and those that a component uses.
      */
     private void orderAfterOtherBeans(List<String> componentNames) {
         Stream.of(beans.getBeanNamesForType(Lifecycle.class, false, false))

@@ -25,10 +25,10 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the {@link LeaderOnly} components when this node is elected, and stops them when its leadership ends. A
- * dedicated thread watches the leadership, because the election's callbacks must not block and may be delayed by the
- * application. Until they have stopped, the components count as {@link RunningWork}, for which a graceful transfer
- * waits.
+ * Starts the {@link LeaderOnly} <em>components</em> (lifecycle beans and message listener containers) when this node is
+ * elected, and stops them when its leadership ends. A dedicated thread watches the leadership, because the election's
+ * callbacks must not block and may be delayed by the application. Running components count as {@link RunningWork}, so a
+ * graceful leadership transfer waits until they have stopped.
  */
 public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
     public static final String BEAN_NAME = "regenteComponents";

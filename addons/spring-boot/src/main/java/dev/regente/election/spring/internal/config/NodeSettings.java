@@ -34,17 +34,17 @@ public record NodeSettings(Environment environment) {
         return text == null || text.isEmpty() || text.matches("[a-z]{2,}:.*") ? bound : Path.of(text);
     }
 
-    /** Returns whether the application's database confirms leaders. */
+    /** Returns whether the leader's lease is kept in the application's database. */
     public boolean usesDatabase() {
         return read("regente.database", Boolean.class).orElse(false);
     }
 
-    /** Returns whether Kubernetes Leases confirm leaders. */
+    /** Returns whether the leader's lease is kept in a Kubernetes Lease. */
     public boolean usesKubernetes() {
         return read("regente.kubernetes", Boolean.class).orElse(false);
     }
 
-    /** Returns whether a lease store confirms leaders, and not a majority of peers. */
+    /** Returns whether a database or Kubernetes decides who leads, instead of a majority of peers. */
     public boolean usesLeaseStore() {
         return usesDatabase() || usesKubernetes();
     }

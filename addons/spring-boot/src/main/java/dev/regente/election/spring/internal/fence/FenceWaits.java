@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
 /**
- * Tracks, for the health indicator, the resources whose row lock the {@link TransactionFence} is waiting for. A long
- * wait that failed stays listed for a minute. Thread-safe.
+ * Tracks, for the health indicator, the resources for which the {@link TransactionFence} is waiting to lock the row
+ * that holds their fencing token. A long wait that failed stays listed for a minute. Thread-safe.
  */
 @Component("dev.regente.election.spring.FenceWaits") // the released name of the bean
 public final class FenceWaits {

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * Builds the node that takes part in the elections of job groups. These elections form a separate cluster, because the
- * application's node supports only a single election. The node opens no port, so groups need no firewall change, and
- * work beside instances that have no groups.
+ * Builds the node that takes part in the elections of job groups (sets of scheduled methods that each have their own
+ * leader). These elections form a separate cluster, because the application's node supports only a single election. The
+ * node opens no port, so groups need no firewall change, and work beside instances that have no groups.
  */
 public record GroupNodeFactory(
         LeaderElection election,

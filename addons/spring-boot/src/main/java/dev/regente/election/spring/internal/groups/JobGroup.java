@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link LeaderOnly} methods and components that share one election. Before this node gives up that leadership
- * gracefully, the group stops new work from starting and waits for running work to end.
+ * The {@link LeaderOnly} methods and components (lifecycle beans and listeners) that share one election. Before this
+ * node gives up that leadership gracefully, the group stops new work from starting and waits for running work to end.
  */
 public final class JobGroup {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();

@@ -13,9 +13,10 @@ import org.springframework.aop.framework.ReflectiveMethodInvocation;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 /**
- * Runs the remaining advice of an exactly-once job, with one more interceptor that sees each attempt. Most advice, such
- * as {@code @Retryable}, runs outside that interceptor, so that each retry gets a new transaction. Only
- * {@code @Transactional} runs inside it, because it must join the attempt's transaction.
+ * Runs the remaining advice of a {@link LeaderOnly#exactlyOnce} method, with one more interceptor that wraps each
+ * attempt (each call of the method, including retries). Most advice, such as {@code @Retryable}, runs outside that
+ * interceptor, so that each retry gets a new transaction. Only {@code @Transactional} runs inside it, because it must
+ * join the attempt's transaction.
  */
 final class AttemptInvocation extends ReflectiveMethodInvocation {
     private AttemptInvocation(ProxyMethodInvocation call, Object target, List<Object> interceptors) {

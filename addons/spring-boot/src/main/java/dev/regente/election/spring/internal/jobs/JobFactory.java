@@ -28,7 +28,8 @@ import org.springframework.util.StringValueResolver;
 
 /**
  * Creates a {@link ScheduledJob} with a unique name for each {@link LeaderOnly} method that is scheduled at fixed
- * times. Other scheduled methods get a lock instead, if a store is available.
+ * times. Other scheduled methods get only a lock that keeps their runs on two nodes from overlapping, if a store is
+ * available.
  */
 public final class JobFactory {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);

@@ -14,6 +14,7 @@ public record JobListeners(ObjectProvider<JobListener> beans) implements JobList
         beans.forEach(bean -> bean.added(job));
     }
 
+    /** Reports a finished run; {@code slot} is the time at which it was due. */
     @Override
     public void ran(String job, Instant slot, Duration time, @Nullable Throwable failure) {
         beans.forEach(bean -> bean.ran(job, slot, time, failure));

@@ -40,6 +40,9 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 /**
  * Handles every call of a {@link LeaderOnly} method, and runs it only on the leader. At shutdown it stops new runs from
  * starting, and waits for running ones before the election stops.
+ *
+ * <p>A method that is scheduled at fixed times has a <em>job</em>: a {@link ScheduledJob}, which runs it once for each
+ * due time (<em>slot</em>). Each method belongs to a {@link JobGroup}, whose election decides where it runs.
  */
 public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
@@ -195,8 +198,8 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     }
 
     /**
-     * Handles a call from the scheduler by performing the scheduled runs (slots) that are due. The last failure is
-     * thrown to the scheduler if no other advice could catch it; all others are passed to its error handler.
+     * Handles a call from the scheduler by performing the slots that are due. If no other advice could catch the last
+     * failure, it is thrown to the scheduler. All other failures are passed to the scheduler's error handler.
      */
     private void runForScheduler(LeaderOnlyMethod method) throws Throwable {
         runDueSlots(method);

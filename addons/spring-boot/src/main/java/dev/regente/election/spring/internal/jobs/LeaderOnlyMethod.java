@@ -30,8 +30,12 @@ import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * One scheduled {@link LeaderOnly} method of one bean. It holds the method's job or lock, calls the method through its
- * proxies, and knows who is making the current call.
+ * One scheduled {@link LeaderOnly} method of one bean. This class calls the method through the bean's proxies, and
+ * tracks whether the current call comes from the scheduler, the job or the application.
+ *
+ * <p>A method that is scheduled at fixed times has a <em>job</em>: a {@link ScheduledJob}, which runs it once for each
+ * due time (<em>slot</em>). Any other method may have {@link ExclusiveCalls} instead, a lock that keeps its runs on two
+ * nodes from overlapping.
  */
 public final class LeaderOnlyMethod {
     /** The method that {@link #callAgain} calls on this thread. */
@@ -45,19 +49,19 @@ public final class LeaderOnlyMethod {
     private final Method proxyMethod;
 
     private final LeaderOnly annotation;
-    /** The name in logs and metrics, under which the job also records its scheduled runs (slots). */
+    /** The name in logs and metrics, under which the job also records its slots. */
     private volatile String name;
 
     /** Held during a scheduled run, or a run from the actuator endpoint, so that the two never overlap. */
     private final Semaphore runPermit = new Semaphore(1);
     /** Whether a run from the actuator endpoint has been accepted and has not ended. */
     private final AtomicBoolean hasManualRun = new AtomicBoolean();
-    /** The number of calls without a slot that are in progress. */
+    /** The number of calls in progress that the job did not make, such as direct calls of the application. */
     private final AtomicInteger calls = new AtomicInteger();
 
     /**
-     * Holds the continuation of the call while the job is calling the method on this thread. It is unset inside the
-     * method, because the method may call itself.
+     * While the job is calling the method on this thread, holds the interceptor that runs in place of the {@link
+     * LeaderOnly} advice. It is unset inside the method body, because the method may call itself.
      */
     @SuppressWarnings("ThreadLocalUsage") // removed after each call
     private final ThreadLocal<MethodInterceptor> jobCall = new ThreadLocal<>();
@@ -267,8 +271,8 @@ public final class LeaderOnlyMethod {
     }
 
     /**
-     * Proceeds with a call that has no slot. A retry by {@link #callAgain} is reported here, because Spring reports
-     * only its own calls.
+     * Proceeds with a call that the job did not make. A retry by {@link #callAgain} is reported here, because Spring
+     * reports only its own calls.
      */
     void runWithoutSlot(MethodInvocation call) throws Throwable {
         SpringRunReporter spring = reports;

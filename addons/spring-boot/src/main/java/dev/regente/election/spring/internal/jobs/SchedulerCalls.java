@@ -29,7 +29,8 @@ import org.springframework.util.ReflectionUtils.MethodFilter;
 
 /**
  * Distinguishes calls by Spring's scheduler from calls by the application. A scheduler's call of a {@link LeaderOnly}
- * method runs the scheduled runs (slots) that are due, whereas the application's call runs the method at once.
+ * method starts whichever scheduled runs are due (none, one or several), whereas the application's call runs the method
+ * at once.
  *
  * <p>Both would call the same object, so the scheduler is given a separate object: a <em>marking proxy</em> that notes
  * the call in a thread-local variable and passes it on to the bean. To that end this class wraps Spring's processor of

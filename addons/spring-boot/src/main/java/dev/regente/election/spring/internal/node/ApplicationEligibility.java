@@ -8,8 +8,8 @@ import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 
 /**
- * Decides whether this instance may lead the application or a job group: it must be ready for traffic, and all its
- * {@link EligibilityCheck} beans must agree.
+ * Decides whether this instance may lead the application or a job group (scheduled methods with their own election): it
+ * must be ready for traffic, and all its {@link EligibilityCheck} beans must agree.
  */
 public final class ApplicationEligibility {
     private final ApplicationAvailability availability;
