@@ -13,8 +13,8 @@ import org.apache.curator.utils.CloseableUtils;
 
 /**
  * A benchmark node that takes part in Apache Curator's {@code LeaderLatch}, with the configured timeout as its
- * ZooKeeper session timeout. A latch tells a participant only whether it leads itself. To learn the leader, the others
- * watch the latch's nodes in ZooKeeper and ask again after each change.
+ * ZooKeeper session timeout. A latch tells a participant only whether that participant is the leader. To learn who
+ * leads, the other participants watch the latch's nodes in ZooKeeper and ask again after each change.
  *
  * <p>The program takes the arguments of {@link Peer}, followed by the addresses of {@link ZooKeeperServers}.
  */

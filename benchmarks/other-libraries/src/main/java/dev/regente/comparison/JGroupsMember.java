@@ -13,8 +13,8 @@ import org.jgroups.util.UUID;
 
 /**
  * A benchmark node that joins a JGroups cluster. It uses the TCP stack that JGroups ships, with the same timeouts as
- * the other libraries in the comparison. The first member of the view is the coordinator. A suspected member has one
- * heartbeat interval to respond before it is expelled.
+ * the other libraries in the comparison. The first member of the view (JGroups' member list) is the coordinator, which
+ * counts as the leader. A suspected member has one heartbeat interval to respond before it is expelled.
  */
 public final class JGroupsMember {
     private static final int JOIN_MILLIS = 500;

@@ -26,8 +26,9 @@ import java.util.concurrent.locks.LockSupport;
  * failure.
  *
  * <p>The successor of a leader is the remaining node with the highest id. When a leader is killed, its successor runs
- * three rounds: a pre-vote, a vote that each node writes to disk, and a confirmation. A leadership transfer skips the
- * pre-vote. A line on standard input or SIGTERM makes a leader transfer its leadership.
+ * three rounds: a pre-vote, a vote that each node writes to disk, and a round in which the nodes acknowledge the new
+ * leader. A leadership transfer skips the pre-vote. A line on standard input or SIGTERM makes a leader transfer its
+ * leadership.
  *
  * <p>Arguments: the id of this node, all addresses as {@code 1=host:port,2=...}, the file to write to, and the leader's
  * heartbeat interval in milliseconds (0 for no heartbeats). The node prints {@code leader} lines as

@@ -30,7 +30,8 @@ import java.util.concurrent.locks.LockSupport;
  * whether it is the leader, and prints a line {@code lead TOKEN FROM UNTIL} with its fencing token for each interval in
  * which it was the leader. As the leader it writes its token to a table that rejects stale fencing tokens.
  *
- * <p>Arguments: the JDBC URL of the database, the safety level, and the lease in milliseconds.
+ * <p>Arguments: the JDBC URL of the database, the safety level (which guarantees the election gives), and the lease in
+ * milliseconds.
  */
 public final class DatabaseNode {
     /** The table that stores the fencing token of each write, in the order of the writes. */

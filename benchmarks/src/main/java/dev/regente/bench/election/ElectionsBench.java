@@ -16,7 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code regente bench elections}: measures nodes that run many named elections. */
+/**
+ * {@code regente bench elections}: measures nodes that take part in many independent elections at once, each with its
+ * own name and leader.
+ */
 @Command(
         name = "elections",
         header = "Measures nodes with many named elections.",
@@ -129,7 +132,7 @@ public final class ElectionsBench extends AbstractBenchmark {
         }
     }
 
-    /** Kills the node that leads most elections. Returns false if the others did not agree on new leaders. */
+    /** Kills the node that leads most elections. Returns false if the other nodes did not agree on new leaders. */
     private boolean runTrial(NodeCluster cluster, int count, Timings half, Timings all)
             throws InterruptedException, IOException {
         Pause.sleepMillis(2_000);

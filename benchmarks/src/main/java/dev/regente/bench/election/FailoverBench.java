@@ -11,7 +11,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code regente bench failover}: measures how long a cluster takes to replace its leader. */
+/**
+ * {@code regente bench failover}: measures how long a cluster takes to replace its leader. A trial is one measured
+ * failover. The "bare" or "floor" programs are baselines that only send the same messages and make the same disk
+ * writes.
+ */
 @Command(
         name = "failover",
         header = "Measures how long a failover takes.",

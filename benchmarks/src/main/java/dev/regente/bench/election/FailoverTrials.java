@@ -11,7 +11,10 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Runs repeated failovers of one kind on a cluster, and collects their durations. */
+/**
+ * Runs repeated failovers of one kind on a cluster, and collects their durations. A trial is one failover. A probe
+ * result is the first result of {@code isLeader()} in a paused leader after it was resumed.
+ */
 final class FailoverTrials implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int MAX_FAILED_TRIALS = 4;
@@ -22,8 +25,8 @@ final class FailoverTrials implements AutoCloseable {
      * The kind of a failover.
      *
      * @param program the program that the nodes run
-     * @param level the safety level; {@code -} for programs that have none
-     * @param failure how the leader is removed: kill, pause, stop or hand-off
+     * @param level the safety level (classic, tokens or leased); {@code -} for programs that have none
+     * @param failure how the leader is removed: kill, pause, stop or hand-off (a leadership transfer)
      */
     record Kind(String program, String level, int nodes, String failure) {
         boolean hasLevel() {

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Runs the failover benchmark ({@link LeaseStoreFailoverBench}) with Kubernetes Leases as the lease store. It uses the API server
- * that {@code KUBECONFIG} names.
+ * Runs the failover benchmark ({@link LeaseStoreFailoverBench}) for elections in which a Kubernetes Lease object grants
+ * the leadership. It uses the API server that {@code KUBECONFIG} names.
  */
 final class KubernetesFailoverBench {
     private KubernetesFailoverBench() {}

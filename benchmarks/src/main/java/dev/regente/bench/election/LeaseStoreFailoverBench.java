@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * which Regente is compared do not tell a follower who leads.
  *
  * @param libraries the other libraries to measure
- * @param count the number of trials of each kind
+ * @param count the number of trials (measured failovers) of each kind
  * @param trials creates the trials of one kind
  */
 record LeaseStoreFailoverBench(

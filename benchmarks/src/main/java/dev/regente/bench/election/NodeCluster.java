@@ -25,7 +25,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Runs election nodes as processes on this machine, and collects the leaders that they report. Closing it deletes their data. */
+/**
+ * Runs election nodes as processes on this machine, and collects the leaders that they report. Closing the cluster
+ * deletes the nodes' data.
+ */
 final class NodeCluster implements AutoCloseable {
     /**
      * A reserved key in {@link #reports}, which is otherwise keyed by election number. It holds the first result of

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 
 /**
  * Starts nodes of other libraries that elect a leader. Their programs, in {@code benchmarks/other-libraries}, report
- * the leader in the same format as Regente's nodes. Some of them use a lease store. {@link #close} stops the ZooKeeper
- * servers that Curator needs.
+ * the leader in the same format as Regente's nodes. Some of the libraries use a lease store (a database or Kubernetes,
+ * which grants the leadership). {@link #close} stops the ZooKeeper servers that Curator needs.
  */
 final class OtherLibraries implements AutoCloseable {
     private static final String PACKAGE = "dev.regente.comparison.";

@@ -10,8 +10,9 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Records the events of failovers that took much longer than others of their kind. The usual cause is a stall of a busy or
- * virtual machine, so a background thread sleeps for 2 ms at a time and measures how late it wakes up.
+ * Records the events of failovers that took much longer than others of their kind. A trial is one measured failover.
+ * The usual cause is a stall of a busy or virtual machine, so a background thread sleeps for 2 ms at a time and
+ * measures how late each sleep ends.
  */
 final class SlowTrialRecorder {
     private static final int MAX_TRIALS_KEPT = 20;

@@ -178,7 +178,7 @@ public final class EngineBench implements Callable<Integer> {
         return measureRate(() -> runChunk(simulation), seconds);
     }
 
-    /** Repeats {@code chunk}, which returns its number of events, until the time is over or it returns 0. */
+    /** Repeats {@code chunk}, which returns its number of events, until the time is over or {@code chunk} returns 0. */
     private static Rate measureRate(LongSupplier chunk, double seconds) {
         long events = 0;
         long cpu = readProcessCpuNanos();

@@ -106,7 +106,7 @@ final class ChaosCluster implements AutoCloseable {
         return replacesMachines;
     }
 
-    /** Completes a membership change: adds a node that joined to the members, or stops a node that left. */
+    /** Completes a membership change: adds a node that joined to the member list, or stops a node that left. */
     void completeMembershipChange(MembershipChange change) throws IOException {
         if (change.joins()) {
             members = Stream.concat(members.stream(), Stream.of(change.node())).toList();

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /**
  * Runs one cluster of sales servers under faults, and checks the history of requests and responses that its clients
- * observed.
+ * observed. The coordinator is the cluster's leader.
  */
 final class ChaosRun {
     private static final int MAX_PROBLEMS_SHOWN = 20;
@@ -136,7 +136,7 @@ final class ChaosRun {
 
     /**
      * Changes the membership, and injects a fault during every second change. Afterwards one of the remaining nodes
-     * loses its disk, or has it restored to its state before the change.
+     * loses its disk, or has its disk restored to a copy from before the change.
      */
     private void changeMembers(MembershipChange change) throws IOException, InterruptedException {
         awaitReady();

@@ -18,8 +18,8 @@ import java.util.Map;
  * one map for its start and one for its end, in time order. {@code docs/sales/outside-checkers.md} describes the
  * format.
  *
- * <p>Each sale is modelled as a register that is 0 until the sale is recorded, and then 1. Recording a sale is a
- * compare-and-set.
+ * <p>Each sale is modelled as a register (a single value that clients read and write) that is 0 until the sale is
+ * recorded, and then 1. Recording a sale is a compare-and-set.
  */
 final class HistoryFile {
     /**

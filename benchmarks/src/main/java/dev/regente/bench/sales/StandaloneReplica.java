@@ -30,7 +30,8 @@ import java.util.concurrent.CountDownLatch;
 
 /**
  * Runs the sales server's replicated log alone, without HTTP or a database, to measure it. Its three nodes run in this
- * process, with real sockets and disks.
+ * process, with real sockets and disks. A {@code Notice} is an event that a node's replica of the log reports to its
+ * application.
  */
 final class StandaloneReplica implements AutoCloseable {
     private static final int NODES = 3;

@@ -36,7 +36,7 @@ public abstract class AbstractBenchmark implements Callable<Integer> {
     /**
      * Runs the measurement.
      *
-     * @return false if a guarantee did not hold
+     * @return false if a guarantee of the measured system did not hold
      * @throws IllegalArgumentException if the options are invalid
      */
     protected abstract boolean measure(Report report) throws IOException, InterruptedException;

@@ -16,15 +16,18 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
-/** Runs the installed PostgreSQL on the loopback interface, and injects faults into it. */
+/**
+ * Runs the installed PostgreSQL on the loopback interface, and injects faults into it. The "nodes" are the processes
+ * under test, which use this database.
+ */
 public final class PostgresServer implements AutoCloseable {
     private static final int CONNECT_ATTEMPTS = 100;
     private static final String END_SESSIONS =
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'sales'";
 
     /**
-     * Matches a statement in the server's log. Excludes statements that begin or end a transaction or concern a setting,
-     * and the empty statement with which a pool checks a connection.
+     * Matches a statement in the server's log. Excludes transaction control, statements about settings, and the empty
+     * statement with which a pool checks a connection.
      */
     private static final Pattern STATEMENT =
             Pattern.compile("LOG:  (execute [^:]+|statement): (?!BEGIN|COMMIT|ROLLBACK|SET |SHOW )\\w");
@@ -81,7 +84,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** Returns the JDBC URL with which the processes under test ("nodes") connect to the database. */
+    /** Returns the JDBC URL with which the nodes connect to the database. */
     public String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/sales?user=sales";
     }

@@ -305,8 +305,8 @@ final class FileScanner<E extends Exception> {
     }
 
     /**
-     * Rejects the file if a line has both a debit and a credit, or if there is no date column but an unrecognized
-     * column holds dates.
+     * Rejects the file if a line has both a debit and a credit. Also rejects a file without a date column if an
+     * unrecognized column holds dates.
      */
     private void rejectMisreadColumns(Table.Line line) throws UnusableFile {
         if (columns.hasBothDebitAndCredit(line.cells())) {

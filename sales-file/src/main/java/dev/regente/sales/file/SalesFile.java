@@ -36,7 +36,7 @@ import java.util.function.Supplier;
  * {@link #check} detects the formats of dates and amounts, {@link #read} returns the sales with their ids. Not
  * thread-safe.
  *
- * <p>A sale without an id gets one that is generated from the digest of all lines and its position among them.
+ * <p>A sale without an id gets one that is generated from the digest of all lines and the position of the sale's line.
  * Importing the same file again gives the same ids, so that an interrupted import can simply be repeated. Changes that
  * a spreadsheet makes when it saves the file again (line breaks, quotes, a byte-order mark, the format of a date or an
  * amount) do not change the ids.
@@ -397,7 +397,7 @@ public final class SalesFile {
         }
     }
 
-    /** Returns the columns of the file and their roles. */
+    /** Returns the columns of the file and their roles (amount, date and so on). */
     public Columns columns() {
         return file.columns();
     }

@@ -54,7 +54,7 @@ public final class Answers {
     }
 
     /**
-     * The role that the user assigned to a column.
+     * The role (amount, date and so on) that the user assigned to a column.
      *
      * @param role the role, or null if the column is to be ignored
      * @param isUnitPrice whether the amount of a line is this column times its quantity

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The names by which {@link Answers} refer to columns: their headings, or {@code #3} for the third column. */
+/**
+ * The names by which the user's import options ({@link Answers}) refer to columns: their headings, or {@code #3} for
+ * the third column.
+ */
 public final class ColumnLabels {
     private ColumnLabels() {}
 

@@ -14,7 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** The roles of a table's columns, recognised by their headings. */
+/**
+ * Maps the columns of a table of sales to their roles, such as amount, date or store. A role is a {@link Field}. It is
+ * recognised by the column's heading, or assigned by the user.
+ */
 public final class Columns {
     /** Matches an amount with a debit or credit suffix, as in bank statements: {@code 50,00 D}. */
     private static final Pattern DEBIT_OR_CREDIT = Pattern.compile("(?i)([^a-z]*\\d[.,]\\d{2})\\s*(c|cr|d|dr|db)");
@@ -463,9 +466,9 @@ public final class Columns {
     }
 
     /**
-     * Returns the text of a field for generating a sale's id. To keep ids stable, it is empty for columns that earlier
-     * releases did not recognize. If the store and amount columns have their primary headings (rank 0), the first
-     * release recognized only primary headings in the other columns too.
+     * Returns the text of a field for generating a sale's id. To keep ids stable, the text is empty for columns that
+     * earlier releases did not recognize. If the store and amount columns have their primary headings (rank 0, as
+     * opposed to synonyms), the first release recognized only primary headings in the other columns too.
      */
     public String textForId(Field field, List<String> cells) {
         boolean primaryHeadings = ranks.get(Field.STORE) == 0 && ranks.get(Field.AMOUNT) == 0;

@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Patterns and helpers for headings that have no role in {@link Field}, such as quantities, tills and fees. The
- * patterns match headings that went through {@link #normalize}.
+ * Patterns and helpers for column headings that match no {@link Field} of a sale, such as quantities, tills and fees.
+ * The patterns match headings that went through {@link #normalize}.
  */
 public final class Headings {
     static final Set<String> QUANTITIES = Set.of(

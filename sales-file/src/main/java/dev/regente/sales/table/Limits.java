@@ -6,7 +6,8 @@ import java.time.Duration;
  * The limits on memory and time for reading one file.
  *
  * @param lines the maximum number of lines, including empty ones
- * @param unpackedBytes the maximum uncompressed size of a workbook's parts, and of all its cells as text
+ * @param unpackedBytes the maximum uncompressed size of the files inside a workbook's ZIP archive, and of all its cells
+ *     as text
  * @param keptBytes the maximum memory for a workbook's shared strings, formulas and formats
  * @param deadlineNanos the value of {@link System#nanoTime} after which reading is aborted
  */

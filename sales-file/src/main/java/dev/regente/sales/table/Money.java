@@ -46,8 +46,8 @@ public final class Money {
 
     /**
      * Parses an amount and returns it with two decimals, or empty if the text is not an amount. {@code 1.234} has
-     * different values in Brazil and in the United States: it is accepted only if the decimal separator of the file is
-     * known.
+     * different values in Brazil and in the United States: such an amount is accepted only if the decimal separator of
+     * the file is known.
      */
     public static Optional<BigDecimal> parse(String written, Decimals decimals) {
         long simple = parseSimpleCents(written);

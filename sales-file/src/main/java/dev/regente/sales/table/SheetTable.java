@@ -108,8 +108,8 @@ final class SheetTable implements Table {
         try {
             return file.openWorkbook(new ReadingOptions(true, true));
         } catch (ExcelReaderException e) {
-            // Some programs write workbooks without styles, which makes the library fail. Retry without reading the
-            // styles.
+            // Some programs write workbooks without styles, which makes the Excel library fail. Retry without reading
+            // the styles.
             try {
                 return file.openWorkbook(new ReadingOptions(false, true));
             } catch (IOException | RuntimeException again) {

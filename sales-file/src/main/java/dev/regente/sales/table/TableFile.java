@@ -53,8 +53,9 @@ public final class TableFile {
      * @param requiredFields the columns that the table must have
      * @param sheet the sheet of a workbook, by name or number, or null for the first sheet
      * @param charset the encoding of a text file, or null to detect it
-     * @param renamed replacement headings by original heading; they determine the roles of their columns
-     * @param answers the user's answers about the columns
+     * @param renamed replacement headings by original heading; they determine the roles (amount, date and so on) of
+     *     their columns
+     * @param answers the import options that say what the columns mean
      * @throws UnusableFile if the file has no table with the required columns
      */
     public TableFile(
@@ -228,8 +229,9 @@ public final class TableFile {
 
     /**
      * Returns the column assignments that earlier imports of this file may have used to generate ids for sales without
-     * one. The first assignment ignores the user's answers, except an answer that selects the id column. The second, if
-     * it differs, matches release 0.3, where users gave answers by renaming columns in the file or on the import page.
+     * one. The first assignment ignores the user's answers, except an answer that selects the id column. The second is
+     * included only if it differs from the first. It matches release 0.3, where users assigned roles by renaming
+     * columns in the file or on the import page.
      */
     public List<Columns> buildColumnsForIds() {
         List<String> header = columns.header();

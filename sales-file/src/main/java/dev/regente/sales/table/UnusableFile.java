@@ -40,7 +40,10 @@ public final class UnusableFile extends IOException {
         return this;
     }
 
-    /** Returns the headings of the file; empty unless the user can solve the problem by assigning roles to columns. */
+    /**
+     * Returns the headings of the file; empty unless the user can solve the problem by saying which column is the
+     * amount, the store and so on.
+     */
     public List<String> headings() {
         return headings;
     }

@@ -9,8 +9,8 @@ import javax.xml.stream.XMLStreamReader;
 
 /**
  * Checks the XML files ("parts") of an Excel workbook before the Excel library reads them. The library trusts every
- * number in a workbook: a cell in column ZZZZZZ, or one that names shared string two billion, makes it fill the heap.
- * Not thread-safe.
+ * number in a workbook: a cell in column ZZZZZZ, or one that names shared string two billion, makes the library fill
+ * the heap. Not thread-safe.
  */
 final class WorkbookValidator {
     /** This limit and {@link #MAX_TEXT} are the limits of Excel itself. */

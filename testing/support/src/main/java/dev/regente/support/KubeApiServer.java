@@ -190,7 +190,10 @@ public final class KubeApiServer implements AutoCloseable {
                 """.formatted(loopbackPort, user, namespace));
     }
 
-    /** Runs {@code kubectl} as an administrator, and returns what it printed. If it fails, the exception has that output. */
+    /**
+     * Runs {@code kubectl} as an administrator, and returns what it printed. If {@code kubectl} fails, the exception
+     * contains that output.
+     */
     public String runKubectl(String... arguments) throws IOException, InterruptedException {
         return runKubectlWithInput("", arguments);
     }

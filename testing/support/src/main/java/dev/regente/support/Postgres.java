@@ -12,8 +12,9 @@ public final class Postgres implements AutoCloseable {
     }
 
     /**
-     * Starts a server and waits until it accepts connections. PostgreSQL refuses to run as root, so for root it starts through {@code
-     * unshare -U}; where that is not allowed, the calling test is {@linkplain Programs skipped}.
+     * Starts a server and waits until it accepts connections. PostgreSQL refuses to run as root, so for root the server
+     * is started through {@code unshare -U}. Where {@code unshare} is not allowed, the calling test is
+     * {@linkplain Programs skipped}.
      *
      * @param settings additional server settings, each as {@code name=value}
      */

@@ -46,7 +46,7 @@ public final class AccountCommands {
         }
     }
 
-    /** The option that names a user. */
+    /** The option that names a user by CPF (Brazilian taxpayer number). */
     static class CpfOption {
         @Option(
                 names = "--cpf",

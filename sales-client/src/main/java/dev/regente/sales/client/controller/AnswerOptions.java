@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The options of {@code import} that say what the columns and values of a file mean. */
+/**
+ * The options of {@code import} that say what the columns and values of a file mean. Each option answers a question
+ * that the import might otherwise ask the user.
+ */
 final class AnswerOptions {
     @Option(
             names = "--column",

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The commands that list chains, stores and sellers with their ids, and that create chains and stores. */
+/** The commands that list retail chains, stores and sellers with their ids, and that create chains and stores. */
 public final class CatalogCommands {
     private CatalogCommands() {}
 

@@ -11,8 +11,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Converts the values of options. An invalid date, CPF or CNPJ is passed on unchanged, so that the server can reject it
- * with a specific message.
+ * Converts the values of options. An invalid date or tax number (CPF or CNPJ) is passed on unchanged, so that the
+ * server can reject it with a specific message.
  */
 final class Converters {
     private Converters() {}

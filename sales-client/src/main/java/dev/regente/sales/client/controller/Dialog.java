@@ -113,7 +113,8 @@ final class Dialog {
     }
 
     /**
-     * Asks whether to leave the menu. If the user types a number instead, it is kept as the choice for the next menu.
+     * Asks whether to leave the menu. If the user types a number instead, that number is kept as the choice for the
+     * next menu.
      */
     boolean confirmLeave() throws EndOfInput {
         String typed = readConfirmation("\\d{1,6}", "prompt.leave");

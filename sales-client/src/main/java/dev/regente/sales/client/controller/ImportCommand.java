@@ -139,7 +139,7 @@ public final class ImportCommand extends SalesAction.Change {
     private Importer importer;
     private ImportById byId;
 
-    /** The id of an earlier import of the same file that was voided and could be restored, or null. */
+    /** The id of an earlier import of the same file that was voided (cancelled) and could be restored, or null. */
     private String restorableImport;
 
     @Override
@@ -257,8 +257,8 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     /**
-     * Returns the options with which to read the file again, if a command-line option or an answer of the user resolves
-     * the problem.
+     * Tries to resolve the problem {@code e} with a command-line option or by asking the user. Returns the options with
+     * which to read the file again.
      *
      * @throws SalesException if the problem remains unresolved
      */

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The seller's menu, which records a sale after a confirmation. A confirmed sale is kept until its outcome is known,
- * even if the seller has to log in again.
+ * The seller's menu, which records a sale once the seller has confirmed it. The sale then stays pending until its
+ * outcome is known, even if the seller has to log in again.
  */
 final class SellerScreen implements Menu.Screen {
     /** Failures caused by the servers and not by the sale, so that sending the sale again may succeed. */
@@ -38,8 +38,8 @@ final class SellerScreen implements Menu.Screen {
     }
 
     /**
-     * Sets the logged-in seller. If a sale of a different seller is still pending, it is discarded and the user is
-     * told.
+     * Sets the logged-in seller. If a sale of a different seller is still pending, that sale is discarded and the user
+     * is told.
      */
     void setSeller(String cpf) {
         if (pending != null && !Objects.equals(seller, cpf)) {

@@ -80,8 +80,8 @@ public final class WatchCommand extends SalesAction {
         }
 
         /**
-         * Remembers and formats the cluster's state. Returns an empty string if the leader, the term and the serving
-         * state are all unchanged.
+         * Remembers and formats the cluster's state. Returns an empty string if nothing has changed in who leads, in
+         * which term, and whether the leader serves requests.
          */
         private String trackAndFormatCluster(JsonNode data) {
             String now = data.path("leader") + "/" + data.path("term") + "/" + data.path("serving");

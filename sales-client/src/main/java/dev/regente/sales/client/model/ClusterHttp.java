@@ -106,9 +106,9 @@ final class ClusterHttp {
     }
 
     /**
-     * Asks the known nodes, starting with the coordinator, for the cluster's members, and adds those to the known
-     * nodes. Unreachable nodes are skipped. A node that knows no coordinator may have been removed from the cluster and
-     * have an outdated list, so the next node is asked too.
+     * Asks the known nodes, starting with the coordinator, for the cluster's member list, and adds the listed nodes to
+     * the known ones. Unreachable nodes are skipped. A node that knows no coordinator may have been removed from the
+     * cluster, and its list may be outdated. In that case the next node is asked too.
      */
     void discoverNodes() throws InterruptedException {
         for (NodeAddress node : nodes.inPreferredOrder()) {
@@ -284,7 +284,7 @@ final class ClusterHttp {
             if (status >= 500
                     || status == 408
                     || (status == 429 && !response.headers().map().containsKey("retry-after"))) {
-                // A failing server may have carried out the request, unless it says that it has not.
+                // A failing server may have carried out the request, unless its response says otherwise.
                 boolean surelyNot = problem.path("outcome").asText().equals(Outcome.NOT_DONE.code());
                 mayBeDone |= request.changes() && !surelyNot && status != 429;
                 lastFailure = new AttemptFailure(target.toString(), reason, message);

@@ -46,7 +46,8 @@ public final class Importer implements SaleVisitor<SalesException> {
      * @param file the file name to show to users
      * @param skipBad true to skip lines that the server rejects, false to stop at the first rejected batch
      * @param duplicates the finder that tells which sales the servers have already recorded
-     * @param includeSimilar whether to record a sale even if it looks like one that is already recorded
+     * @param includeSimilar whether to record a sale even if a recorded sale with another id has the same date, store,
+     *     seller and amount
      * @param onSkippedLine receives every line that is left out, in the order of the file
      * @param progress is called with the number of rows processed since its previous call
      */

@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /**
  * The HTTP address of a node. Different spellings of one address (upper case, default port, trailing slash) are equal,
- * because comparing addresses decides whether a session may be sent to a node.
+ * because comparing addresses decides whether a session token may be sent to a node.
  *
  * @param scheme {@code http} or {@code https}
  * @param host the host name in lower case; an IPv6 literal keeps its brackets

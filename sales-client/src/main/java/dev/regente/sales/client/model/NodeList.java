@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The nodes that this client trusts: those named by its user, and the cluster members that these report. Passwords and
- * sessions are sent to no other node. Thread-safe.
+ * The nodes that this client trusts: those named by its user, and the cluster members that the named nodes report.
+ * Passwords and session tokens are sent to no other node. Thread-safe.
  */
 public final class NodeList {
     private static final int LIMIT = 64;
@@ -47,8 +47,8 @@ public final class NodeList {
 
     /**
      * Returns the node to try after {@code node} has failed, or the same node if there is no other. The list is
-     * traversed backwards, because nodes are ordered by id, the preferred leader has the highest id, and the next
-     * highest is elected when it fails.
+     * traversed backwards, because it is ordered by id and the cluster prefers the running node with the highest id as
+     * its leader.
      */
     public synchronized NodeAddress nextAfter(NodeAddress node) {
         List<NodeAddress> order = new ArrayList<>(known);

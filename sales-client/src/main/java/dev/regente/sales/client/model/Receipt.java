@@ -9,7 +9,10 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param sale the JSON body of the server's response, which holds the sale or, for a batch, the counts of its sales
  */
 public record Receipt(boolean repeated, JsonNode sale) {
-    /** Returns how many sales of a batch were already recorded. If the whole batch is a retry, all of them were. */
+    /**
+     * Returns how many sales of a batch were already recorded. If the whole batch is a retry, the result is
+     * {@code batchSize}.
+     */
     int countAlreadyRecorded(int batchSize) {
         return repeated ? batchSize : sale.path("repeated").asInt();
     }

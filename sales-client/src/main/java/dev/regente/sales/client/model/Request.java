@@ -10,8 +10,8 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param body the body, or null
  * @param token the session's token, or null if none is needed
  * @param changes whether the request changes data, so that a lost response leaves its outcome unknown
- * @param conflictIsFinal whether status 409 proves that this request was not carried out, even if the response to an
- *     earlier attempt was lost. This holds for sales, because a retry of a recorded sale gets status 200
+ * @param conflictIsFinal whether status 409 proves that no attempt was carried out, not even an attempt whose response
+ *     was lost. This holds for sales, because a retry of a recorded sale gets status 200
  */
 record Request(String method, String path, JsonNode body, String token, boolean changes, boolean conflictIsFinal) {
     static Request forRead(String path, String token) {

@@ -22,7 +22,8 @@ import java.util.UUID;
 /**
  * A client of the sales service for one user. Every method blocks until its request gets a definite answer or the
  * deadline passes. Requests are retried across failovers with the same session and ids, so a sale is recorded at most
- * once. The coordinator is the cluster's leader, which serves the requests. This class is thread-safe after the login.
+ * once. The coordinator is the cluster's leader, which serves the requests. Users are identified by their CPF
+ * (Brazilian taxpayer number). This class is thread-safe after the login.
  */
 public final class SalesClient {
     private static final Duration STATUS_TIMEOUT = Duration.ofMillis(1500);
@@ -118,7 +119,7 @@ public final class SalesClient {
         return fetchPlaces("/api/chains", "chains");
     }
 
-    /** Fetches all sellers. Their ids are their CPFs (Brazilian taxpayer numbers). Managers only. */
+    /** Fetches all sellers. Their ids are their CPFs. Managers only. */
     public List<Place> fetchSellers() throws SalesException {
         return fetchPlaces("/api/users?role=seller", "users");
     }
@@ -225,8 +226,8 @@ public final class SalesClient {
     }
 
     /**
-     * Looks up a resource. Returns empty if it does not exist, and an empty JSON object if it belongs to another user
-     * or the servers are too old to have this route.
+     * Looks up a resource. Returns an empty {@code Optional} if the resource does not exist. Returns an empty JSON
+     * object if the resource belongs to another user, or if the servers are too old to have this route.
      */
     Optional<JsonNode> findResource(String path) throws SalesException {
         try {
@@ -332,7 +333,8 @@ public final class SalesClient {
     }
 
     /**
-     * Opens the stream of cluster events. It includes sales if {@code withSales} is set and the session is a manager's.
+     * Opens the stream of cluster events. The stream includes sales if {@code withSales} is set and the user is a
+     * manager.
      */
     public EventStream openEventStream(boolean withSales) {
         return new EventStream(

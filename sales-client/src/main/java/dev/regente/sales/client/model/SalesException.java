@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Thrown when an operation failed or was refused. {@link #outcome} tells whether the operation may still have been
- * carried out. The view formats the kind and the arguments in the user's language; the exception's own message is only
- * for logs.
+ * carried out. The view (the user interface) builds a message in the user's language from the {@link Kind} and the
+ * arguments; the exception's own message is only for logs.
  */
 public final class SalesException extends Exception {
     /** The server's error code for a wrong password. This error does not mean that the session has ended. */

@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The file that keeps the session between commands, readable only by its user. It is created under another name without
- * access for others and then moved into place, so that others can never read its content.
+ * The file that keeps the session between commands, readable only by its owner. The file is created under a temporary
+ * name with owner-only permissions and then moved into place, so that no other user can ever read it.
  */
 public final class SessionFile {
     private static final int LIMIT_BYTES = 64 << 10;

@@ -18,8 +18,8 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
 /**
- * Writes exported sales in a format that {@code import} can read. In every format, text that users typed is written so
- * that a spreadsheet does not run it as a formula.
+ * Writes exported sales in a format that {@code import} can read. In every format, user input is written in a form that
+ * a spreadsheet does not run as a formula.
  */
 public abstract class ExportFile implements Closeable {
     private static final List<String> FIELDS =
@@ -107,7 +107,8 @@ public abstract class ExportFile implements Closeable {
                     // A number needs no formula escaping, even if it begins with a minus sign.
                     written.add(spreadsheet ? text.replace('.', ',') : text);
                 } else if (i == SELLER) {
-                    // Without punctuation, a spreadsheet would read the CPF as a number and drop a leading zero.
+                    // Without punctuation, a spreadsheet would read the CPF (Brazilian taxpayer number) as a number and
+                    // drop a leading zero.
                     written.add(
                             spreadsheet ? text.replaceFirst("(\\d{3})(\\d{3})(\\d{3})(\\d{2})", "$1.$2.$3-$4") : text);
                 } else {

@@ -15,9 +15,9 @@ import org.jline.reader.UserInterruptException;
 import org.jline.terminal.TerminalBuilder;
 
 /**
- * The terminal in which this program runs. Arrow keys edit the line and recall earlier ones if the terminal can place
- * the cursor; otherwise, or if the input is a file or pipe, this class reads plain lines. Create only one instance,
- * because a second would receive no input.
+ * The terminal in which this program runs. If the terminal can move the cursor, arrow keys edit the line and recall
+ * earlier lines. Other terminals, files and pipes are read as plain lines. Create only one instance, because a second
+ * would receive no input.
  */
 public final class SystemTerminal implements Terminal {
     private final Console console = findConsole();

@@ -28,9 +28,9 @@ import java.util.stream.Stream;
  * the same file always gives the same ids.
  *
  * <p>The rules must never change, even if the parser accepts more formats: the servers keep earlier imports under these
- * ids. Lines in the strict format that all versions read are "regular" and hashed by their values; all others are
- * "irregular" and hashed as plain text. The position of a line is its index among the regular lines, or a plus sign and
- * its index among the irregular lines.
+ * ids. Lines in the strict format, which every release can read, are "regular" and hashed by their values; all others
+ * are "irregular" and hashed as plain text. The position of a line is its index among the regular lines, or a plus sign
+ * and its index among the irregular lines.
  */
 public final class SaleIdGenerator {
     private static final int MAX_IRREGULAR_BYTES = 1 << 20;

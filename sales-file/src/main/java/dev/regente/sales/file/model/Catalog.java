@@ -94,8 +94,8 @@ public final class Catalog {
     }
 
     /**
-     * Returns whether each sale must name its seller, which is the case if the catalog lists sellers. It lists them
-     * when a manager imports the sales of other users.
+     * Returns whether each sale must name its seller, which is the case if the catalog lists sellers. The catalog lists
+     * sellers when a manager imports the sales of other users.
      */
     public boolean needsSeller() {
         return !sellers.isEmpty();

@@ -16,8 +16,8 @@ import java.util.Map;
  * @param store the default store for lines that name no store
  * @param seller the default seller for lines that name no seller
  * @param zone the time zone of the shop
- * @param renamed replacement headings, by original heading. They determine the roles of columns and, unlike {@code
- *     answers}, affect the ids that are generated for sales without an id
+ * @param renamed replacement headings, by original heading. They determine the roles of columns (amount, date and so
+ *     on) and, unlike {@code answers}, affect the ids that are generated for sales without an id
  * @param answers the user's answers about the roles of columns and the meanings of values
  */
 public record ImportOptions(

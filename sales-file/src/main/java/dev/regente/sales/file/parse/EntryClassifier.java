@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Classifies a line as a sale, a return or neither. It considers these columns: the status, the entry type, the
- * debit/credit indicator and the refunded amount. A line is invalid if their values are unclear or contradict each
- * other.
+ * Classifies a line as a sale, a return or neither. It considers these columns: the status, the entry type (such as
+ * "sale", "refund" or "fee"), the debit/credit indicator and the refunded amount. A line is invalid if their values are
+ * unclear or contradict each other.
  */
 public final class EntryClassifier {
     /** The reason for leaving out a line whose sale was voided. */

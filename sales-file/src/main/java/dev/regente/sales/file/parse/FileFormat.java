@@ -13,7 +13,8 @@ import java.util.Set;
  * @param carriesDatesDown true if each date is given once and applies to all following sales
  * @param decimals the decimal separator
  * @param fields the smallest number of fields in any sale line
- * @param typesArePayments whether the entry type column holds payment methods, so that "debit" means a debit card
+ * @param typesArePayments whether the entry type column (which normally says "sale", "return" and so on) holds payment
+ *     methods, so that "debit" means a debit card
  * @param repeatedTables the first lines of tables that repeat the sales above them, such as a summary by day
  * @param debitMarkers for each unrecognized debit/credit column, by index, the value that marks a debit
  * @param orders the amount in cents that remains of each multi-line order after refunds, by the number of its first

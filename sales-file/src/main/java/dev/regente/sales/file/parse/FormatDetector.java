@@ -47,7 +47,8 @@ public final class FormatDetector {
     /**
      * Examines the date, amount and cells of one sale line. Invalid sale lines are passed to this method too.
      *
-     * @param isPayment whether the line's entry type is a payment method
+     * @param isPayment whether the line's entry type column (which normally says "sale" or "return") holds a payment
+     *     method
      */
     public void add(String day, Optional<ParsedDate> read, String amount, List<String> cells, boolean isPayment) {
         fields = Math.min(fields, cells.size());

@@ -30,7 +30,7 @@ public final class InvalidLine extends Exception {
         this(reason, detail, "");
     }
 
-    /** Collapses long runs of spaces, so that the text after them fits into the message. */
+    /** Collapses long runs of spaces, so that the rest of the value fits into the message. */
     private static String abbreviate(String value) {
         return SafeText.of(LONG_WHITESPACE.matcher(value).replaceAll(" … "));
     }

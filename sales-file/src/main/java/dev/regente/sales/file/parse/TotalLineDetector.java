@@ -66,8 +66,8 @@ public final class TotalLineDetector {
     }
 
     /**
-     * Classifies a line. For a line that is not a sale, it also sends a note to {@code visitor} and, after a total,
-     * starts a new subtotal.
+     * Classifies a line. For a line that is not a sale, this method also sends a note to {@code visitor}. After a total
+     * line it starts a new subtotal.
      */
     public Kind classify(Table.Line line, FileFormat format, SaleVisitor<?> visitor) {
         if (line.fault() != null) {

@@ -4,9 +4,9 @@ import dev.regente.sales.table.TextNormalizer;
 import java.util.regex.Pattern;
 
 /**
- * The known meanings of a value in an entry type or status column. The categories only decide which questions the
- * import asks the user; they never change the imported total. For a value in no known category, the import either asks
- * what it means or shows the sum of the lines that have it.
+ * The known meanings of a value in the status or entry type ("sale", "refund", "fee") column of a sales file. The
+ * categories only decide which questions the import asks the user; they never change the imported total. For a value in
+ * no known category, the import either asks what the value means or shows the sum of the lines with that value.
  */
 public enum ValueCategory {
     /** An empty or negative value, such as "no" or "not refunded". */

@@ -26,8 +26,8 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the ambiguities in a file that could make its imported total wrong, and turns them into {@link ImportQuestion}s
- * for the user. It passes every line to one detector for each kind of ambiguity. It keeps counts and hashes, not the
- * lines themselves.
+ * for the user. There is one detector for each kind of ambiguity, and this class passes every line to all of them. It
+ * stores counts and hashes, not the lines themselves.
  */
 public final class AmbiguityDetector {
     /** The maximum number of columns to examine. */
@@ -137,8 +137,8 @@ public final class AmbiguityDetector {
     /**
      * Adds a line of an order other than its first.
      *
-     * @param remaining the order's remaining cents, or a special value of {@link OrderLineMerger}; null if its full
-     *     total remains
+     * @param remaining the order's total minus refunds in cents, or a special value of {@link OrderLineMerger}; null if
+     *     its full total remains
      * @param cause the error in this line that makes the amount of its order unknown, or null
      */
     public void addAdditionalItem(Table.Line line, int first, Long remaining, InvalidLine cause) {

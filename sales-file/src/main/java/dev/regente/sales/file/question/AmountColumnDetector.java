@@ -25,8 +25,8 @@ public final class AmountColumnDetector {
     private static final int MAX_SHOWN = 10;
 
     /**
-     * The number of non-numeric cells that are tolerated in a column. A column that has more, and has fewer amounts
-     * than non-numeric cells, is no longer examined.
+     * The number of non-numeric cells that are tolerated in a column. A column is no longer examined once its
+     * non-numeric cells outnumber both this limit and its amounts.
      */
     private static final int MAX_TEXTS = 10;
 
@@ -36,8 +36,8 @@ public final class AmountColumnDetector {
     private static final Pattern GROSS_OR_NET = Pattern.compile("\\b(gross|net|brut[oa]|liquido|neto)\\b");
     private static final Pattern NOT_MONEY = Pattern.compile("\\b(id|number|numero|codigo|code|quantidade|count)\\b");
     /**
-     * Headings of columns that cannot be the sale amount, however large their numbers are. They are still examined if
-     * the chosen column holds net amounts.
+     * Headings of columns that cannot be the sale amount, however large their numbers are. Such columns are still
+     * examined if the chosen column holds net amounts.
      */
     private static final Pattern NOT_AN_AMOUNT =
             Pattern.compile("\\b(saldo|balance|acumulad[ao]|running|cumulative|custo|cost|unit\\w*|kg|peso"
@@ -222,8 +222,8 @@ public final class AmountColumnDetector {
     }
 
     /**
-     * Returns whether all columns with an amount heading would give the same result, because gross and net amounts are
-     * equal or because no line would be imported anyway.
+     * Returns whether all columns with an amount heading would give the same result. That is so if gross and net
+     * amounts are equal, or if no line would be imported anyway.
      */
     public boolean isChoiceIrrelevant(OptionPreview preview) throws IOException {
         List<Candidate> open = listCandidates(findColumnsWithAmountHeading());

@@ -20,8 +20,13 @@ import java.util.stream.Stream;
 
 /**
  * Detects closing lines: lines that look like sales but hold the total of a day or shift, such as a till's end-of-day
- * report. The amount of an ordinary sale may equal that total by chance. A line is therefore suspected only if one of
- * its cells also mentions a closing, or if on most days the line with the day's total has the same text in some column.
+ * report. The amount of an ordinary sale may equal that total by chance. A line is therefore suspected only in these
+ * cases:
+ *
+ * <ul>
+ *   <li>One of its cells also mentions a closing.
+ *   <li>On most days, the line with the day's total has the same text in some column.
+ * </ul>
  */
 final class ClosingLineDetector {
     private static final int MAX_OPEN_DAYS = 100;

@@ -234,8 +234,8 @@ final class OrderTotalDetector {
 
     /**
      * Returns whether a single repeated amount is probably a coincidence. A "Total" column directly after "Quantity"
-     * usually holds item totals, and one pair of equal amounts with different quantities is too little evidence that
-     * the column holds order totals instead.
+     * usually holds item totals. One pair of equal amounts with different quantities is too little evidence that the
+     * column holds order totals instead.
      */
     private boolean isCoincidence(CandidateColumn column) {
         return column.repeats == 1

@@ -25,8 +25,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Detects cell values whose lines may not be sales, such as an unknown entry type, an unpaid status or a foreign
- * currency. It keeps the number and sum of the lines for each value of each relevant column.
+ * Detects cell values whose lines may not be sales, such as an unknown entry type (known types include "sale" and
+ * "refund"), an unpaid status or a foreign currency. It keeps the number and sum of the lines for each value of each
+ * relevant column.
  */
 final class UnknownValueDetector {
     /**
@@ -148,8 +149,8 @@ final class UnknownValueDetector {
      * Adds a line to the statistics of each tracked column.
      *
      * @param reason why the line is not imported, or null if the line is imported
-     * @param isAdditionalItem whether the line continues an order; then only statuses, types and refund texts that are
-     *     new for the order are counted
+     * @param isAdditionalItem whether the line continues an order. If so, a status, type or refund text is counted only
+     *     at its first occurrence in the order
      */
     void add(AmbiguityDetector.Entry entry, InvalidLine reason, boolean isAdditionalItem) {
         sales += reason == null ? 1 : 0;
