@@ -14,8 +14,8 @@ import java.sql.SQLException;
 import java.util.regex.Pattern;
 
 /**
- * Opens the lease store for the option {@code --database}. Error messages never quote the URL, which may contain
- * secrets.
+ * Opens the database of the option {@code --database} as a lease store, which holds the leader's lease. Error messages
+ * never quote the URL, which may contain secrets.
  */
 final class DatabaseUrl {
     private static final Pattern WITH_PASSWORD = Pattern.compile("(?i)[?&;](password|pwd)=|//[^/?;]*:[^/?;]*@");

@@ -45,7 +45,10 @@ final class EventPrinter implements Consumer<ElectionEvent> {
         this.out = out;
     }
 
-    /** Sets the number of the node, which a lease store assigns each time the node starts. */
+    /**
+     * Sets the number of the node, which a lease store (a database or Kubernetes that holds the lease) assigns each
+     * time the node starts.
+     */
     void setSelf(int number) {
         if (number != self) {
             self = number;

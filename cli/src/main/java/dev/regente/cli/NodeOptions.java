@@ -19,7 +19,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options of a node that takes part in an election, for {@code regente node} and {@code regente run}. */
+/**
+ * The options of a node that takes part in an election, for {@code regente node} and {@code regente run}.
+ *
+ * <p>A lease store is a database or Kubernetes that holds the leader's lease, in place of a majority of fixed nodes.
+ */
 final class NodeOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -93,7 +97,7 @@ final class NodeOptions {
     @Mixin
     private MemberOptions memberRights;
 
-    /** Returns whether a lease store confirms the leader. */
+    /** Returns whether the nodes elect through a lease store instead of by majority vote. */
     boolean usesLeaseStore() {
         return store.findStoreOption() != null;
     }

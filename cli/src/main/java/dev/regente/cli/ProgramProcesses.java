@@ -166,7 +166,10 @@ final class ProgramProcesses implements AutoCloseable {
         guard.close();
     }
 
-    /** Sends the list of known processes to the {@link ProgramGuard}, and restarts the guard if it was killed. */
+    /**
+     * Sends the list of known processes to the {@link ProgramGuard}, the watchdog that kills them if this JVM dies.
+     * Restarts the watchdog if it was killed.
+     */
     private void updateGuard() {
         List<String> processes = listKnownRunning().stream()
                 .map(each -> each.pid() + ":" + readStatField(each.pid(), START))

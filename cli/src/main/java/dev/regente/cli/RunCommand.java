@@ -100,8 +100,8 @@ public final class RunCommand implements Callable<Integer> {
         Duration needed = grace.plus(LeaderOnlyProgram.MARGIN)
                 .plus(node.timing.heartbeat().multipliedBy(HEARTBEATS_IN_LEASE));
         if (node.usesLeaseStore()) {
-            // With a lease store, the lease is renewed only after a third of it has passed, and the store needs time to
-            // answer.
+            // A lease in a database or in Kubernetes is renewed only after a third of it has passed, and the renewal
+            // takes time.
             needed = grace.plus(LeaderOnlyProgram.MARGIN).multipliedBy(2);
         }
         if (node.effectiveLease().compareTo(needed) < 0) {

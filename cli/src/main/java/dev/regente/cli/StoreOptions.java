@@ -8,8 +8,8 @@ import java.time.Duration;
 import picocli.CommandLine.Option;
 
 /**
- * The options that select a lease store (Kubernetes or a database), which confirms the leader instead of a majority of
- * fixed nodes.
+ * The options that select a lease store (Kubernetes or a database). The store holds the leader's lease, so that no
+ * majority vote of fixed nodes is needed.
  */
 final class StoreOptions {
     @Option(
@@ -53,7 +53,8 @@ final class StoreOptions {
     }
 
     /**
-     * Opens the selected store. The launcher adds a store's libraries to the class path only if its option is given.
+     * Opens the selected store. The {@code regente} start script adds a store's libraries to the class path only if its
+     * option is given.
      */
     LeaseStore open() throws IOException {
         return kubernetes ? KubernetesLeases.fromEnvironment() : DatabaseUrl.open(database, password);

@@ -18,8 +18,9 @@ import java.time.Duration;
 import picocli.CommandLine.ExitCode;
 
 /**
- * Loads the classes that a node, the simulator, or any other command needs, and then exits. The launcher does this
- * training run once for each JDK to create an archive for class-data sharing, which makes later starts faster.
+ * Loads the classes that a node, the simulator, or any other command needs, and then exits. The {@code regente} start
+ * script does this training run once for each JDK to create an archive for class-data sharing, which makes later starts
+ * faster.
  */
 final class TrainingRun {
     private static final PrintStream NULL_OUTPUT =

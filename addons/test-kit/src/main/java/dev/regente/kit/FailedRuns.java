@@ -33,6 +33,7 @@ final class FailedRuns {
      * the run's last events.
      *
      * @param test the Surefire selector of the failed test, so that no other test replays the run; empty if unknown
+     * @param place identifies the run in the message, such as {@code seed 7}
      */
     static String saveAndDescribe(
             ScenarioRun run,
@@ -98,8 +99,8 @@ final class FailedRuns {
     }
 
     /**
-     * Returns a shell command that replays the run. It puts the directory or jar that contains the kernel's class on
-     * the class path.
+     * Returns a shell command that replays the run. It puts the directory or jar that contains {@code kernel}, the
+     * class under test, on the class path.
      */
     static String formatReplayCommand(Class<?> kernel, Path file) {
         String place;

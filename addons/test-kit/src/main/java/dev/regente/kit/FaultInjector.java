@@ -164,6 +164,7 @@ final class FaultInjector implements Checker {
         });
     }
 
+    /** Called after each simulated event. Injects the next fault if the event matches an awaited trigger. */
     @Override
     public void after(Occurrence occurrence, World world) {
         if (occurrence.part() != null

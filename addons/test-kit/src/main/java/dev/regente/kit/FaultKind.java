@@ -30,8 +30,8 @@ public enum FaultKind {
     /** One node, always the same in a run, restarts with an older copy of its disk. Not injected by default. */
     RESTORED_DISK,
     /**
-     * An operator adds and removes voters. Not injected by default; requires an election that is confirmed by a
-     * majority, and at least three nodes.
+     * An operator adds and removes voters. Not injected by default; requires an election by majority vote, and at least
+     * three nodes.
      */
     MEMBER_CHANGE
 }

@@ -14,9 +14,10 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.arbitraries.ArbitraryDecorator;
 
 /**
- * Generates scenarios for jqwik properties. A scenario consists of a cluster with its network, clocks and disks, and of
- * faults that are timed to hit the leader, elections, unfinished writes and expiring leases. Each scenario ends with a
- * fault-free period. Run a scenario with {@link SimulatedCluster#of(FaultScenario)} or {@link FaultScenario#check()}.
+ * Generates simulation scenarios for jqwik properties. A scenario consists of a cluster with its network, clocks and
+ * disks, and of faults that are timed to hit the leader, elections, unfinished writes and expiring leases. Each
+ * scenario ends with a fault-free period. Run a scenario with {@link SimulatedCluster#of(FaultScenario)} or
+ * {@link FaultScenario#check()}.
  *
  * <p>Immutable: each setting returns a copy. jqwik does not shrink the scenarios, because the simulator shrinks a
  * failing run itself. This class needs jqwik on the class path.
@@ -84,8 +85,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     }
 
     /**
-     * Runs your own election algorithm. No guarantees are checked for such an algorithm by default, so state what must
-     * hold with {@link #always} or {@link #eventually}.
+     * Runs your own election algorithm, written as a {@link Kernel} (a deterministic state machine). No guarantees are
+     * checked for such an algorithm by default, so state what must hold with {@link #always} or {@link #eventually}.
      */
     public FaultScenarios kernel(Class<? extends Kernel<?>> type) {
         return algorithm("class:" + type.getName());

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The simulation runs of a {@link KernelTest}, one for each seed. They start when {@link #check} or {@link #forEach} is
- * called.
+ * The simulation runs of a {@link KernelTest}, one for each seed. They test a kernel: a deterministic state machine
+ * that implements an algorithm. The runs start when {@link #check} or {@link #forEach} is called.
  */
 public final class KernelRuns {
     /**

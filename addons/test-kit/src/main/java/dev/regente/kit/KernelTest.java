@@ -13,10 +13,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Marks a test of your own kernel (a deterministic state machine that implements an algorithm). The test runs a
  * scenario many times in virtual time, each time with a different seed.
  *
- * <pre>{@code
- *
- * @KernelTest(kernel = MyRing.class, scenario = "scenarios/ring-of-five.yaml", runs = 500) void
- *     electsTheLargest(KernelRuns runs) { runs.check(); } }</pre>
+ * <pre>
+ * &#64;KernelTest(kernel = MyRing.class, scenario = "scenarios/ring-of-five.yaml", runs = 500)
+ * void electsTheLargest(KernelRuns runs) {
+ *     runs.check();
+ * }
+ * </pre>
  *
  * <p>The result does not depend on real time, so it is the same on every machine. A run that fails is saved, and the
  * error says how to replay it. With {@code -Dregente.replay=FILE} only that run is repeated, and its trace is printed.

@@ -14,7 +14,9 @@ public enum Observation {
     CRASH_DURING_WRITE,
     /** A fault began while there was no leader. */
     FAULT_DURING_ELECTION,
-    /** Your kernel published a notice, such as the answer to a client. */
+    /**
+     * Your kernel (the state machine under test) published a notice: an output event, such as the answer to a client.
+     */
     RESULT,
     /** Your kernel published a notice after the leadership had moved to another node. */
     RESULT_AFTER_FAILOVER

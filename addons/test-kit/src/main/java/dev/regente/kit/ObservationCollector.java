@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Collects the {@link Observation}s of one run from its events. */
+/**
+ * Collects the {@link Observation}s of one simulation run from its events: the notable situations that occurred, such
+ * as a crash of the leader.
+ */
 final class ObservationCollector implements Checker {
 
     private final long timeoutNanos;
@@ -41,6 +44,7 @@ final class ObservationCollector implements Checker {
         return new Observations(seen, true);
     }
 
+    /** Called after each simulated event. */
     @Override
     public void after(Occurrence occurrence, World world) {
         switch (occurrence.kind()) {
@@ -62,6 +66,7 @@ final class ObservationCollector implements Checker {
         }
     }
 
+    /** Returns whether the application under test, rather than the election, published an output event. */
     private static boolean isResult(Occurrence occurrence) {
         return !occurrence.notices().isEmpty()
                 && occurrence.part() != null

@@ -10,11 +10,15 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 
-/** The client requests of one scenario. They are derived from its seed, so a recorded run need not contain them. */
+/**
+ * The client requests of one simulation scenario. They are derived from the scenario's seed, so a recorded run need not
+ * contain them.
+ */
 record Operations(List<TimedOperation> all) {
 
     static final Operations NONE = new Operations(List.of());
 
+    /** A request, and the virtual time at which a client sends it. */
     record TimedOperation(long atNanos, Ask operation) {}
 
     /**

@@ -24,8 +24,14 @@ import java.util.stream.Stream;
 /**
  * Servers on this machine, each in its own process, that a test or a demonstration can kill, pause and restart.
  *
- * <pre>{@code try (ProcessCluster cluster = new ProcessCluster(directory, 3, id -> List.of("./my-server", "--id", "" +
- * id))) { cluster.startAll(); cluster.kill(3); cluster.start(3); } }</pre>
+ * <pre>{@code
+ * try (ProcessCluster cluster = new ProcessCluster(
+ *         directory, 3, id -> List.of("./my-server", "--id", "" + id))) {
+ *     cluster.startAll();
+ *     cluster.kill(3);
+ *     cluster.start(3);
+ * }
+ * }</pre>
  *
  * <p>The output of node 3 goes to {@code node-3.log} in the directory, and line by line to {@link #listener}. All
  * processes are killed when the cluster is closed and when this JVM exits. If this JVM is itself killed, it cannot kill

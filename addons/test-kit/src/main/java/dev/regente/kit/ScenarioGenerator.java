@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Generates the parts of a scenario that are fixed before it runs: the kinds of fault, the election's timeouts, and the
- * behaviour of the network, clocks and disks.
+ * Generates the parts of a simulation scenario that are fixed before it runs: the kinds of fault, the election's
+ * timeouts, and the behaviour of the network, clocks and disks.
  */
 final class ScenarioGenerator {
 

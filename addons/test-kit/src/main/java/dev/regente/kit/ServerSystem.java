@@ -125,8 +125,8 @@ record ServerSystem(
     }
 
     /**
-     * Runs the election's kernel and the user's kernel on each node, and routes events between them as an {@code
-     * Attachment} does in production.
+     * Runs the election's kernel and the user's kernel on each node, and routes events between them as an
+     * {@code Attachment} does in production. The simulator calls each kernel on a node a part.
      */
     private final class CombinedProgram implements Program {
         private final Program election;
@@ -146,6 +146,7 @@ record ServerSystem(
             return parts;
         }
 
+        /** Translates a notice (an output event of one kernel) into requests for the node's other kernel. */
         @Override
         public List<Routed> route(NodeId node, String part, Notice notice) {
             List<Routed> routed = new ArrayList<>();
@@ -162,6 +163,7 @@ record ServerSystem(
             return routed;
         }
 
+        /** Returns whether the named store on the node's disk keeps only its last record. */
         @Override
         public boolean keepsOnlyLast(String part, String store) {
             return part.equals(SimulatedCluster.SERVER)

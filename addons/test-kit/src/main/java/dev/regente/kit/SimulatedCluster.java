@@ -37,6 +37,9 @@ import java.util.stream.LongStream;
  * fault-free period.
  *
  * <p>Not thread-safe. A run takes milliseconds, because its time is virtual.
+ *
+ * <p>Your kernel receives local requests as {@link Ask}s, and publishes its output events, called notices, as
+ * {@link Notice}s.
  */
 public final class SimulatedCluster {
     private static final long RECOVERY_NANOS = Duration.ofSeconds(15).toNanos();
@@ -95,8 +98,8 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Lets a higher-priority node take leadership back after it has returned, like
-     * {@link dev.regente.election.Preemption#afterStable}. By default the current leader stays.
+     * Lets a higher-priority node take leadership back after it has rejoined the cluster and followed the leader for
+     * this time, like {@link dev.regente.election.Preemption#afterStable}. By default the current leader stays.
      */
     public SimulatedCluster afterStable(Duration stable) {
         requireNotGenerated("afterStable", "FaultScenarios.set with the key cluster.preemption");
@@ -149,8 +152,8 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Makes the named store keep only its last record, like {@link dev.regente.election.Attachment#keepsLast}. Other
-     * stores keep all their records.
+     * Makes the named store (a list of records on the node's disk) keep only its last record, like
+     * {@link dev.regente.election.Attachment#keepsLast}. Other stores keep all their records.
      */
     public SimulatedCluster keepsLast(String store) {
         keptLast.add(store);

@@ -98,7 +98,8 @@ final class ClusterWatch {
     }
 
     /**
-     * Returns whether all nodes answer and may vote. Until then a new cluster does not survive the loss of its leader.
+     * Returns whether all nodes answer and may vote. A node with a new disk may not vote at first, and until all nodes
+     * may, a new cluster does not survive the loss of its leader.
      */
     boolean canAllNodesVote() {
         return views.size() == nodes.ids().size() && views.values().stream().allMatch(View::mayVote);

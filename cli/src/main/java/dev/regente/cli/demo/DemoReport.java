@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The result of the automatic failover demonstration: the kills and leader changes, and whether all checks passed. The
- * components are the fields of the JSON report. Times are in milliseconds, and null if unknown. A gap is a period in
- * which no client received an acknowledgement of a sale.
+ * components are the fields of the JSON report. Times are in milliseconds, and null if unknown. A coordinator is an
+ * elected leader. A gap is a period in which no client received an acknowledgement of a sale.
  *
  * @param held whether all checks passed
  * @param calmGapMillis the typical gap in normal operation: the median of the longest gaps of all two-second periods

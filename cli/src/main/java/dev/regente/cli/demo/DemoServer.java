@@ -22,10 +22,14 @@ import org.slf4j.LoggerFactory;
  * The HTTP server behind the demo controls on the nodes' cluster status page. It does what the nodes cannot do
  * themselves: it reports lost sales, replays elections, and kills and starts nodes.
  *
- * <pre> GET  sales             the sale counts of the {@link BackgroundSeller} POST sales?sells=true  starts or stops that
- * client's sales POST kill?node=3       kills a node with SIGKILL, which no process can do to itself POST start?node=3
- * starts a killed node, even if no other node is running GET  election?token=7  the election that issued fencing token
- * 7, as an HTML page GET messages?token=7  the messages of that election </pre>
+ * <pre>
+ * GET  sales             the sale counts of the {@link BackgroundSeller}
+ * POST sales?sells=true  starts or stops that client's sales
+ * POST kill?node=3       kills a node with SIGKILL, which no process can do to itself
+ * POST start?node=3      starts a killed node, even if no other node is running
+ * GET  election?token=7  the election that issued fencing token 7, as an HTML page
+ * GET  messages?token=7  the messages of that election
+ * </pre>
  *
  * <p>It listens on loopback only. Its base path contains a random secret, which the nodes pass on to their own pages.
  */

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reconstructs an election of a demonstration from the traces of the nodes. */
+/**
+ * Reconstructs an election of a demonstration from the nodes' traces (their event logs). An election is identified by
+ * the fencing token that its winner received.
+ */
 record ElectionReplay(NodeTraces traces) {
     private static final long BEFORE_MILLIS = 2_000;
 

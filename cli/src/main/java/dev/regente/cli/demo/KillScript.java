@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Kills and restarts coordinators during the demo, in two alternating kinds of rounds. In the first, the principal (the
- * preferred leader) is killed, a temporary coordinator takes over, and the principal returns. In the second, the
- * temporary coordinator is killed too, after the principal has restarted but before it has taken over.
+ * Kills and restarts coordinators (elected leaders) during the demo, in two alternating kinds of rounds. In the first,
+ * the principal (the preferred leader) is killed, a temporary coordinator takes over, and the principal returns. In the
+ * second, the temporary coordinator is killed too, between the restart of the principal and its takeover.
  */
 final class KillScript {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

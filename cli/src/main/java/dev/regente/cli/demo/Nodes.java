@@ -27,7 +27,7 @@ interface Nodes {
         return ids().stream().allMatch(this::isRunning);
     }
 
-    /** Returns the principal: the node with the highest id, which is the coordinator when all nodes are healthy. */
+    /** Returns the principal: the node with the highest id, which is the elected leader when all nodes are healthy. */
     default int principal() {
         return ids().get(ids().size() - 1);
     }

@@ -51,9 +51,10 @@ record OutageCalculator(List<Answer> answers) {
     }
 
     /**
-     * Returns the time from one coordinator's last acknowledgement to the next coordinator's first, for a change of
-     * coordinator within a second of the given time. Unlike {@link #findOutageAfter}, this method excludes unrelated
-     * pauses. Returns the longest such time if there are several changes, and a negative value if there is none.
+     * Returns the time from one coordinator's last acknowledgement to the next coordinator's first. The coordinator is
+     * the elected leader; only a change within a second of the given time counts. Unlike {@link #findOutageAfter}, this
+     * method excludes unrelated pauses. Returns the longest such time if there are several changes, and a negative
+     * value if there is none.
      */
     long findCoordinatorChangeNear(long nearNanos) {
         long longest = -1;

@@ -12,6 +12,7 @@ final class SaleLedger {
     /**
      * An acknowledged sale.
      *
+     * @param cpf the seller's Brazilian taxpayer number
      * @param repeated whether the sale was acknowledged only after a retry
      * @param node the address of the node that answered
      */

@@ -25,8 +25,9 @@ final class SampleUsers {
     }
 
     /**
-     * Logs in as the manager. The account may not exist yet, because the first coordinator adds the sample data after
-     * it starts to serve. The number of attempts is kept low, because servers reject a CPF after ten failed logins.
+     * Logs in as the manager. The account may not exist yet, because the first elected leader adds the sample data
+     * after it starts to serve. The number of attempts is kept low, because servers reject a CPF after ten failed
+     * logins.
      */
     static SalesClient logInManager(Nodes nodes, ClusterWatch watch) throws SalesException, InterruptedException {
         SalesClient client = newClient(nodes);

@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
  * A simulated seller who records sales at a fixed rate until stopped. If the outcome of a sale is unknown, the sale is
  * retried with the same id for up to a minute.
  *
- * @param client a client that is logged in as the seller {@code cpf}
+ * @param client a client that is logged in as this seller
+ * @param cpf the seller's login, a Brazilian taxpayer number
  * @param stop the latch that stops this seller when it reaches zero
  */
 record Seller(

@@ -196,8 +196,8 @@ final class Agenda {
     }
 
     /**
-     * Returns the access code of the patient's booking with this specialist. Issues a new code if this user has not
-     * presented the current one.
+     * Returns the access code (a secret that replaces the password for one booking) of the patient's booking with this
+     * specialist. Issues a new code if this user has not presented the current one.
      */
     String getOrIssueCode(String cpf, String specialty) {
         return find(cpf, specialty).stream()

@@ -12,6 +12,9 @@ import java.util.stream.Collectors;
 /**
  * Reads and writes the clinic's tables within one transaction. It contains all SQL and no business rules. Patients are
  * identified by their CPF, the Brazilian taxpayer number.
+ *
+ * <p>An access code is a short secret that gives access to one booking without a password. A notice is an entry of the
+ * audit log (the history) that is also shown to the patient.
  */
 record ClinicDatabase(Sql db) {
     // The alphabet of booking codes omits characters that are easily confused, such as 0 and O.

@@ -28,7 +28,7 @@ final class ClinicDemo {
             showAppointment(lesson, booked, "OK-300", "demo.booked");
             Line password = client.call("SENHA", CPF, PASSWORD);
             if (!password.isOk() && client.call(bookingRequest).isOk()) {
-                // Another node has become active, so the booking was repeated on the new connection.
+                // Another node has become the leader, so the booking was repeated on the new connection.
                 password = client.call("SENHA", CPF, PASSWORD);
             }
             lesson.showReply(password, password.isOk(), "demo.password");

@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
 /**
  * The clinic's server. {@link Agenda} implements the booking rules, and {@link BookingAccess} decides who may see and
  * change a booking.
+ *
+ * <p>The coordinator is the elected leader, the only node that writes. Patients are identified by their CPF (Brazilian
+ * taxpayer number).
  */
 final class ClinicService implements Service {
     /** Requests that are also answered without a coordinator, because they change nothing. */

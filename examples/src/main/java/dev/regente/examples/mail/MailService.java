@@ -209,7 +209,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
             return Line.ok(elements.toArray());
         }
 
-        /** Confirms, keeps or deletes mails of the logged-in user. */
+        /** Changes mails of the logged-in user: confirms their receipt, keeps them on the server, or deletes them. */
         private Line applyChange(Line request, MailChange change) {
             String owner = requireLogin().username();
             List<Long> numbers = request.textsFrom(1).stream()

@@ -21,7 +21,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code lab gradescope}: writes the zip file of a Gradescope autograder, which contains this program and a lab. */
+/**
+ * {@code lab gradescope}: writes the zip file of a Gradescope autograder, which contains this program and a lab (a
+ * programming assignment).
+ */
 @Command(
         name = "gradescope",
         header = "Writes an autograder for Gradescope.",

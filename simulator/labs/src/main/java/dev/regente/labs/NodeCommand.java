@@ -40,7 +40,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code lab node}: runs a student's class as a real node, on the library's transport and storage. */
+/**
+ * {@code lab node}: runs a student's kernel (the state machine that implements a lab's algorithm) as a real node, on
+ * the library's transport and storage.
+ */
 @Command(
         name = "node",
         header = "Runs your solution as a real node over TCP.",

@@ -13,8 +13,8 @@ public interface ClientCallbacks {
     }
 
     /**
-     * Called when the session has ended or its password has changed. The pending request is held back until this method
-     * returns.
+     * Called when the session has ended or the user's password has changed. The pending request is held back until this
+     * method returns.
      *
      * @param login the last login request that succeeded
      * @param refusal the server's reply
@@ -25,8 +25,8 @@ public interface ClientCallbacks {
     }
 
     /**
-     * Called when no active node has answered in time. Returns true to keep searching for one, or false to let the
-     * pending request fail.
+     * Called when no active node (elected leader) has answered in time. Returns true to keep searching for one, or
+     * false to let the pending request fail.
      */
     default boolean shouldContinueSearch() {
         return false;

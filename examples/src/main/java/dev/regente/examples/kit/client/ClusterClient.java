@@ -10,9 +10,9 @@ import java.util.List;
 import javax.net.SocketFactory;
 
 /**
- * Sends requests to the active node of a cluster. If that node fails, the client finds the new active node, logs in
- * again, and repeats the request. A request that changes data has a unique id, so that the server executes the request
- * only once. Not thread-safe.
+ * Sends requests to the active node of a cluster: the elected leader, also called the coordinator. If that node fails,
+ * the client finds the new active node, logs in again, and repeats the request. A request that changes data has a
+ * unique id, so that the server executes the request only once. Not thread-safe.
  */
 public final class ClusterClient implements AutoCloseable {
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);

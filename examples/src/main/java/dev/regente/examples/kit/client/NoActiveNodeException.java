@@ -5,7 +5,7 @@ import dev.regente.examples.kit.Line;
 import java.io.IOException;
 import java.util.Collection;
 
-/** Thrown when no known node has answered a request in time. */
+/** Thrown when a client has found no active node (elected leader) that answers its request in time. */
 public final class NoActiveNodeException extends IOException {
     private final transient Line request;
     private final boolean reached;

@@ -1,2 +1,2 @@
-/** Finds the active node of a cluster, and repeats a request until it has a reply. */
+/** Finds the active node (the elected leader) of a cluster, and repeats a request until it has a reply. */
 package dev.regente.examples.kit.client;

@@ -122,7 +122,7 @@ public final class Lesson implements AutoCloseable {
         return cluster.createClient();
     }
 
-    /** Connects to one node, whether it is active or not. */
+    /** Connects to one node, whether it is the leader or not. */
     public LineConnection connect(int node) throws IOException {
         LineConnection connection = new LineConnection(
                 cluster.addresses().get(node - 1), SocketFactory.getDefault(), Duration.ofMillis(TIMEOUT_MILLIS));

@@ -141,7 +141,7 @@ public final class LocalCluster implements AutoCloseable {
         });
     }
 
-    /** Waits for an active node and returns its number. */
+    /** Waits for a coordinator (the elected leader, which is the only active node) and returns its number. */
     public int awaitCoordinator() throws IOException {
         try (ClusterClient client = createClient()) {
             // ATIVO is not a real command. Inactive nodes redirect it, so the client ends up at the active node, which

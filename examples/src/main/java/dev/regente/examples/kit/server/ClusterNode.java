@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * One node of a cluster in which only the elected node is active. A service reads and writes through this class, which
- * handles everything related to the election. Thread-safe.
+ * One node of a cluster in which only the elected leader, called the coordinator, is active and serves requests. A
+ * service reads and writes through this class, which handles everything related to the election. Thread-safe.
  */
 public final class ClusterNode implements AutoCloseable {
     private static final int HEARTBEATS_PER_LEASE = 5;
@@ -88,8 +88,8 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /**
-     * Commits a first transaction, whose token fences off older leaders, and then starts serving requests. If the
-     * transaction fails, the node steps down.
+     * Commits a first transaction, whose fencing token locks out older leaders, and then starts serving requests. If
+     * the transaction fails, the node steps down.
      */
     private void activate(Lead lead) {
         store.write(lead.token(), db -> {
@@ -134,7 +134,7 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /**
-     * Changes data in one transaction, with this node's token.
+     * Changes data in one transaction, with this node's fencing token.
      *
      * @throws Refusal if {@code work} throws one, or with code 307 or 503 if this node is not active or has been
      *     replaced in the meantime

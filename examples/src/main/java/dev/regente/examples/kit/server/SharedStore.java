@@ -38,7 +38,7 @@ public final class SharedStore implements AutoCloseable {
      * Opens the database.
      *
      * @param location a file for SQLite, or {@code jdbc:postgresql://...}
-     * @param resource the name of the row in which the guard stores the highest token
+     * @param resource the name of the row in which {@link JdbcGuard} stores the highest token
      * @throws SQLException if the database cannot be opened
      */
     public SharedStore(String location, String resource) throws SQLException {

@@ -15,6 +15,9 @@ import java.util.TreeSet;
 /**
  * Checks after each event that a node follows the leader that the lab's {@link Rule} allows. The check uses only
  * published notices and the senders of messages, never the state of the student's kernel.
+ *
+ * <p>A kernel is the student's algorithm, written as a deterministic state machine. A notice is an event that a kernel
+ * publishes on its own node, such as "I now follow node 3". Nodes are ordered by id.
  */
 public final class FollowedLeaderCheck implements Checker {
     /** The rule that says which node may be followed as the leader. */
@@ -74,6 +77,7 @@ public final class FollowedLeaderCheck implements Checker {
         }
     }
 
+    /** Called after each simulated event. Updates the node's view, and reports any violation. */
     @Override
     public void after(Occurrence occurrence, World world) {
         NodeId node = occurrence.node();

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tracks the sales that the nodes of a replicated log have recorded, and checks that all nodes record them in the same
- * order. This class is immutable, because the model checker stores a ledger in each explored state.
+ * Tracks the sales (the log entries) that the nodes of a replicated log have recorded, and checks that all nodes record
+ * them in the same order. A node records a sale by reporting it as committed. This class is immutable, because the
+ * model checker stores a ledger in each explored state.
  *
  * @param order the sales that any node has recorded, in the order in which all nodes must record them
  * @param counts the number of those sales that each running node has recorded since it last started

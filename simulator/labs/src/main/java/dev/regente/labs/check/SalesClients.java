@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Simulates the clients of a replicated log during one run: sends their sales, and checks what the nodes record. */
+/**
+ * Simulates the clients of a replicated log during one run: sends their sales (the log entries), and checks what the
+ * nodes record. A node records a sale by reporting it as committed.
+ */
 public final class SalesClients implements Checker {
     private static final long RETRY_NANOS = 500_000_000;
 
@@ -88,6 +91,7 @@ public final class SalesClients implements Checker {
         }
     }
 
+    /** Called after each simulated event. Checks the sales that the node reported as recorded. */
     @Override
     public void after(Occurrence occurrence, World now) {
         NodeId node = occurrence.node();

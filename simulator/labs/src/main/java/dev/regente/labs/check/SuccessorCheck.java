@@ -35,6 +35,7 @@ public final class SuccessorCheck implements Checker {
                 setting.settings());
     }
 
+    /** Called after each simulated event. Checks the messages that the node sent. */
     @Override
     public void after(Occurrence occurrence, World world) {
         for (Occurrence.Sent sent : occurrence.sent()) {

@@ -25,6 +25,9 @@ import java.util.stream.LongStream;
  * An assignment: the class to write, and the tests with their points. Read from a {@code lab.yaml}; {@code
  * docs/labs/README.md} describes its keys.
  *
+ * <p>A test consists of simulated runs, each determined by a random seed. A scenario is a file that describes the
+ * cluster and the faults of a run. Sales are the client requests in labs about a replicated log.
+ *
  * @param name the name of the lab's directory
  * @param kernel the simple name of the class that the student writes
  * @param successorOnly whether a node knows only itself and its successor, as on a ring

@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The files of a lab, in a directory or bundled with this program.
+ * The files of a lab (a programming assignment), in a directory or bundled with this program.
  *
  * @param name the name of the lab
  * @param directory the directory that contains the lab, or null for a bundled lab

@@ -38,7 +38,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** Grades submissions, each in its own process. Thread-safe. */
 public final class Grader implements AutoCloseable {
     private static final String MAC = "HmacSHA256";
-    /** The first seed of the visible tests. It is the same one that {@code lab test} uses. */
+    /** The first random seed of the visible tests. It is the same one that {@code lab test} uses. */
     private static final long PUBLIC_SEED = 1;
 
     private final Lab lab;

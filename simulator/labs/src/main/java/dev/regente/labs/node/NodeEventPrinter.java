@@ -37,6 +37,7 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
         this.texts = texts;
     }
 
+    /** Prints a notice: an event that the algorithm has published, such as a change of leader. */
     @Override
     public void onNotice(Notice notice, long nanos) {
         if (notice instanceof ElectionNotice.Elected elected) {
@@ -85,6 +86,7 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
         return node == null ? "" : Integer.toString(node.number());
     }
 
+    /** Prints a diagnostic if it holds console output of the student's code or reports an unknown message. */
     @Override
     public void onExplanation(Explanation explanation, long nanos) {
         if (explanation.key().equals("prints") && !explanation.details().isEmpty()) {

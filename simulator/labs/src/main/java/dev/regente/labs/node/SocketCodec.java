@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Encodes the messages of a student's kernel for the network. Java and Python use the same JSON format, so a Java
+ * Encodes the messages of a student's algorithm for the network. Java and Python use the same JSON format, so a Java
  * record and a Python dataclass with the same names are compatible.
  */
 public record SocketCodec(Function<Value, Object> reader) implements MessageCodec<Object> {
     public static final SocketCodec PYTHON = new SocketCodec(JsonMessage::new);
 
-    /** Returns the codec for a Java kernel. When decoding, it instantiates only the given classes. */
+    /** Returns the codec for a Java solution. When decoding, it instantiates only the given classes. */
     public static SocketCodec forJava(List<Class<?>> classes) {
         RecordValues records = new RecordValues(classes);
         return new SocketCodec(value -> records.fromValue(value, Object.class));

@@ -129,8 +129,8 @@ public final class SocketKernel implements Kernel<Object> {
     }
 
     /**
-     * The host that the student's kernel sees. It rejects unknown recipients as the simulator does, and writes all
-     * stores to the journal.
+     * The interface through which the student's kernel sends messages, sets timers and stores data. It rejects unknown
+     * recipients as the simulator does, and writes all stores to the journal.
      */
     private final class StudentHost implements Host<Object> {
         private final Host<Object> host;

@@ -29,7 +29,8 @@ public final class CompilerProcess implements AutoCloseable {
     /**
      * Compiles the files, and checks the byte code.
      *
-     * @param sources the files to compile; the first one declares the student's kernel class
+     * @param sources the files to compile; the first one declares the class with the student's algorithm
+     * @param kernel the simple name of that class
      * @throws UnfinishedRunException if the compiler hangs or runs out of memory
      */
     public Program compile(List<JavaSource> sources, String kernel, LocalizedTexts texts)

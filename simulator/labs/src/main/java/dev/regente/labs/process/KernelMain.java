@@ -30,6 +30,9 @@ import java.util.function.Supplier;
  * <p>For a hidden test or a state search, the grader runs the simulation and sends one event at a time, so this JVM
  * never sees the scenario. For other tests, this JVM simulates the whole run and streams the effects, which the grader
  * replays and checks. That saves a round trip per event.
+ *
+ * <p>A kernel is the student's algorithm, written as a deterministic state machine. A notice is an event that a kernel
+ * publishes on its own node, such as "elected".
  */
 final class KernelMain {
     private static final long MAX_HANDLER_SECONDS = 5;

@@ -25,6 +25,9 @@ import java.util.function.Supplier;
  * Runs a student's class in a {@link ChildJvm}, and restarts that JVM if it has exited. The kernels created here are
  * proxies that replay the effects (sent messages, timers, writes and notices) of the student's kernels. {@link
  * KernelMain} describes the protocol.
+ *
+ * <p>A kernel is the student's algorithm, written as a deterministic state machine. A notice is an event that a kernel
+ * publishes on its own node, such as "elected".
  */
 public final class KernelProcess implements KernelFactory, AutoCloseable {
     /**

@@ -8,8 +8,8 @@ import dev.regente.sim.algorithm.paper.Sale;
 import java.util.Objects;
 
 /**
- * Serializes the notices (events that a student's kernel publishes, such as "elected") that lab tests evaluate. Other
- * notices are not sent to the grader.
+ * Serializes the notices (events that a student's algorithm publishes, such as "elected") that lab tests evaluate.
+ * Other notices are not sent to the grader.
  */
 final class NoticeCodec {
     private NoticeCodec() {}

@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 /**
  * Runs a student's Python class in a separate process that has only the standard library. The simulation stays in this
  * JVM, so the process sees the events of a test but not its scenario.
+ *
+ * <p>A kernel is the student's algorithm, written as a deterministic state machine.
  */
 public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
     private final Launch launch;

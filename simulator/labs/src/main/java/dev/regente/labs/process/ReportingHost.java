@@ -13,6 +13,8 @@ import java.util.Objects;
  * starting a timer) to the grader. If the child JVM simulates the run, its simulator also applies the effect and
  * provides the result. Otherwise the grader provides the result.
  *
+ * <p>A kernel is the student's algorithm, written as a deterministic state machine.
+ *
  * @param messages the sent messages, which the grader refers to by index; unused if the child JVM simulates the run
  * @param localHost the host of the child JVM's simulator, or null if the grader simulates the run
  */

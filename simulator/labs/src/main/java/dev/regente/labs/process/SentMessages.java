@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Stores the messages that a student's kernels send during one simulation run. The messages stay in the child JVM that
- * runs the student's code, and the grader refers to them by number.
+ * Stores the messages that the nodes running a student's algorithm send during one simulation run. The messages stay in
+ * the child JVM that runs the student's code, and the grader refers to them by number.
  */
 final class SentMessages {
     private final List<Object> messages = new ArrayList<>();

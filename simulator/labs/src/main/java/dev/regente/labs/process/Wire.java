@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * no object of the student's classes leaves that JVM. A short string that was sent before is replaced by its index.
  *
  * <p>All methods throw {@link UncheckedIOException} if the connection has ended or is broken: most are called from
- * handlers of kernels, which cannot throw checked exceptions.
+ * event handlers of the simulation, which cannot throw checked exceptions.
  */
 final class Wire {
     private static final int MAX_BYTES = 16 << 20;

@@ -63,7 +63,8 @@ public record Program(String className, Map<String, byte[]> classes, List<String
     /**
      * Compiles a student's source files, and checks the byte code for forbidden APIs.
      *
-     * @param sources the files to compile; the first one declares the student's kernel class
+     * @param sources the files to compile; the first one declares the class with the student's algorithm
+     * @param kernel the simple name of that class
      */
     public static Program compile(List<JavaSource> sources, String kernel, LocalizedTexts texts)
             throws IOException, UnusableSubmissionException {
@@ -75,8 +76,8 @@ public record Program(String className, Map<String, byte[]> classes, List<String
     }
 
     /**
-     * Loads the class without running any of its code, and checks that it is a kernel and uses no forbidden API. Adds a
-     * warning for each line that prints.
+     * Loads the class without running any of its code, and checks that it implements {@link Kernel} and uses no
+     * forbidden API. Adds a warning for each line that prints.
      */
     private void verifyKernelClass(LocalizedTexts texts) throws UnusableSubmissionException {
         try {

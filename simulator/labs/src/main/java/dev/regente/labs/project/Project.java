@@ -17,7 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A student's Java or Python project, as created by {@code lab new}, with its kernel class loaded and ready to run.
+ * A student's Java or Python project, as created by {@code lab new}, with its kernel loaded and ready to run. The
+ * kernel is the class with the student's algorithm, and the lab is the assignment.
  *
  * @param codec the codec that encodes the kernel's messages for a real network
  * @param warnings remarks for the student that do not affect the points

@@ -9,6 +9,7 @@ import java.util.Map;
 /**
  * A student's class in Python, with the files that it imports.
  *
+ * @param kernel the name of the class
  * @param files the source text by file name; the first file declares the class
  */
 public record PythonProgram(String kernel, Map<String, String> files) {

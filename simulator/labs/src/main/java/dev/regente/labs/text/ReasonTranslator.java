@@ -8,8 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates the simulator's failure reasons into sentences for students, and the comments of starter classes into
- * Portuguese. The sentence patterns are in {@code reasons_en.txt} and {@code reasons_pt.txt}.
+ * Translates the simulator's failure reasons into sentences for students, and the comments of starter classes (the
+ * skeletons that students complete) into Portuguese. The sentence patterns are in {@code reasons_en.txt} and
+ * {@code reasons_pt.txt}.
  */
 public final class ReasonTranslator {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
