@@ -16,6 +16,8 @@ import org.sqlite.SQLiteConfig;
 /**
  * Creates, checks and edits copies of a node's database file: backups, and snapshots for nodes that fell behind.
  * Thread-safe. All methods throw {@link DatabaseException} when a file cannot be read or written.
+ *
+ * <p>The log position of a copy is the term and index of the last replicated log entry that it contains.
  */
 public final class DatabaseCopies {
     private DatabaseCopies() {}

@@ -8,7 +8,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.sqlite.SQLiteConfig;
 
-/** Opens and prepares a node's SQLite file, and reads its metadata. */
+/**
+ * Opens and prepares a node's SQLite file, and reads its metadata.
+ *
+ * <p>A log position is the term and index of an entry of the replicated log.
+ */
 final class DatabaseFile {
     private static final int SCHEMA = 2;
     /** A checkpoint runs when the write-ahead log has this many pages of 4 KiB. */

@@ -28,14 +28,14 @@ import java.util.function.Function;
  * applied index is updated in the same transaction as the rows.
  *
  * <p>The file deliberately uses {@code synchronous=NORMAL} with a write-ahead log. A commit does not wait for the disk,
- * so a power failure may undo the last transactions, but never a part of one. That is enough, because the replicated
- * log is durable and the applied index is undone together with the rows, so the node applies the lost entries again.
+ * so a power failure may undo the last transactions, but never a part of one. That is enough: the replicated log is
+ * durable, and the applied index is undone together with the rows. The node therefore applies the lost entries again.
  * {@code OFF} would not be enough, as a power failure could then corrupt the file. Before compacting the log, call
  * {@link #makeDurable}, and compact no further than the index that it returns.
  *
- * <p>{@link #apply}, {@link #applyWithoutCommit}, {@link #commit} and {@link #installSnapshot} must be called from a single
- * thread. {@link #read} is thread-safe, and blocks while all read connections are in use. All throw
- * {@link DatabaseException} when the database fails, and the open transaction is then rolled back.
+ * <p>{@link #apply}, {@link #applyWithoutCommit}, {@link #commit} and {@link #installSnapshot} must be called from a
+ * single thread. {@link #read} is thread-safe, and blocks while all read connections are in use. All throw {@link
+ * DatabaseException} when the database fails, and the open transaction is then rolled back.
  */
 public final class SalesDatabase implements SalesData {
     private static final int MAX_CACHED_LOGINS = 10_000;
@@ -126,9 +126,9 @@ public final class SalesDatabase implements SalesData {
     }
 
     /**
-     * Applies entries in a transaction that stays open until {@link #commit}, because many small transactions cost
-     * several times as much as one. Readers see the effects only after the commit. The outcomes are final at once, as
-     * they depend on the log alone, which is durable.
+     * Applies entries in a transaction that stays open until {@link #commit}. Many small transactions would cost
+     * several times as much as one large one. Readers see the effects only after the commit. The outcomes are final at
+     * once, as they depend on the log alone, which is durable.
      *
      * @param entries the entries, under the same conditions as for {@link #apply}
      * @param onOutcome receives each outcome immediately; it must not read from this database

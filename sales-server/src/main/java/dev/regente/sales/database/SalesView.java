@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /**
  * Read-only queries on one consistent state of the sales data. A view is valid only inside {@link SalesData#read}.
- * Totals exclude voided sales, and periods include both ends.
+ * Totals exclude voided (cancelled) sales, and periods include both ends.
  */
 public class SalesView {
     private static final String COLUMNS =
@@ -44,7 +44,7 @@ public class SalesView {
     /**
      * A row of a ranking.
      *
-     * @param id the CPF of a seller, or the id of a store or chain
+     * @param id the CPF (Brazilian tax ID) of a seller, or the id of a store or chain
      */
     public record RankingRow(String id, String name, Total total) {}
 

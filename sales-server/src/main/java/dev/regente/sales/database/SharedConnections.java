@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
 
-/** The connections of one node to the shared database: for reads, for writes, and for health checks. */
+/**
+ * The connections of one node to the PostgreSQL database that all nodes share: for reads, for writes, and for health
+ * checks.
+ */
 final class SharedConnections {
     private static final QueuedLog LOG = QueuedLog.of(SharedConnections.class);
     private static final int POOL_SIZE = 8;
@@ -25,9 +28,9 @@ final class SharedConnections {
     /** Time limit for a health check. */
     static final int PROBE_SECONDS = 2;
     /**
-     * The setting that makes the server end idle transactions. A coordinator that fails during a transaction leaves
-     * locks behind. Without this setting the next coordinator would wait for these locks until the operating system
-     * closes the connection, after two hours.
+     * The setting that makes the server end idle transactions. A coordinator (leader) that fails during a transaction
+     * leaves locks behind. Without this setting the next coordinator would wait for these locks until the operating
+     * system closes the connection, after two hours.
      */
     private static final String IDLE_TRANSACTION_TIMEOUT = "idle_in_transaction_session_timeout = '5s'";
 

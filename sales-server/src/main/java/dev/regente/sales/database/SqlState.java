@@ -35,8 +35,8 @@ final class SqlState extends SalesView implements SalesState {
     private final Map<String, Store> stores = new HashMap<>();
     private boolean loginsChanged;
     /**
-     * The newest format version stored since startup or the last rollback. Version 1 is the default and is never
-     * stored.
+     * The newest format version ("layout") of log entries stored since startup or the last rollback. Version 1 is the
+     * default and is never stored.
      */
     private long storedLayout = CommandCodec.VERSION;
 

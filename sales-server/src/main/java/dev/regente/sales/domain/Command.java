@@ -7,9 +7,9 @@ import java.util.Optional;
 
 /**
  * A command in the replicated log of the sales system. It carries every input that its result depends on, apart from
- * the state left by earlier entries. The coordinator therefore reads its clock, computes hashes and draws random tokens
- * before it proposes a command. {@code atMillis} is the coordinator's wall-clock time in milliseconds since 1970, for
- * the audit trail.
+ * the state left by earlier entries. The coordinator (the leader) therefore reads its clock, computes hashes and draws
+ * random session tokens before it proposes a command. {@code atMillis} is the coordinator's wall-clock time in
+ * milliseconds since 1970, for the audit trail.
  */
 public sealed interface Command {
 
@@ -106,7 +106,7 @@ public sealed interface Command {
      */
     record Source(String id, String file) {}
 
-    /** Voids a sale. */
+    /** Voids (cancels) a sale. */
     record VoidSale(String sale, Sale.Voiding by) implements Command {}
 
     /** Voids up to {@link ImportVoidingRules#STEP} further sales of an import. */

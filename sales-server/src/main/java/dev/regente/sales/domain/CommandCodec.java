@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Encodes commands for the log, each as a {@link Value} record with a format version, which is called its layout. */
+/**
+ * Encodes commands for the replicated log, each as a {@link Value} record with a format version, which is called its
+ * layout.
+ */
 public final class CommandCodec {
     /** The layout that release 0.1 writes. Old layouts remain readable forever. */
     public static final long VERSION = 1;

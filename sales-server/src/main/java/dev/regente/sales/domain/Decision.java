@@ -13,7 +13,7 @@ public sealed interface Decision {
     record SaleRecorded(Sale sale, boolean repeat) implements Decision {}
 
     /**
-     * The sale is void.
+     * The sale is void (cancelled).
      *
      * @param repeat whether the same manager voided it earlier, with the same reason
      */
@@ -88,9 +88,9 @@ public sealed interface Decision {
         UNKNOWN_CHAIN("unknown-chain"),
         UNKNOWN_SALE("unknown-sale"),
         UNKNOWN_IMPORT("unknown-import"),
-        /** The returns of a sale would add up to more than its amount. */
+        /** The refunds for returned goods would add up to more than the amount of the sale. */
         RETURN_TOO_LARGE("return-too-large"),
-        /** The sale cannot be voided, because it has returns that are not voided. */
+        /** The sale cannot be voided, because it has refunds for returned goods that are not voided. */
         HAS_RETURNS("has-returns"),
         CPF_TAKEN("cpf-taken"),
         /** The id is already used by a sale, batch, chain or store with different content. */
@@ -102,7 +102,7 @@ public sealed interface Decision {
         OWN_ACCOUNT("own-account"),
         NOT_A_MANAGER("not-a-manager"),
         NOT_A_SELLER("not-a-seller"),
-        /** The date is after the coordinator's current date. */
+        /** The date is after the leader's current date. */
         FUTURE_DATE("future-date"),
         MANAGER_EXISTS("manager-exists"),
         NOT_EMPTY("not-empty"),

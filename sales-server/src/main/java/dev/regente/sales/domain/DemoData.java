@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The sample data for courses: five users, three chains, six stores and nine sales, 1,670.00 in total. All numbers are
- * invented; the CPFs have wrong check digits on purpose.
+ * invented; the CPFs (Brazilian tax IDs) have wrong check digits on purpose.
  */
 public final class DemoData {
     /** The password of all sample users. */

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rules of {@link SalesMachine} for voiding and restoring whole imports. Each command changes a limited number of
- * sales, so that no log entry blocks a node for long. Sales that were voided individually stay as they are.
+ * The rules of {@link SalesMachine} for voiding (cancelling) and restoring all sales that were imported from one file.
+ * Each command changes a limited number of sales, so that no log entry blocks a node for long. Sales that were voided
+ * individually stay as they are.
  */
 public record ImportVoidingRules(SalesState state) {
     /** The maximum number of sales that one command changes. */

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Validates and normalizes the texts in commands. */
+/** Validates and normalizes the names, ids, dates and other texts that users enter. */
 public final class InputValidation {
     /** The maximum length of the name of a person, chain or store, in characters. */
     public static final int MAX_NAME = 100;

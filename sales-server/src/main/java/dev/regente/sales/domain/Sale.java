@@ -4,10 +4,10 @@ import java.time.LocalDate;
 import java.util.Optional;
 
 /**
- * A recorded sale. It is never deleted; voiding marks it, and totals exclude it.
+ * A recorded sale. A sale is never deleted. It can be voided (marked as cancelled), and totals then exclude it.
  *
  * @param id the id, which the client chooses so that retries can be detected
- * @param dateGiven whether the client sent the date; otherwise it is the coordinator's date
+ * @param dateGiven whether the client sent the date; otherwise the server used its current date
  * @param product a short description; may be empty
  * @param note a free-text remark; may be empty
  * @param voided who voided it, why and when; empty for a valid sale
@@ -33,7 +33,7 @@ public record Sale(
     /**
      * The fields that few sales have; texts may be empty. Release 0.1 cannot read a sale with any of them.
      *
-     * @param returned whether this is a return: the amount was paid out, and totals subtract it
+     * @param returned whether this is a return of goods: the amount was refunded, and totals subtract it
      * @param original the id of the returned sale
      * @param payment the payment method
      * @param customer the name of the customer
@@ -56,7 +56,7 @@ public record Sale(
     /**
      * Who voided a sale or an import, why and when.
      *
-     * @param atMillis the coordinator's wall-clock time when it accepted the request, in milliseconds since 1970
+     * @param atMillis the wall-clock time at which the leader accepted the request, in milliseconds since 1970
      */
     public record Voiding(Cpf by, String reason, long atMillis) {}
 

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The rules of {@link SalesMachine} for single sales, batches, and voiding a sale. */
+/**
+ * The rules of {@link SalesMachine} for single sales, batches, and voiding (cancelling) a sale. A "return" is a refund
+ * for returned goods, recorded like a sale.
+ */
 record SaleRules(SalesState state) {
     private static final int MAX_FAULTS = 100;
 

@@ -7,6 +7,8 @@ import java.util.Optional;
 /**
  * The state of {@link SalesMachine}, which results from all log entries applied so far. Only the machine changes it, on
  * one thread. {@code put} replaces an object with the same key.
+ *
+ * <p>A void sale is one that a manager has cancelled; all others are valid.
  */
 public interface SalesState {
     Optional<User> findUser(Cpf cpf);
@@ -26,7 +28,7 @@ public interface SalesState {
     /** Returns whether there is a manager whose account is open. */
     boolean hasManager();
 
-    /** Returns whether this CPF belongs to a manager whose account is open. */
+    /** Returns whether this CPF (Brazilian tax ID) belongs to a manager whose account is open. */
     default boolean isManager(Cpf cpf) {
         return findUser(cpf)
                 .filter(user -> user.role() == Role.MANAGER && !user.isClosed())

@@ -192,8 +192,8 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     }
 
     /**
-     * Sends an operator's command to the coordinator. The message may be lost, so the caller must repeat it until the
-     * command's effect is visible in the database.
+     * Sends an operator's command to the coordinator (the leader). The message may be lost, so the caller must repeat
+     * it until the command's effect is visible in the database.
      */
     public final void sendToCoordinator(Value.Bytes payload) {
         leadership()
@@ -210,7 +210,7 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
 
     // ---- status
 
-    /** Returns the fencing token under which this node accepts requests as the coordinator, or 0 if it accepts none. */
+    /** Returns this node's fencing token (its term) while it accepts requests as the leader; otherwise 0. */
     abstract long servingToken();
 
     /** Returns the age of this node's data; empty if unknown. */
@@ -219,7 +219,7 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     /** Returns the last log index of the given node, as far as this node knows it. */
     abstract OptionalLong lastIndex(NodeId node);
 
-    /** Returns why this running node cannot work as the coordinator; empty if it is healthy. */
+    /** Returns why this running node cannot work as the leader; empty if it is healthy. */
     public abstract Optional<String> unhealthyReason();
 
     @Override

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 /**
  * Applies committed log entries to the node's database on a dedicated thread. Entries are batched into one transaction
  * for up to 50 ms, because many small transactions cost several times as much. A transaction commits earlier if a
- * caller's response depends on it, or if an action is queued behind its entries. On a follower no client request waits
- * for an entry, so the thread wakes only every 50 ms.
+ * caller waits to see its effects, or if a task from {@link #runInOrder} is queued behind it. On a follower no client
+ * request waits for an entry, so the thread wakes only every 50 ms.
  *
  * <p>While another program locks the database, the applier retries. That is safe because applying an entry is
  * deterministic. On any other failure it stops permanently and reports the reason, because a node must not keep serving

@@ -5,7 +5,10 @@ import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.kernel.ValueCodec;
 
-/** Encodes {@link ContactMessage}s, each as a {@link Value} record. */
+/**
+ * Encodes the status, snapshot and operator messages between sales servers ({@link ContactMessage}), each as a {@link
+ * Value} record.
+ */
 public final class ContactCodec implements MessageCodec<ContactMessage> {
 
     @Override

@@ -16,9 +16,9 @@ import java.util.TreeSet;
 /**
  * A kernel (a deterministic state machine) that exchanges status messages between the sales servers, outside the
  * replicated log. Each node sends its HTTP address to every connected peer until the peer confirms it, so that
- * followers can redirect clients to the coordinator. The kernel also sends the node's last log index once a second,
- * reports connections, and carries snapshots and operator commands. The safety of the replicated log does not depend on
- * this kernel.
+ * followers can redirect clients to the leader. The kernel also sends the node's last log index once a second, reports
+ * connections, and carries snapshots and operator commands. The safety of the replicated log does not depend on this
+ * kernel.
  */
 public final class ContactKernel implements Kernel<ContactMessage>, Event.Handler<ContactMessage> {
     private static final String TIMER = "contact";
@@ -99,6 +99,7 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
         host.publish(new ContactNotice.Received(from, message));
     }
 
+    /** Handles a request from this node; see {@link ContactRequest}. */
     @Override
     public void asked(Ask ask, Host<ContactMessage> host) {
         if (ask instanceof ContactRequest.ReportLogEnd extent) {
@@ -115,6 +116,7 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
         }
     }
 
+    /** Called when a disk write has completed. Not expected, because this kernel writes nothing. */
     @Override
     public void durable(long ticket, Host<ContactMessage> host) {
         host.explain(Explanation.of("ignored-durable").with("ticket", ticket));

@@ -2,7 +2,10 @@ package dev.regente.sales.log;
 
 import dev.regente.election.kernel.Value;
 
-/** The status, snapshot and operator messages that sales servers exchange through their {@link ContactKernel}s. */
+/**
+ * The status, snapshot and operator messages that sales servers exchange outside the replicated log; see {@link
+ * ContactKernel}.
+ */
 public sealed interface ContactMessage {
 
     /**
@@ -26,7 +29,7 @@ public sealed interface ContactMessage {
     record LogEnd(long lastIndex) implements ContactMessage {}
 
     /**
-     * Requests a part of a snapshot of the receiver's database.
+     * Requests a chunk of a snapshot of the receiver's database.
      *
      * @param base the lowest log index that the snapshot must reach
      * @param index the last log index of the snapshot that the sender is downloading; 0 to start a new download
@@ -35,14 +38,14 @@ public sealed interface ContactMessage {
     record SnapshotPartRequest(long base, long index, long offset) implements ContactMessage {}
 
     /**
-     * A part of a snapshot.
+     * A chunk of a snapshot.
      *
      * @param index the last log index in the snapshot
-     * @param offset where the part begins, in bytes
+     * @param offset where the chunk begins, in bytes
      * @param total the size of the whole snapshot, in bytes
      */
     record SnapshotPart(long index, long offset, long total, Value.Bytes bytes) implements ContactMessage {}
 
-    /** Asks the coordinator to submit a command that an operator gave on the sender's machine. */
+    /** Asks the coordinator (the leader) to submit a command that an operator gave on the sender's machine. */
     record OperatorCommand(Value.Bytes payload) implements ContactMessage {}
 }

@@ -5,8 +5,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks how stale a follower's data is. The age is the time since the last coordinator message whose committed entries
- * have all been applied on this node. One thread updates it, and any thread may read it.
+ * Tracks how stale a follower's data is. The age is the time since the arrival of the last message from the coordinator
+ * (the leader) whose commit index this node has applied. One thread updates this object, and any thread may read it.
  */
 final class FreshnessTracker {
     /** A node may take over leadership only if its data is no older than this. */

@@ -42,7 +42,7 @@ public final class LogException extends RuntimeException {
         return surelyNotDone;
     }
 
-    /** Returns whether the operation failed only because another node is, or will soon be, the coordinator. */
+    /** Returns whether the operation failed only because another node is, or will soon be, the leader. */
     public boolean isLeadershipMoving() {
         return leadMoving;
     }

@@ -5,13 +5,13 @@ import dev.regente.election.kernel.NodeId;
 /** Receives status changes of this node and its peers. Implementations must not block. */
 public interface NodeListener {
     /**
-     * Called when this node starts to accept requests as the coordinator.
+     * Called when this node starts to accept requests as the coordinator (the leader), which is called serving.
      *
      * @param applied the index of the last log entry applied to this node's database
      */
     void onServingStarted(long token, long applied);
 
-    /** Called when this node stops accepting requests under the fencing token {@code token}, or fails to start. */
+    /** Called when this node stops accepting requests as the leader of the term {@code token}, or fails to start. */
     void onServingEnded(long token, String reason);
 
     /** Called when this node becomes eligible or ineligible for leadership because of the state of its log. */

@@ -25,8 +25,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes replica messages, each as a {@link Value} sequence: its kind, then its fields in order. A log position is
- * encoded as two items, its term and its index. A log entry is also encoded as two items, its term and its payload.
+ * Encodes the messages of log replication, each as a {@link Value} sequence: its kind, then its fields in order. A log
+ * position is encoded as two items, its term and its index. A log entry is also encoded as two items, its term and its
+ * payload.
  */
 public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
     private static final int PROMISE = 1;

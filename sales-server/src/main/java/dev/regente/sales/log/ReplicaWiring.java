@@ -16,15 +16,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Connects a replica with the leader election on the same node, by translating the events of each into requests for the
- * other. Both the server and the simulator use it.
+ * Connects a node's replica of the log with the leader election on the same node, by translating the events of each
+ * into requests for the other. Both the server and the simulator use this class. A {@link Notice} is an event of the
+ * replica, and an {@link Ask} is a request to the replica.
  */
 public final class ReplicaWiring {
     private ReplicaWiring() {}
 
     /**
-     * Creates the attachment that runs a replica next to an election. The election must be built with
-     * {@code asksBeforeHandOff}, so that the replica can prepare each leadership transfer.
+     * Creates the attachment that runs a replica on the election's event loop and connections. The election must be
+     * built with {@code asksBeforeHandOff}, so that the replica can prepare each leadership transfer.
      */
     public static Attachment<ReplicaMessage> createAttachment(ReplicaKernel replica) {
         return Attachment.of("replica", replica, new ReplicaCodec())

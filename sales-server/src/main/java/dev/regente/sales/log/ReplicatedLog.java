@@ -34,11 +34,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A {@link SalesLog} that is replicated on the nodes' own disks. The replica kernel runs next to the election and
- * publishes committed entries, and an {@link Applier} applies them to this node's database. Thread-safe.
+ * A {@link SalesLog} that is replicated on the nodes' own disks. The replica (the state machine of the replication
+ * protocol) runs next to the election and reports committed entries as notices (local events), and an {@link Applier}
+ * applies them to this node's database. Thread-safe.
  *
- * <p>A new coordinator starts to serve once the empty entry that opens its term is applied, because its database then
- * contains everything that was ever acknowledged. It stops when the replica reports that its leadership has ended.
+ * <p>A new coordinator (leader) starts to serve requests once the empty entry that opens its term is applied. Its
+ * database then contains everything that was ever acknowledged. Serving stops when the replica reports the end of the
+ * leadership. A fencing token is the number of the coordinator's term.
  */
 public class ReplicatedLog extends AbstractSalesLog {
     private static final QueuedLog LOG = QueuedLog.of(ReplicatedLog.class).onAllThreads();
@@ -65,7 +67,7 @@ public class ReplicatedLog extends AbstractSalesLog {
      * @param compactAfterEntries compact after this many new entries, if that comes first
      */
     public record Settings(ReplicaConfig replica, long compactAfterBytes, long compactAfterEntries) {
-        /** The defaults for a local network, with a journal of a few tens of megabytes. */
+        /** The defaults for a local network, which keep the log on disk at a few tens of megabytes. */
         public static final Settings DEFAULTS = new Settings(ReplicaConfig.DEFAULTS, 32L * 1024 * 1024, 50_000);
     }
 
@@ -188,8 +190,8 @@ public class ReplicatedLog extends AbstractSalesLog {
     }
 
     /**
-     * On a new data directory, polls until the election has admitted this node as a voter, and then tells the replica
-     * that it may vote.
+     * On a new data directory, polls until the election has admitted this node (confirmed that the node never voted
+     * with another directory). Then lets the replica vote.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the executor
     private void pollForAdmission() {

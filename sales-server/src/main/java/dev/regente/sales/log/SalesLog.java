@@ -29,12 +29,12 @@ public interface SalesLog {
      */
     CompletionStage<?> confirmRead();
 
-    /** Returns whether this node is the coordinator and accepts requests, as in {@link #status}. */
+    /** Returns whether this node is the coordinator (the leader) and accepts requests, as in {@link #status}. */
     boolean isServing();
 
     /**
      * Returns this node's secret: a random number that only the nodes of this cluster know. It is sent with forwarded
-     * HTTP requests to prove that they come from a node. Never log it.
+     * HTTP requests to prove that they come from a node. Keep it out of log messages.
      */
     long secret();
 

@@ -12,8 +12,8 @@ import java.util.function.ToLongFunction;
 /**
  * Tracks the nodes that are downloading a snapshot, and keeps log compaction from dropping entries that these nodes
  * still need. A snapshot is useful only while the log still has the entries that follow it. Under steady load those
- * entries could be compacted before a slow download ends, and a new node could never join. So the log keeps them until
- * the receiver has caught up, within a memory limit. Not thread-safe.
+ * entries could be compacted before a slow download ends, and a new node could never join. So the log keeps the entries
+ * until the downloading node (the receiver) has caught up, within a memory limit. Not thread-safe.
  */
 final class SnapshotReceivers {
     /**

@@ -24,9 +24,9 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Transfers database snapshots between nodes. A node needs a snapshot when the entries that it lacks have been
- * compacted. Files are read and written on a dedicated thread, one part at a time, so that neither the log nor other
- * nodes wait. A lost part is requested again. The files are stored next to the database and deleted after use.
+ * Transfers database snapshots between nodes. A node needs a snapshot when the log entries that it lacks have been
+ * compacted. Files are read and written on a dedicated thread, one chunk at a time, so that neither the log nor other
+ * nodes wait. A lost chunk is requested again. The files are stored next to the database and deleted after use.
  */
 final class SnapshotTransfer implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(SnapshotTransfer.class).onAllThreads();
@@ -121,7 +121,7 @@ final class SnapshotTransfer implements AutoCloseable {
 
     /**
      * Fetches a snapshot from a node whose log no longer has the entries that this node lacks. This method is called
-     * repeatedly until the snapshot is installed, and the repeated calls request lost parts again.
+     * repeatedly until the snapshot is installed, and the repeated calls request lost chunks again.
      */
     void fetch(NodeId from, long base) {
         executeOrDrop(() -> {
@@ -267,7 +267,7 @@ final class SnapshotTransfer implements AutoCloseable {
                     to,
                     new ContactMessage.SnapshotPart(outgoing.get().index(), offset, total, Value.of(bytes.array())));
             if (offset + bytes.capacity() >= total) {
-                // The file is kept in case the last part is lost. The next snapshot replaces it.
+                // The file is kept in case the last chunk is lost. The next snapshot replaces it.
                 LOG.info("Sent a snapshot to {} ({} bytes)", to, total);
             }
         }

@@ -17,7 +17,10 @@ final class Coordinator {
     enum Phase {
         /** This node is not the coordinator. */
         IDLE,
-        /** This node collects promises and copies missing entries; see {@link LogAdoption}. */
+        /**
+         * This node collects the voters' promises to follow no older term, and copies missing entries; see {@link
+         * LogAdoption}.
+         */
         ADOPTING,
         /** This node replicates the opening entry of its term. */
         OPENING,
@@ -188,8 +191,9 @@ final class Coordinator {
     // ---- snapshots
 
     /**
-     * Prepares for a snapshot that replaces this node's log up to the given position. The leadership ends, unless the
-     * coordinator is still copying missing entries (see {@link LogAdoption}) and the snapshot is not from a higher term.
+     * Prepares for a snapshot that replaces this node's log up to the given position. The leadership ends, with one
+     * exception: the coordinator is still copying missing entries (see {@link LogAdoption}), and the snapshot is not
+     * from a higher term.
      */
     void beforeSnapshotInstall(Position position) {
         if (phase != Phase.ADOPTING || position.term() > term) {
@@ -238,7 +242,7 @@ final class Coordinator {
 
     /**
      * Appends an empty entry to help a non-voting node (see {@link Learner}). That node may vote again once it has
-     * stored an entry that is newer than the ends of all other logs.
+     * stored a committed entry beyond the log ends that the other voters reported to it.
      */
     void appendEmptyEntryForLearner() {
         if (phase == Phase.SERVING && !handOff.isInProgress() && state.commitIndex() == log.lastIndex()) {

@@ -15,7 +15,7 @@ public record Entry(long term, Value.Bytes payload) {
     /** The bytes counted for an entry in addition to its payload. */
     private static final int OVERHEAD_BYTES = 24;
 
-    /** Returns the empty entry that a new coordinator commits before it accepts proposals. */
+    /** Returns the opening entry: the empty entry that a new leader commits before it accepts proposals. */
     public static Entry createOpeningEntry(long term) {
         return new Entry(term, EMPTY);
     }

@@ -4,8 +4,8 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * Prepares a leadership transfer. The coordinator refuses new proposals, and waits until the target node has the whole
- * log and knows that all of it is committed.
+ * Prepares a leadership transfer. The coordinator (the leader) refuses new proposals, and waits until the target node
+ * has the whole log and knows that all of it is committed.
  */
 final class HandOff {
     private static final String HAND_OFF = "hand-off";

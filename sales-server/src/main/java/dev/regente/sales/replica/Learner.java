@@ -13,12 +13,14 @@ import java.util.TreeMap;
  * entries.
  *
  * <ul>
- *   <li>In a new cluster, the node sends nothing until the election has admitted it.
- *   <li>Otherwise the node is a learner and catches up first. It asks all other voters where their logs end; that
- *       request also makes the coordinator discard the learner's earlier acknowledgements. It votes again once its log
- *       is as up to date as each of their logs was, or contains a committed entry with a higher index than any of their
- *       logs had. Until then it stores entries, but promises a term only to the node with the newest log. That
- *       exception prevents a deadlock when all nodes were restored from copies.
+ *   <li>In a new cluster, the node sends nothing until the election has admitted it, that is, has confirmed that the
+ *       node never voted with another disk.
+ *   <li>Otherwise the node is a learner and catches up first. The learner asks all other voters where their logs end.
+ *       That request also makes the leader discard the learner's earlier acknowledgements.
+ *   <li>A learner votes again once its log is as up to date as every reported end, or has a committed entry with a
+ *       higher index than all reported ends.
+ *   <li>Until then a learner stores entries, but promises a term only to the node with the newest log. That exception
+ *       prevents a deadlock when all nodes were restored from copies.
  * </ul>
  */
 final class Learner {
@@ -45,9 +47,9 @@ final class Learner {
     }
 
     /**
-     * Determines at startup whether this node may vote. A disk without journal records counts as new, even if an
-     * operator restored a database next to it. A disk restored from an empty copy does not count as new, because the
-     * node may have voted after the copy was taken.
+     * Determines at startup whether this node may vote. A disk without a stored log counts as new, even if an operator
+     * restored a database next to it. A disk restored from an empty copy does not count as new, because the node may
+     * have voted after the copy was taken.
      *
      * @param copy a number that identifies the last occasion on which the disk was detected to be a restored copy; 0 if
      *     that never happened
@@ -79,8 +81,8 @@ final class Learner {
     }
 
     /**
-     * If this node is an observer with a new disk, stores the non-voting status on that disk. The node then stays
-     * non-voting after a restart, even if it was a voter with an earlier disk.
+     * If this node is an observer (a non-voting member) with a new disk, stores the non-voting status on that disk. The
+     * node then stays non-voting after a restart, even if it was a voter with an earlier disk.
      */
     private void persistObserverStatus() {
         if (status == VotingStatus.WAITS && isObserver() && log.votingStatus() == null) {

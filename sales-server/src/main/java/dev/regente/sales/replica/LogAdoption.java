@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Brings a newly elected coordinator's log up to date before it serves. The coordinator asks every voter to promise
- * that it will follow no older term, and each durable promise reports where that voter's log ends. The coordinator then
- * copies entries from the most up-to-date of these logs, until its own log is at least as up to date as those of a
- * majority. It is then said to have adopted that log. This is the first phase of Paxos.
+ * Brings the log of a newly elected coordinator (leader) up to date before it accepts requests. The coordinator asks
+ * every voter to promise that it will follow no older term, and each durable promise reports where that voter's log
+ * ends. The coordinator then copies entries from the most up-to-date of these logs, until its own log is at least as up
+ * to date as those of a majority. It is then said to have adopted that log. This is the first phase of Paxos.
  */
 final class LogAdoption {
     private static final String ASK = "ask";
@@ -142,8 +142,7 @@ final class LogAdoption {
             }
         } else if (message instanceof ReplicaMessage.FetchCompacted compacted) {
             if (checkReplyIsExpected(from, after, "fetch-compacted")) {
-                // The source has compacted these entries. A snapshot replaces them, if it arrives before the leadership
-                // ends.
+                // The source has compacted these entries, so ask for a snapshot. The term may end before it arrives.
                 state.host.publish(new ReplicaNotice.SnapshotNeeded(from, compacted.base()));
                 state.startTimer(FETCH, state.config.timing().fetch());
             }

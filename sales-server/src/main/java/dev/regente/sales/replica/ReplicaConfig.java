@@ -3,10 +3,11 @@ package dev.regente.sales.replica;
 import java.time.Duration;
 
 /**
- * The timeouts and size limits of a replica. Safety does not depend on them, and they may differ between nodes.
+ * The timeouts and size limits of a replica of the log. Safety does not depend on them, and they may differ between
+ * nodes.
  *
- * @param fixedResend whether to resend after fixed intervals however slow the link is, as releases up to 0.5 did.
- *     Fixed intervals are needed to replay recorded simulations and for state-space searches
+ * @param fixedResend whether to resend after fixed intervals however slow the link is, as releases up to 0.5 did. Fixed
+ *     intervals are needed to replay recorded simulations and for state-space searches
  */
 public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
 
@@ -21,10 +22,11 @@ public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
     /**
      * Timeouts and intervals, in nanoseconds.
      *
-     * @param beat the interval between a coordinator's heartbeats, and the shortest delay before it resends
+     * @param beat the interval between the heartbeats of the coordinator (the leader), and the shortest delay before it
+     *     resends
      * @param fetch how long a new coordinator waits for the node from which it copies missing entries; the time doubles
      *     with each timeout in a term
-     * @param open how long a new coordinator may take to start serving before it steps down
+     * @param open how long a new coordinator may take to start accepting proposals before it must step down
      * @param write how long a write may take before the disk counts as too slow for a leader
      * @param handOff how long a leadership transfer may take, including the time for the target to catch up
      * @param stepDown how long a node stays out of elections after it failed to start serving or to write

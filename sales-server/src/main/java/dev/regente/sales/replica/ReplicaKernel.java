@@ -15,15 +15,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * One node of the replicated log, written as a kernel (a deterministic state machine). Once it publishes an entry with
- * {@link ReplicaNotice.Committed}, that entry stays at its index on every node, despite crashes, delays and network
- * partitions.
+ * One node of the replicated log, written as a kernel (a deterministic state machine). Once the kernel publishes an
+ * entry (hands it to the application with {@link ReplicaNotice.Committed}), that entry stays at its index on every
+ * node, despite crashes, delays and network partitions.
  *
- * <p>The node leads when an election grants it a token, which is a term number ({@link ReplicaRequest.Lead}). The kernel
- * assumes only that no token is granted to two nodes. Several nodes may believe that they lead, but a majority follows
- * at most one of them. A node follows a leader after it has promised, durably, to accept no older term. No method
- * blocks. The kernel writes to one append-only store on disk, {@code journal}. The {@link Host} that runs the kernel
- * must keep all records of that store.
+ * <p>The node becomes the coordinator (the leader) when an election grants it a token, which is a term number ({@link
+ * ReplicaRequest.Lead}). The kernel assumes only that no token is granted to two nodes. Several nodes may believe that
+ * they lead, but a majority follows at most one of them. A node follows a leader after it has promised, durably, to
+ * accept no older term. No method blocks. The kernel writes to one append-only store on disk, {@code journal}. The
+ * {@link Host} that runs the kernel must keep all records of that store.
  *
  * <p>The kernel does not detect duplicates. A payload that is proposed twice is committed twice, and the state machine
  * that applies the entries must handle that.
@@ -40,8 +40,8 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
      */
     private final TreeMap<NodeId, Long> learners = new TreeMap<>();
     /**
-     * A token that was granted while this node, on a new data directory, was not yet admitted as a voter. The node
-     * leads with the token once it is admitted. The value is 0 if there is no such token.
+     * A token that was granted while this node, on a new data directory, was still waiting for the election to let it
+     * vote. The node leads with the token once it may vote. The value is 0 if there is no such token.
      */
     private long postponedToken;
 
@@ -122,6 +122,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         }
     }
 
+    /** Called when the disk writes up to the one with this ticket (sequence number) are durable. */
     @Override
     public void durable(long ticket, Host<ReplicaMessage> host) {
         if (log.markDurable(ticket)) {
@@ -165,6 +166,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
 
     // ---- requests from the server and the election
 
+    /** Handles a request from this node; see {@link ReplicaRequest}. */
     @Override
     public void asked(Ask ask, Host<ReplicaMessage> host) {
         if (ask instanceof ReplicaRequest.Propose propose) {
@@ -440,7 +442,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
 
     /**
      * Returns why the membership cannot change to {@code next} yet, or an empty string if it can. A majority of the
-     * current members must first store every committed entry. Otherwise, after two changes in a row, a new majority
+     * current voters must first store every committed entry. Otherwise, after two changes in a row, a new majority
      * might have no node in common with the majority that committed an entry.
      */
     public String findMembershipChangeBlocker(Roster next) {

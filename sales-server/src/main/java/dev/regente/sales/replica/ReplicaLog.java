@@ -11,8 +11,9 @@ import java.util.List;
 /**
  * One node's log entries and its highest promised term, together with how much of both is durable. The promised term is
  * the term below which the node refuses leaders. Entries and promises are kept in one store, the journal, so that their
- * writes are ordered. Each write has a ticket, an increasing number by which the host later reports that the write is
- * durable. The node uses a write at once, but reports it to other nodes only after it is durable.
+ * writes are ordered. Each write has a ticket, an increasing number by which the host (the server or the simulator)
+ * later reports that the write is durable. The node uses a write at once, but reports it to other nodes only after it
+ * is durable.
  */
 public final class ReplicaLog {
     /** The name of the store on disk. */
@@ -132,7 +133,7 @@ public final class ReplicaLog {
 
     /**
      * Returns whether the log has an entry at {@code position}, or has compacted that index. A compacted entry is
-     * committed, so every coordinator that this node may still follow has the same entry.
+     * committed, so every leader that this node may still follow has the same entry.
      */
     boolean containsOrHasCompacted(Position position) {
         return position.index() < base.index() || contains(position);
@@ -252,8 +253,8 @@ public final class ReplicaLog {
     }
 
     /**
-     * Stores entries from a coordinator's log after {@code previousIndex}. Entries that are already present stay. The
-     * log is truncated only at the first entry whose term differs.
+     * Stores entries from a leader's log after {@code previousIndex}. Entries that are already present stay. The log is
+     * truncated only at the first entry whose term differs.
      *
      * @param commit this node's commit index; nothing at or below it is ever truncated
      * @param keepEqual whether entries that are already present are kept. It is false only if a test switches off

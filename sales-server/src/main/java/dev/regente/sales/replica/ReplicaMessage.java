@@ -3,10 +3,10 @@ package dev.regente.sales.replica;
 import java.util.List;
 
 /**
- * A message between replicas. Each message carries its term, but does not identify the sending process. That is safe
- * because a restarted coordinator never continues its old term, so it ignores replies to its earlier process, and
- * because a voter reports only state that survives a restart. The coordinator is the elected leader, and a promise is a
- * voter's durable commitment to follow no older term.
+ * A message between replicas of the log. Each message carries its term, but does not identify the sending process. That
+ * is safe for two reasons. A restarted coordinator never continues its old term, and so ignores replies from before the
+ * restart. A voter reports only state that survives a restart. The coordinator is the elected leader, and a promise is
+ * a voter's durable commitment to follow no older term.
  */
 public sealed interface ReplicaMessage {
 

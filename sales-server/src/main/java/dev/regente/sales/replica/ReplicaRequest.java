@@ -13,8 +13,9 @@ import java.util.List;
 public sealed interface ReplicaRequest extends Ask {
 
     /**
-     * The election granted this node a token (a term number), so the node should become the coordinator of that term.
-     * The reply is {@link ReplicaNotice.Serving}, or {@link ReplicaNotice.NotServing} if the node cannot serve.
+     * The election granted this node a token (a term number), so the node should become the coordinator (the leader) of
+     * that term. The reply is {@link ReplicaNotice.Serving}, or {@link ReplicaNotice.NotServing} if the node cannot
+     * serve.
      */
     record Lead(long token) implements ReplicaRequest {}
 
@@ -61,7 +62,7 @@ public sealed interface ReplicaRequest extends Ask {
 
     /**
      * The application has durably installed a snapshot of another node's state up to this position. Has no effect if
-     * this node has already published the entries up to that position.
+     * the application has already received the entries up to that position.
      */
     record Installed(Position position) implements ReplicaRequest {}
 
@@ -79,8 +80,8 @@ public sealed interface ReplicaRequest extends Ask {
     record RemindRestartedPeer(NodeId peer, long lastIndex) implements ReplicaRequest {}
 
     /**
-     * The election found that another process may have promised terms and acknowledged entries under this node's id.
-     * The replica stops voting and catches up, as it does when its data directory was restored from an older copy.
+     * The election found that another process may have voted and acknowledged entries under this node's id. The replica
+     * stops voting and catches up, as it does when its data directory was restored from an older copy.
      *
      * @param number a number that identifies this attempt to catch up; it must differ in each request, and from the
      *     number that the other process uses
@@ -88,7 +89,8 @@ public sealed interface ReplicaRequest extends Ask {
     record RestoredFromCopy(long number) implements ReplicaRequest {}
 
     /**
-     * The membership has changed. Only a coordinator that is serving keeps its leadership across the change.
+     * The member list has changed. A coordinator keeps its leadership across the change only if it already accepts
+     * proposals.
      *
      * @param isFirstDisk whether this node became a voter with its current data directory, and never voted with another
      *     one

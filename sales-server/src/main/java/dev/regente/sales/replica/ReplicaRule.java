@@ -1,16 +1,20 @@
 package dev.regente.sales.replica;
 
 /**
- * The safety rules that protect acknowledged entries. Tests and course exercises switch off one rule at a time, to show
- * that the simulator detects the resulting loss of entries. A server always enforces all rules. Below, the coordinator
- * is the elected leader, and a node that promises a term commits durably to following no older term.
+ * The safety rules that protect the acknowledged entries of the replicated log. Tests and course exercises switch off
+ * one rule at a time, to show that the simulator detects the resulting loss of entries. A server always enforces all
+ * rules. Below, the coordinator is the elected leader, and a node that promises a term commits durably to following no
+ * older term.
  */
 public enum ReplicaRule {
     /** An entry is committed only when a majority has it. */
     ACK_AFTER_MAJORITY,
     /** A node counts towards an entry's majority only when that entry and all earlier ones are on its disk. */
     COPY_DURABLE_BEFORE_COUNTED,
-    /** Before it serves, a coordinator copies the most up-to-date log among a majority that promised its term. */
+    /**
+     * Before it accepts proposals, a coordinator copies the most up-to-date log among a majority that promised its
+     * term.
+     */
     ADOPT_BEFORE_SERVING,
     /** The more up-to-date log has the higher last term; the length decides only between equal terms. */
     COMPARE_LAST_TERM_FIRST,
@@ -26,8 +30,8 @@ public enum ReplicaRule {
     /** A coordinator that promises a higher term to another node stops leading its own term. */
     OWN_PROMISE_BINDS,
     /**
-     * A voter lets a coordinator copy entries only while its promise to that coordinator holds, and only up to the
-     * position it reported.
+     * A voter lets a coordinator copy entries only until the voter promises a higher term. The copy ends at the
+     * position that the voter reported with its promise.
      */
     FETCH_ONLY_WHILE_PROMISED,
     /** If copying from a voter fails, that voter's promise no longer counts towards the majority. */
@@ -53,8 +57,8 @@ public enum ReplicaRule {
      */
     COORDINATOR_REMEMBERS,
     /**
-     * The membership changes only while the coordinator serves and a majority of the current voters has every committed
-     * entry.
+     * The member list changes only while the coordinator accepts proposals and a majority of the current voters has
+     * every committed entry.
      */
     LOG_BEFORE_MEMBERS
 }

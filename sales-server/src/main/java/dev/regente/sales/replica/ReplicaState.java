@@ -16,8 +16,11 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The state that the parts of one replica share: the log, the commit index, and the {@link Host} through which the
- * current event sends messages, writes to disk and starts timers.
+ * The state that the roles of one replica, such as follower and leader, share: the log, the commit index, and the
+ * {@link Host} through which the current event sends messages, writes to disk and starts timers.
+ *
+ * <p>To publish an entry is to hand it to the application as committed. The coordinator is the leader. A node is
+ * eligible if it may become the leader.
  */
 final class ReplicaState {
 
@@ -37,7 +40,7 @@ final class ReplicaState {
     static final String NEEDS_SNAPSHOT = "needs-snapshot";
 
     final NodeId self;
-    /** The members: voters, and observers that only copy the log. */
+    /** The member list: voters, and observers that only copy the log. */
     Roster roster;
 
     final ReplicaConfig config;
@@ -63,7 +66,7 @@ final class ReplicaState {
     private boolean diskSlow;
     private boolean farBehind;
     private boolean notVoting;
-    /** The ticket of the write that is being timed; -1 if there is none. */
+    /** The ticket (sequence number) of the disk write that is being timed; -1 if there is none. */
     private long timedTicket = -1;
 
     ReplicaState(
@@ -124,8 +127,8 @@ final class ReplicaState {
     /**
      * Checks another node's entries against the entries that this node has committed, and returns whether they
      * conflict. A conflict is possible only after a disk has lost data. This node then stops participating, because it
-     * may have the only copy of its entries. If a safety rule is switched off, a conflict fails an invariant instead,
-     * which is how tests detect the missing rule.
+     * may hold the only copy of the committed entries. If a safety rule is switched off, a conflict fails an invariant
+     * instead, which is how tests detect the missing rule.
      */
     boolean detectConflict(NodeId from, Position previous, List<Entry> following) {
         long first = log.findFirstConflict(previous, following, commit);
@@ -169,7 +172,7 @@ final class ReplicaState {
         host.publish(new ReplicaNotice.StepDown(config.timing().stepDown(), reason));
     }
 
-    /** Tells the election that new tokens must exceed this term, unless the election already knows that. */
+    /** Tells the election that future terms must exceed this term, unless the election already knows that. */
     void reportTermFloor(long term) {
         if (term > reportedFloor) {
             reportedFloor = term;

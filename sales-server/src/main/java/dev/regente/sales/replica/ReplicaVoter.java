@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The voter (follower) role of a replica. It promises new coordinators that it will follow no older term, stores the
- * coordinator's entries, and lets a new coordinator copy its log.
+ * The voter (follower) role of a replica. It promises new coordinators (leaders) that it will follow no older term,
+ * stores the coordinator's entries, and lets a new coordinator copy its log.
  */
 final class ReplicaVoter {
     private static final String LATE = "late-promise";

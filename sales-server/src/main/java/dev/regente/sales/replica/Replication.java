@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * Replicates the coordinator's log to the followers, and tracks how far each has acknowledged it. It starts once
- * {@link LogAdoption} has brought the coordinator's own log up to date.
+ * Replicates the log of the coordinator (the leader) to the followers, and tracks how far each follower has
+ * acknowledged that log. Replication starts once {@link LogAdoption} has brought the coordinator's own log up to date.
  */
 final class Replication {
     private static final String BEAT = "beat";
@@ -23,7 +23,10 @@ final class Replication {
      */
     static final class Follower {
         final NodeId id;
-        /** Whether the follower's acknowledgements count towards a majority. An observer's do not. */
+        /**
+         * Whether the follower's acknowledgements count towards a majority. Those of an observer (a non-voting member)
+         * do not.
+         */
         final boolean votes;
 
         long next;
@@ -137,7 +140,7 @@ final class Replication {
         this.log = state.log;
     }
 
-    /** Starts to replicate in a new term, beginning with its opening entry. */
+    /** Starts to replicate in a new term, beginning with the term's empty first entry. */
     void begin(long newTerm) {
         term = newTerm;
         round = 0;
@@ -153,8 +156,8 @@ final class Replication {
     }
 
     /**
-     * Updates the followers to match the members, and keeps the progress of those that stay. An observer that becomes a
-     * voter starts from scratch, because it may have acknowledged entries with another data directory.
+     * Updates the followers to match the member list, and keeps the progress of those that stay. An observer that
+     * becomes a voter starts from scratch, because it may have acknowledged entries with another data directory.
      */
     private void updateFollowers() {
         followers.keySet().retainAll(state.roster.ids());

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The membership recorded in a backup. A restore writes it to the file {@code restored} in the data directory. That
- * file also tells the node that it belongs to a new cluster.
+ * The cluster's member list as recorded in a backup. A restore writes it to the file {@code restored} in the data
+ * directory. That file also tells the node that it belongs to a new cluster.
  *
  * @param peers the members in the format of {@code --peers}; empty if the membership was never changed
  * @param removed the ids of the nodes that were removed before the backup
@@ -85,9 +85,9 @@ record BackupMembership(String peers, Set<Integer> removed) {
     }
 
     /**
-     * Returns whether the backup's members override {@code --peers}. That is the case only if {@code --peers} is
-     * clearly outdated: it names a voter that was removed, and this node still has its old address. Any other
-     * difference may be intended, for example when restoring on other machines or on fewer nodes.
+     * Returns whether the backup's member list overrides {@code --peers}. That is the case only if {@code --peers} is
+     * clearly outdated: the option names a voter that was removed, and this node has the same address as in the backup.
+     * Any other difference may be intended, for example when restoring on other machines or on fewer nodes.
      */
     boolean overridesPeers(ElectionConfig options) {
         String place = options.self().number() + "=" + options.addresses().get(options.self());
@@ -97,8 +97,8 @@ record BackupMembership(String peers, Set<Integer> removed) {
     }
 
     /**
-     * Returns whether the membership was changed after the restore. The stored members then override both the options
-     * and the backup.
+     * Returns whether the membership was changed after the restore. The member list that the election has stored then
+     * overrides both the options and the backup.
      */
     private static boolean hasStoredMembers(Path data) {
         try {

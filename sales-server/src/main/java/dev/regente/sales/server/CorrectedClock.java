@@ -8,8 +8,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * This machine's wall clock, corrected by its offset from the cluster's time when that offset is too large. A
- * coordinator with a wrong clock therefore still dates sales and expires sessions like the other nodes. Thread-safe.
+ * This machine's wall clock, corrected when it differs too much from the cluster's time (the median of the nodes'
+ * clocks). A leader with a wrong clock therefore still dates sales and expires sessions like the other nodes.
+ * Thread-safe.
  */
 final class CorrectedClock extends Clock {
     /** How long a correction is cached. Nodes compare their clocks far less often than they record sales. */

@@ -11,8 +11,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
- * The file in the data directory with the operator's request to create the first manager. Only the server's own user or
- * an administrator can write it. It contains the hash of the password, never the password.
+ * The file in the data directory with the operator's request to create the first manager account. Only the server's own
+ * user or an administrator can write it. It contains the hash of the password, never the password.
  */
 final class FirstManagerFile {
     private static final int MAX_BYTES = 4096;

@@ -24,8 +24,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs a node's periodic background tasks. It submits an operator's request for the first manager, and loads the sample
- * data into an empty system. Each task is retried until the node's own database shows the result.
+ * Runs a node's periodic background tasks. It submits an operator's request to create the first manager account, and
+ * loads the sample data into an empty system. Each task is retried until the node's own database shows the result.
  */
 final class Housekeeping implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(Housekeeping.class).onAllThreads();
@@ -100,7 +100,10 @@ final class Housekeeping implements AutoCloseable {
         }
     }
 
-    /** Warns if nodes share an address: clients that are redirected to the coordinator could then reach any node. */
+    /**
+     * Warns if nodes share an address: clients that are redirected to the coordinator (the leader) could then reach any
+     * node.
+     */
     private void checkAddresses() {
         ClusterStatus status = log.status();
         boolean shared = status.ownHttpAddress().isPresent()
@@ -140,10 +143,9 @@ final class Housekeeping implements AutoCloseable {
     }
 
     /**
-     * Returns the demo managers whose accounts must be closed before the operator's first manager is created. That is
-     * the case if all managers still have the published sample password and this node is reachable from other machines,
-     * because such a node refuses the sample password, so that nobody could log in as a manager. Otherwise returns an
-     * empty list.
+     * Returns the demo managers whose accounts must be closed before the operator's first manager is created. The list
+     * is empty unless all managers still have the published sample password and other machines can reach this node.
+     * Such a node refuses the sample password, so no manager could log in.
      */
     private List<User> findSampleManagersToReplace() {
         if (sampleLogins) {

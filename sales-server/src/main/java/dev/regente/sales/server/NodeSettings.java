@@ -284,7 +284,7 @@ public final class NodeSettings {
 
     /**
      * Returns a builder for this node's election, before the log is attached. If the data directory was restored from a
-     * backup and {@code --peers} is outdated, the builder uses the members recorded in the backup.
+     * backup and {@code --peers} is outdated, the builder uses the member list recorded in the backup.
      */
     ElectionBuilder createElectionBuilder() {
         Optional<BackupMembership> restored = BackupMembership.read(data);
@@ -322,8 +322,8 @@ public final class NodeSettings {
     }
 
     /**
-     * Returns the preemption policy. By default the preferred coordinator (the "principal") takes over again once it
-     * has been healthy for longer than failure detection takes.
+     * Returns the preemption policy. By default the preferred leader takes over again once it has been healthy for
+     * longer than failure detection takes.
      */
     private Preemption resolvePreemption() {
         if (preemption != null) {

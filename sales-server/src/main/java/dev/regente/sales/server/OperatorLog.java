@@ -15,9 +15,9 @@ import java.util.function.BiConsumer;
 import org.slf4j.event.Level;
 
 /**
- * Logs cluster events for the operator: which node is the coordinator, why that changed, and which nodes connect and
- * disconnect. The log of one node is enough to explain an incident. Failures are warnings; a first start, a graceful
- * shutdown and a planned leadership transfer are not. Thread-safe.
+ * Logs cluster events for the operator: which node is the coordinator (the leader), why that changed, and which nodes
+ * connect and disconnect. The log of one node is enough to explain an incident. Failures are warnings; a first start, a
+ * graceful shutdown and a planned leadership transfer are not. Thread-safe.
  */
 final class OperatorLog implements NodeListener {
 
@@ -45,8 +45,8 @@ final class OperatorLog implements NodeListener {
     private static final long WARN_AGAIN_NANOS = 60_000_000_000L;
 
     /**
-     * The text for each reason code of the election and the replica. In these texts, "it" refers to the node that the
-     * log line names.
+     * The text for each reason code of the election and the replicated log. In these texts, "it" refers to the node
+     * that the log line names.
      */
     private static final Map<String, String> REASONS = Map.ofEntries(
             Map.entry("silent", "it was silent for longer than --timeout, so it may be stuck, paused or cut off"),
@@ -106,7 +106,7 @@ final class OperatorLog implements NodeListener {
     /** Why the state of the replicated log keeps this node from leading; empty if the node is eligible. */
     private String ineligibleReason = "";
 
-    /** Creates a log that also runs {@code onChange} whenever this node starts or stops serving. */
+    /** Creates a log that also runs {@code onChange} whenever this node starts or stops accepting sales. */
     OperatorLog(NodeId self, BiConsumer<Level, String> log, Runnable onChange) {
         this.self = self;
         this.log = log;

@@ -45,6 +45,8 @@ import org.slf4j.event.Level;
 /**
  * A running sales server, which consists of the database, the command log, the leader election and the HTTP server. It
  * is started and closed once.
+ *
+ * <p>A node is serving while it accepts sales as the leader.
  */
 public final class SalesNode implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(SalesNode.class);
@@ -62,7 +64,7 @@ public final class SalesNode implements AutoCloseable {
     private final Runnable onChange;
     private final RecentEvents recentEvents = new RecentEvents();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
-    /** The parts to close, the last started first. */
+    /** The components to close, the last started first. */
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
 
     private SalesData data;
@@ -71,7 +73,8 @@ public final class SalesNode implements AutoCloseable {
     private Election election;
     private volatile Election runningElection;
     /**
-     * Why this node is non-voting. It is refreshed once a second, because HTTP requests must not wait for the election.
+     * Why this node may not vote at present. The value is refreshed once a second, because HTTP requests must not wait
+     * for the election.
      */
     private volatile Optional<String> nonVotingReason = Optional.empty();
 
@@ -381,8 +384,8 @@ public final class SalesNode implements AutoCloseable {
     }
 
     /**
-     * Shuts the node down gracefully. A coordinator first transfers its leadership, to keep the interruption short.
-     * HTTP stops after the election, so that the last clients get the outcome of their requests.
+     * Shuts the node down gracefully. A leader first transfers its leadership, to keep the interruption short. HTTP
+     * stops after the election, so that the last clients get the outcome of their requests.
      */
     @Override
     public synchronized void close() {

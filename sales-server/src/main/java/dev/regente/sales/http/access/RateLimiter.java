@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Rejects clients that exceed their request rate with 429 and {@code Retry-After}, before any other work is done. A
- * request counts against its session if this node has seen that the session is valid. Requests with an invalid session
- * or without one count against the client's IP address, so a client cannot evade the limit with made-up session tokens.
- * Health checks are never rejected. Thread-safe.
+ * request counts against the limit of its login session, if this node knows that session to be valid. Requests with an
+ * invalid session or without one count against the client's IP address, so a client cannot evade the limit with made-up
+ * session tokens. Health checks are never rejected. Thread-safe.
  */
 public final class RateLimiter {
     private final Metrics metrics;

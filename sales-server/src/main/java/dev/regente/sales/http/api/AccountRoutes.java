@@ -28,7 +28,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Routes for accounts, passwords and sessions. */
+/**
+ * HTTP routes for accounts, passwords and sessions. An account is identified by its owner's CPF (Brazilian taxpayer
+ * number).
+ */
 public final class AccountRoutes {
     private static final int TOKEN_BYTES = 32;
     /** The number of failed logins allowed at once for one CPF. After that, one more is allowed every 30 seconds. */
@@ -53,7 +56,7 @@ public final class AccountRoutes {
     /**
      * Wraps the login route so that the demo users cannot log in with their publicly documented password if this node
      * is reachable from other machines. The check runs on every node that the request passes through, because the
-     * coordinator itself may listen on loopback only.
+     * coordinator (the leader) itself may listen on loopback only.
      */
     public RouteTable.Route rejectSampleLogins(RouteTable.Route route) {
         return services.accounts().sampleLogins()

@@ -33,6 +33,8 @@ import java.util.function.BiFunction;
 /**
  * Routes for batches of sales, and for the imports that group them. A batch is recorded completely or not at all, and
  * is safe to retry.
+ *
+ * <p>An import is one uploaded file. To void a sale is to cancel it.
  */
 public record BatchRoutes(RouteContext services, SalesGateway api) {
     private static final int MAX_FAULTS = 100;
@@ -74,7 +76,10 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
         });
     }
 
-    /** Allows only an import's owner and managers to add to it, because its sales are listed and voided together. */
+    /**
+     * Allows only the owner of an import, and managers, to add batches to it. All sales of an import are listed and
+     * voided together.
+     */
     private void checkMayAddTo(String importId, Caller caller) {
         services.database()
                 .read(view -> view.findImport(importId))

@@ -12,7 +12,7 @@ import dev.regente.sales.http.exchange.Reply;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
-/** Routes for chains and stores. */
+/** HTTP routes that list and add retail chains and their stores. */
 public record CatalogRoutes(SalesGateway api) {
 
     /** {@code GET /api/chains}: lists all chains. */

@@ -19,7 +19,7 @@ import java.time.LocalDate;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Routes that record, show and void a sale. */
+/** Routes that record, show and void (cancel) a sale. */
 public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metrics) {
     private static final int MAX_PAYMENT = 40;
     private static final String[] FIELDS = {
@@ -28,8 +28,8 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
 
     /**
      * {@code POST /api/sales {id, store, amount, date?, product?, note?, payment?, customer?, returned?, original?}}:
-     * records a sale. The header {@code Idempotency-Key} may contain the id. {@code returned} marks a return: the
-     * amount was paid out, and responses and totals show it as negative. {@code original} is the id of the returned
+     * records a sale. The header {@code Idempotency-Key} may contain the id. {@code returned} marks a return of goods:
+     * the amount was refunded, and responses and totals show it as negative. {@code original} is the id of the returned
      * sale, if known.
      *
      * <p>A sale is acknowledged, with 201, once a majority of the nodes has it on disk.

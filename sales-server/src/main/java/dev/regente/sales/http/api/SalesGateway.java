@@ -23,8 +23,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Gives the routes access to the sales system: authenticates callers, reads the state, submits commands to the log.
- * Callbacks that are added to the returned stages never run on the threads of the replicated log, so they may block.
+ * Gives the routes access to the sales system: authenticates callers, reads the state, submits commands to the
+ * replicated log. Callbacks that are added to the returned stages never run on the threads of the replicated log, so
+ * they may block.
  */
 public final class SalesGateway {
     private final RouteContext services;
@@ -62,8 +63,8 @@ public final class SalesGateway {
     // ---- authentication
 
     /**
-     * Authenticates the caller of a write. An unknown session may just not have been replicated yet, so this method
-     * looks it up again once this node's data is up to date.
+     * Authenticates the caller of a write. An unknown session may just not have been replicated yet, so the lookup is
+     * repeated once this node's data is up to date.
      */
     CompletionStage<Caller> authenticate(Exchange exchange) {
         Value.Bytes session = exchange.requireSessionTokenHash();
@@ -148,9 +149,9 @@ public final class SalesGateway {
     }
 
     /**
-     * Rejects a command if a voting node runs an older release that cannot read it, because that node would halt when
-     * it applies the command. The check is skipped if the log already has entries in the command's format, since every
-     * running node has then read them.
+     * Rejects a command that a voting node with an older release cannot read. Such a node would halt on applying the
+     * command. The check is skipped if the log already has entries in the command's format, since every running node
+     * has then read them.
      */
     void checkAllVotersCanRead(Command command) {
         findVoterUnableToRead(CommandCodec.requiredLayout(command)).ifPresent(node -> {

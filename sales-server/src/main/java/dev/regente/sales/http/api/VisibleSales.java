@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** The recorded sales that a user may see: sellers see their own, managers all. */
+/**
+ * The recorded sales that a user may see, for finding duplicates in an imported file: sellers see their own, managers
+ * all.
+ */
 record VisibleSales(SalesView view, Caller caller, Limits limits) implements RecordedSales<UnusableFile> {
     private static final int PAGE = 500;
 

@@ -11,7 +11,7 @@ import java.security.NoSuchAlgorithmException;
 /**
  * The logged-in user of a request.
  *
- * @param session the hash of the token that the request carried
+ * @param session the hash of the session token that the request carried
  */
 public record Caller(User user, Value.Bytes session) {
 

@@ -8,9 +8,9 @@ import dev.regente.sales.log.LogException;
 import java.util.concurrent.CompletionException;
 
 /**
- * An error response, in the format of RFC 9457 (problem details). The member {@code outcome} says whether the operation
- * certainly did not happen ({@code not-done}) or may have happened ({@code unknown}); {@code reason} is a code for
- * programs.
+ * An error response, in the format of RFC 9457 (problem details). The JSON field {@code outcome} says whether the
+ * operation certainly did not happen ({@code not-done}) or may have happened ({@code unknown}); {@code reason} is a
+ * code for programs.
  */
 public final class Problem extends RuntimeException {
     /** The media type of RFC 9457. */

@@ -5,9 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A client's position in the event stream: the last recorded sale and the last voided sale that the client received.
- * Both numbers are the same on every node. Voidings are sent only after the sales that they affect, so every sale
- * voided at or before the log index {@code entry} has already been sent.
+ * A client's position in the event stream: the last recorded sale and the last voided (cancelled) sale that the client
+ * received. Both numbers are the same on every node. Voidings are sent only after the sales that they affect, so every
+ * sale voided at or before the log index {@code entry} has already been sent.
  *
  * @param sale the sequence number of the last sale sent
  * @param entry the log index up to which voided sales were sent; {@link #UNKNOWN} if the id does not contain it

@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Serves {@code GET /api/events}, a stream of server-sent events. All clients receive events of the cluster and the
- * election; a manager's session also receives sales when they are recorded or voided. The id of an event is an
- * {@link EventId}, which is the same on every node: a client that reconnects to any node with {@code Last-Event-ID}
+ * election; a manager's session also receives sales when they are recorded or voided (cancelled). The id of an event is
+ * an {@link EventId}, which is the same on every node: a client that reconnects to any node with {@code Last-Event-ID}
  * receives what it missed.
  *
  * <p>One thread polls for new events every 100 ms while there are clients, and never blocks on a client. A client that

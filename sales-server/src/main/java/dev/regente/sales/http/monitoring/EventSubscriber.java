@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** One client of the event stream. Writes asynchronously from a bounded queue. Thread-safe. */
+/** One client of the stream of server-sent events. Writes asynchronously from a bounded queue. Thread-safe. */
 public final class EventSubscriber {
     private static final int MAX_QUEUED_BYTES = 256 * 1024;
 
@@ -21,7 +21,7 @@ public final class EventSubscriber {
      * The hash of the client's session token if the client is a manager; otherwise empty. Only managers receive sales.
      */
     final Optional<Value.Bytes> managerSession;
-    /** The position of the last recorded sale and the last voided sale that were sent to the client. */
+    /** The position of the last recorded sale and the last voided (cancelled) sale that were sent to the client. */
     volatile EventId position;
     /** The number of the last election event sent; see {@link RecentEvents}. */
     volatile long lastElectionEvent;

@@ -152,9 +152,9 @@ public final class NodeRoutes {
     }
 
     /**
-     * {@code GET /health/ready}. A node is ready if it has started, either serves as the coordinator or knows the
-     * coordinator, and counts towards a majority. Once this node is ready, a rolling update may safely stop the next
-     * node.
+     * {@code GET /health/ready}. A node is ready if it has started, either serves as the coordinator (the leader) or
+     * knows the coordinator, and counts towards a majority. Once this node is ready, a rolling update may safely stop
+     * the next node.
      */
     public void serveReadiness(Exchange exchange) {
         ClusterStatus status = log.status();

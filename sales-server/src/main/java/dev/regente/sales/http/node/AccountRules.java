@@ -3,8 +3,8 @@ package dev.regente.sales.http.node;
 /**
  * The rules for creating accounts and logging in.
  *
- * @param checkDigits whether the CPF of a new account must have valid check digits
+ * @param checkDigits whether the CPF (Brazilian tax ID) of a new account must have valid check digits
  * @param openRegistration whether sellers may create their own accounts; otherwise only managers create them
- * @param sampleLogins whether the sample users may log in with their published password
+ * @param sampleLogins whether the users of the demo data may log in with their published password
  */
 public record AccountRules(boolean checkDigits, boolean openRegistration, boolean sampleLogins) {}

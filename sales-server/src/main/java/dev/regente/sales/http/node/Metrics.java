@@ -203,7 +203,7 @@ public final class Metrics {
     }
 
     public String scrape() {
-        // Register the gauges of each node again, because the cluster's members may have changed.
+        // Register the gauges of each node again, because the cluster's member list may have changed.
         ClusterStatus status = log.status();
         lags.register(createRows(status, "node", node -> computeLag(status, node)), true);
         clocks.register(createRows(status, "clock", node -> findClockOffset(status, node.id())), true);

@@ -8,14 +8,14 @@ public interface NodeHealth {
     /** Returns the reason why this node has failed; empty while it works. */
     Optional<String> failure();
 
-    /** Returns why this node is non-voting; empty if it votes. */
+    /** Returns why this node may not vote in elections at present; empty if it may. */
     default Optional<String> nonVotingReason() {
         return Optional.empty();
     }
 
     /**
-     * Returns why the state of this node's log keeps the node from becoming the leader, for example because the log is
-     * new or far behind. Returns empty if the node is eligible.
+     * Returns why the state of this node's replicated log keeps the node from becoming the leader, for example because
+     * the log is new or far behind. Returns empty if the node is eligible.
      */
     default Optional<String> ineligibleReason() {
         return Optional.empty();

@@ -23,8 +23,8 @@ public final class RecentEvents {
      * @param number the sequence number of the event on this node, starting at 1 when the node starts
      * @param kind {@code elected}, {@code revoked}, {@code leader}, {@code suspect}, {@code explain}, ...
      * @param node the node that the event is about; 0 for none
-     * @param term the leader's term or fencing token; 0 for none
-     * @param text the reason or the explanation; may be empty
+     * @param term the term that the event is about; 0 for none
+     * @param text why the event happened; may be empty
      */
     public record Line(long number, Instant at, String kind, int node, long term, String text) {}
 

@@ -33,7 +33,7 @@ public final class PageRoutes {
             "css", "text/css; charset=utf-8",
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml");
-    /** The scripts shared with the simulator's viewer, which draw the nodes and explain election events. */
+    /** The scripts shared with the simulator's trace viewer, which draw the nodes and explain election events. */
     private static final List<String> VIEWER = List.of("stage.js", "explained.js");
 
     private final RouteContext services;

@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Holds requests while the coordinator changes. A held request continues as soon as a new coordinator is available,
- * which is sooner than a client would retry after an error. Held requests occupy no thread, and both their number and
- * their waiting time are limited. Thread-safe.
+ * Holds requests while the coordinator (the leader) changes. A held request continues as soon as a new coordinator is
+ * available, which is sooner than a client would retry after an error. Held requests occupy no thread, and both their
+ * number and their waiting time are limited. Thread-safe.
  */
 final class HeldRequests {
     private static final int MAX_HELD = 1_000;

@@ -27,7 +27,10 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Forwards requests to other nodes on behalf of web pages, which cannot follow a redirect to another origin. */
+/**
+ * Forwards requests to another node, usually the coordinator (the leader), on behalf of web pages, which cannot follow
+ * a redirect to another origin.
+ */
 public final class RequestForwarder {
     /** The header that counts how often a request was forwarded. */
     public static final String HOPS_HEADER = "Regente-Forwarded";

@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state machine on top of a simulated replica. It applies each committed entry once, in order, and persists its
- * state after each one.
+ * The simulated application on top of a replica of the sales log. It applies each committed entry once, in order, and
+ * persists its state after each one.
+ *
+ * <p>An {@link Ask} is a local request to the application, and a {@link Notice} is a local event from it.
  */
 abstract class Application implements Kernel<Void> {
     static final String PART = "app";

@@ -9,7 +9,10 @@ import dev.regente.sim.core.Program;
 import dev.regente.sim.core.World;
 import java.util.List;
 
-/** A simulated application that ignores payloads and tracks only the applied position. */
+/**
+ * A simulated application that ignores the content of log entries, and tracks only the position of the last applied
+ * one.
+ */
 final class EmptyApplication extends Application {
 
     /** A request to apply the committed entry at this position. */
@@ -19,8 +22,8 @@ final class EmptyApplication extends Application {
     record TakeOver(Position position) implements Ask {}
 
     /**
-     * Routes notices between the replica and the application. If the replica needs a snapshot, the current state of the
-     * source node is used as that snapshot.
+     * Routes notices (local events) between the replica and the application. If the replica needs a snapshot, the
+     * current state of the source node is used as that snapshot.
      */
     static List<Program.Routed> route(Notice notice, String replica, World world) {
         if (notice instanceof ReplicaNotice.Committed committed) {

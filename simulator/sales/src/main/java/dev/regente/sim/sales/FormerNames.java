@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Maps renamed classes of the sales system to their names in earlier releases. Recorded runs contain hashes of class
- * names, and must still replay.
+ * Maps renamed classes of the sales system to their names in earlier releases. Recorded simulation runs contain hashes
+ * of class names, and must still replay.
  */
 public final class FormerNames implements RecordReader {
     private static final Map<Class<?>, String> NAMES = Map.of(

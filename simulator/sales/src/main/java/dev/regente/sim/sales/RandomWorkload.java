@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /**
  * A workload for {@link WorstCaseElectionRun}: a weighted random mix of requests and faults. A token is the number of a
- * leader's term, which the election grants to one node.
+ * leader's term, which the election grants to one node. A coordinator is a leader.
  *
  * @param weights the relative frequency of each action; actions without a weight never happen
  * @param maxIntervalMicros the longest time between two actions

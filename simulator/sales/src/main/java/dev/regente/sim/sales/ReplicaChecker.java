@@ -28,16 +28,17 @@ import java.util.function.BooleanSupplier;
  * <ul>
  *   <li>{@code Agreement}: each committed index has one entry.
  *   <li>{@code NoDouble}: each proposal is committed at one index at most.
- *   <li>{@code NoLoss}: a committed entry is in the log of every serving coordinator of the same or a later term.
+ *   <li>{@code NoLoss}: a committed entry is in the log of every leader that accepts proposals in the same or a later
+ *       term.
  *   <li>{@code NotTruncated}: no node truncates its log at or below its commit index.
  *   <li>{@code Copies}: a committed entry stays durable on a majority of nodes, each of which refuses terms below the
  *       one that committed the entry.
- *   <li>{@code InOrder}: a node publishes the committed entries in order, and skips none.
+ *   <li>{@code InOrder}: a node hands the committed entries to the application in order, and skips none.
  *   <li>{@code Linearizable}: a confirmed read sees everything that was acknowledged before it.
  * </ul>
  *
  * <p>A single copy of a committed entry may legitimately be truncated, so the checker allows that: a slow node may
- * follow a stale coordinator, and truncate a copy that never counted towards the majority.
+ * follow a stale leader, and truncate a copy that never counted towards the majority.
  */
 final class ReplicaChecker implements Checker {
     static final String PART = "replica";
@@ -62,8 +63,8 @@ final class ReplicaChecker implements Checker {
         boolean returned;
 
         /**
-         * Applies a journal record. Returns the first index whose entry may have been removed, or {@code
-         * Long.MAX_VALUE} if there is none.
+         * Applies a record of the replica's log on disk. Returns the first index whose entry may have been removed, or
+         * {@code Long.MAX_VALUE} if there is none.
          */
         long apply(Value.Rec rec) {
             switch (rec.name()) {

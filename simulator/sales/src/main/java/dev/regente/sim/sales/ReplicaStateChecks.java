@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Checks the properties of {@link ReplicaChecker} during a state-space search. The checks remember only the committed
- * entries, and read everything else from the nodes' states.
+ * Checks the safety properties of the replicated log, listed in {@link ReplicaChecker}, during a state-space search.
+ * The checks remember only the committed entries, and read everything else from the nodes' states.
  */
 final class ReplicaStateChecks implements StateChecks {
     /** The committed entries by index, each with the smallest term under which it is known to be committed. */
@@ -28,7 +28,7 @@ final class ReplicaStateChecks implements StateChecks {
     /**
      * The facts about one node that the checks of a state need.
      *
-     * @param serves the node's term if it serves as the coordinator, and otherwise 0
+     * @param serves the node's term if it accepts proposals as the leader, and otherwise 0
      * @param excused whether the node's disk was lost or restored from a copy. Such a node is not required to hold the
      *     committed entries
      */
@@ -39,7 +39,10 @@ final class ReplicaStateChecks implements StateChecks {
         return new CommitHistory(Map.of());
     }
 
-    /** Returns whether a step commits or publishes an entry, and so may change the history of committed entries. */
+    /**
+     * Returns whether a step commits an entry or hands one to the application, and so may change the history of
+     * committed entries.
+     */
     @Override
     public boolean affectsMemory(Step step) {
         return readCommitIndex(step.after()) > readCommitIndex(step.before())
@@ -163,8 +166,8 @@ final class ReplicaStateChecks implements StateChecks {
     }
 
     /**
-     * Checks that every serving coordinator has all committed entries ({@code NoLoss}), and that a majority stores each
-     * of them ({@code Copies}).
+     * Checks that every leader that accepts proposals has all committed entries ({@code NoLoss}), and that a majority
+     * stores each of them ({@code Copies}).
      */
     @Override
     public List<BrokenProperty> checkState(Object memory, List<Object> facts) {

@@ -36,8 +36,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The base class for simulations of complete sales nodes. Each node runs three parts, wired together as in the real
- * server: a leader election with fencing tokens, a replica of the log, and an application that applies the log.
+ * The base class for simulations of complete sales nodes. Each node runs three components, wired together as in the
+ * real server: a leader election with fencing tokens, a replica of the log, and an application that applies the log.
  * Subclasses define the application, the clients and the checks.
  */
 abstract class SalesClusterRun implements Program, SystemRun {
@@ -172,7 +172,7 @@ abstract class SalesClusterRun implements Program, SystemRun {
     }
 
     /**
-     * Returns the nodes that accept proposals. They may include a former coordinator that has not yet heard of its
+     * Returns the nodes that accept proposals. They may include a former leader that has not yet heard of its
      * successor.
      */
     static List<NodeId> findServingNodes(World seen) {

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Simulates complete sales nodes under client load, and checks the guarantees of the replica, the application and the
- * election.
+ * Simulates complete sales nodes under client load, and checks the guarantees of the replicated log, the application
+ * and the election.
  */
 final class SalesNodesRun extends SalesClusterRun {
     private static final long MILLI = 1_000_000;

@@ -24,10 +24,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Simulates replicas under a worst-case election, which guarantees only that each token has one holder. (A token is the
- * number of a leader's term.) Any node may get any token at any time, so several nodes may lead at once. A phase of
- * random requests and faults is followed by a fault-free phase, in which the node with the highest token must serve,
- * and a proposal must be committed on all nodes.
+ * Simulates replicas of the sales log under a worst-case election, which guarantees only that each token has one
+ * holder. (A token is the number of a leader's term.) Any node may get any token at any time, so several nodes may lead
+ * at once. A phase of random requests and faults is followed by a fault-free phase, in which the node with the highest
+ * token must accept proposals, and a proposal must be committed on all nodes.
  */
 final class WorstCaseElectionRun implements Program, SystemRun {
     private static final String PART = ReplicaChecker.PART;
@@ -35,7 +35,7 @@ final class WorstCaseElectionRun implements Program, SystemRun {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000_000_000;
 
-    /** The length of the fault-free phase, in which a new coordinator must commit a proposal on all nodes. */
+    /** The length of the fault-free phase, in which a new leader must commit a proposal on all nodes. */
     static final long FAULT_FREE_NANOS = 5 * SECOND;
 
     private final Roster roster;
