@@ -20,7 +20,7 @@ import org.teavm.vm.TeaVMOptimizationLevel;
 
 /**
  * Compiles {@link BrowserEngine} and the classes that it needs to JavaScript. The build runs this class. It does
- * nothing if the existing script was compiled from the same classes.
+ * nothing if the existing JavaScript file (the script) was compiled from the same classes.
  */
 final class EngineCompiler {
     private EngineCompiler() {}

@@ -43,7 +43,7 @@ final class EarlyExitHook {
                     + ", and there is no result; a kernel must not end the program");
             err.flush();
             // The caller of System.exit has already set the exit status, and only halt can override it. Halting may
-            // lose the last results of a sweep; those runs are repeated when the sweep is resumed.
+            // lose the last results of a sweep (a batch of runs); it repeats those runs when it is resumed.
             Runtime.getRuntime().halt(SimSubcommand.FAILED);
         }
         traces.stream()

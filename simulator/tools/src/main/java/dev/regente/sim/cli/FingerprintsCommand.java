@@ -15,7 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code sim fingerprints}: prints a hash of each scenario's run, to detect changes in behaviour between versions. */
+/**
+ * {@code sim fingerprints}: prints a hash (fingerprint) of each scenario's run, to detect changes in behaviour between
+ * versions.
+ */
 @Command(
         name = "fingerprints",
         header = "Prints the fingerprints of scenarios.",

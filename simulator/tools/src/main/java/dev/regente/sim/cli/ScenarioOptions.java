@@ -48,8 +48,8 @@ final class ScenarioOptions {
     }
 
     /**
-     * Prints a notice if the scenario sets any of the given keys, which the command ignores. Otherwise the user might
-     * assume that the result takes them into account.
+     * Prints a warning if the scenario sets any of {@code keys}, which are the keys that the command ignores. Otherwise
+     * the user might assume that the result takes them into account.
      */
     static void warnOfUnusedKeys(Scenario scenario, PrintWriter err, List<String> keys) {
         List<String> given = ScenarioFormat.findNonDefaultKeys(scenario, keys);

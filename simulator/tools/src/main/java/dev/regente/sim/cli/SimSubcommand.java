@@ -158,7 +158,10 @@ abstract class SimSubcommand implements Callable<Integer> {
         }
     }
 
-    /** Warns if a scenario uses a user-written kernel whose byte code may make runs non-deterministic. */
+    /**
+     * Warns if a scenario uses a user-written kernel (a node's state machine) whose byte code may make runs
+     * non-deterministic.
+     */
     final void warnIfNonDeterministic(Scenario... scenarios) {
         printWarnings(Stream.of(scenarios)
                 .flatMap(each -> UserKernelChecks.findClass(each).stream())
@@ -247,7 +250,7 @@ abstract class SimSubcommand implements Callable<Integer> {
 
     /**
      * Replays a failing run and returns the property that the command should examine. Prints any differences from the
-     * recording, and the candidates if several properties are violated.
+     * recording, and lists the violated properties if there are several.
      *
      * @param wanted the property that the user named, or null
      */

@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim sweep}: runs a scenario once for each combination of parameter values and each seed in a range. An
- * interrupted sweep resumes when the command is repeated.
+ * {@code sim sweep}: runs a scenario once for each combination of parameter values and each seed in a range. Such a
+ * series of runs is called a sweep. An interrupted sweep resumes when the command is repeated.
  */
 @Command(
         name = "sweep",
@@ -105,8 +105,8 @@ final class SweepCommand extends SimSubcommand {
     }
 
     /**
-     * Returns the settings given with {@code --set}, which apply to all runs. If the scenario's {@code sweep} section
-     * is invalid and {@code --vary} replaces it, adds a setting that removes the section's parameters.
+     * Returns the settings given with {@code --set}, which apply to all runs. If {@code --vary} replaces an invalid
+     * {@code sweep} section of the scenario, the result also has a setting that removes the parameters of that section.
      */
     private List<ScenarioSetting> parseCommonSettings(ScenarioSource source) {
         List<ScenarioSetting> all = new ArrayList<>();

@@ -12,7 +12,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code sim twin}: checks that a scenario is deterministic, using {@link DeterminismChecks}. */
+/**
+ * {@code sim twin}: checks that a scenario is deterministic, by comparing a run with repetitions (twins) of it. See
+ * {@link DeterminismChecks}.
+ */
 @Command(
         name = "twin",
         header = "Checks that a scenario is deterministic.",

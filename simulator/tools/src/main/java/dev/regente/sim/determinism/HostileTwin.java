@@ -21,8 +21,8 @@ import java.util.Optional;
 
 /**
  * Runs a scenario in this JVM and in a new one at the same time, and finds the first event that differs. The new JVM is
- * called hostile because it deliberately differs in everything that must not affect a run: identity hashes, the
- * iteration order of {@code Set.of}, locale, time zone, heap, number of cores, garbage collector and optionally the
+ * called the hostile twin because it deliberately differs in everything that must not affect a run: identity hashes,
+ * the iteration order of {@code Set.of}, locale, time zone, heap, number of cores, garbage collector and optionally the
  * Java version.
  */
 public record HostileTwin(Path javaHome) {
@@ -77,8 +77,8 @@ public record HostileTwin(Path javaHome) {
     }
 
     /**
-     * Executes the next event and returns a line with the event, the resulting state and the fingerprint. At the end of
-     * the run, the line has the violations instead.
+     * Executes the next event and returns a line with the event, the resulting state and the fingerprint (a hash of all
+     * events so far). At the end of the run, the line has the violations instead.
      */
     private static String stepAndDescribe(Simulation simulation, Scenario scenario) {
         String what;

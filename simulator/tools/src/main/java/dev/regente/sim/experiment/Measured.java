@@ -6,8 +6,8 @@ import dev.regente.sim.run.SystemRun.Purpose;
 import dev.regente.sim.stats.RunReport;
 
 /**
- * The measurements of one run of an {@link IdealCluster}. Times are in milliseconds, and each message takes one
- * millisecond.
+ * The measurements of one run of an {@link IdealCluster} (a cluster under textbook assumptions). Times are in
+ * milliseconds, and each message takes one millisecond.
  */
 record Measured(ScenarioRun.Outcome outcome) {
     /** Returns the number of messages sent to elect a leader and to announce it. */

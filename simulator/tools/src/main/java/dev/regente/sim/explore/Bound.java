@@ -2,7 +2,7 @@ package dev.regente.sim.explore;
 
 import java.util.Locale;
 
-/** A limit that keeps the explored state space finite, such as the number of crashes or the highest term. */
+/** A limit that keeps the model checker's state space finite, such as the number of crashes or the highest term. */
 public enum Bound {
     /** The number of nodes, or 0 to use the number in the scenario. */
     NODES(0, "N", "Number of nodes (default: as in the scenario)."),
@@ -26,7 +26,7 @@ public enum Bound {
     TERMS(2, "N", "The highest election term to explore (default: 2)."),
     /** The total number of timer expiries, or -1 for no limit. */
     TIMERS(-1, "N|any", "Maximum number of timer expiries on all nodes together (default: any)."),
-    /** The number of clock jumps. During an exploration, time advances only through these jumps. */
+    /** The number of clock jumps. In the model checker, time advances only through these jumps. */
     TICKS(0, "N", "Maximum number of clock jumps, the only way in which time advances (default: 0)."),
     /** The length of a clock jump in milliseconds, or 0 for half of the timeout or the lease, whichever is longer. */
     TICK_MILLIS(0, "MS", "Length of a clock jump (default: half of the timeout or the lease, whichever is longer)."),

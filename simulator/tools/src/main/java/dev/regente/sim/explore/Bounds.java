@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The limits that keep the state space of an exploration finite, together with the network model and the disabled
+ * The limits that keep the model checker's state space finite, together with the network model and the disabled
  * protocol rules.
  *
  * @param numbers the value of each bound that was set explicitly; -1 means unlimited
- * @param network the network model, or null to use the default of the explored system
- * @param without the names of the protocol rules that are disabled in the kernels
+ * @param network the order in which messages may arrive, or null to use the default of the explored system
+ * @param without the names of the protocol rules that are disabled
  */
 public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> without) {
     private static final int MAX = 1_000_000;

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * A counterexample saved as readable, editable text: the explored system, its bounds, and one step per line. The first
- * line may name the program version. A replay looks up each step by its description, so a file stays valid as long as
- * its steps are possible.
+ * A counterexample of the model checker, saved as readable, editable text: the explored system, its bounds, and one
+ * step per line. The first line may name the program version. A replay looks up each step by its description, so a file
+ * stays valid as long as its steps are possible.
  *
  * <pre>
  * regente explore 2 0.6.0
@@ -36,8 +36,8 @@ import java.util.function.BiConsumer;
  * @param violation the name of the violated property, followed by a colon and the details
  * @param begin the index of the initial state, from 0
  * @param steps the description of each step
- * @param format the version of the file format: 2, or 1 for files from older releases, in which nodes started their
- *     campaigns without the staggered delay that they use now
+ * @param format the version of the file format: 2, or 1 for files from older releases, in which nodes did not yet
+ *     delay their election attempts in order of rank (priority, then id)
  */
 public record ExploreFile(
         String system,

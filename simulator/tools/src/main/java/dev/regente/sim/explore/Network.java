@@ -1,6 +1,6 @@
 package dev.regente.sim.explore;
 
-/** The network model of an exploration, which determines in which order and how often messages can be delivered. */
+/** The model checker's network model, which determines in which order and how often messages can be delivered. */
 public enum Network {
     /** Messages arrive in any order, and each arrives as often as it was sent. */
     MULTISET,

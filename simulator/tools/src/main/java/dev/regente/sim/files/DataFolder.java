@@ -39,6 +39,7 @@ public final class DataFolder implements DataFiles {
         this.folder = folder;
     }
 
+    /** Returns the latencies in a file, in nanoseconds. */
     @Override
     public List<Long> times(String file, String column, String unit) {
         return times.computeIfAbsent(List.of(file, "" + column, "" + unit), key -> {

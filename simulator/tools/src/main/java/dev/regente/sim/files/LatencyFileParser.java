@@ -211,8 +211,9 @@ final class LatencyFileParser {
 
     /**
      * Rejects values such as 1,012 or 1.012 next to 980, where the separator could mark either thousands or decimals. A
-     * point usually marks decimals, so it counts as ambiguous only if the column's integers are closer in size to the
-     * value read with a thousands separator. For example, 12.345 next to 12 is accepted as a decimal.
+     * point usually marks decimals, so a value with a point is rejected only if reading the point as a thousands
+     * separator brings the value closer to the column's integers. For example, 12.345 next to 12 is accepted as a
+     * decimal.
      */
     private void rejectAmbiguousSeparators(List<Row> rows, int columnIndex) {
         int largestWhole = rows.stream()

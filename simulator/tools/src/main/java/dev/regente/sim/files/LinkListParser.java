@@ -78,8 +78,8 @@ final class LinkListParser {
     }
 
     /**
-     * Splits the text into rows. If the header uses a tab, semicolon or comma, every line that contains this separator
-     * is split only there, so that cells may be empty or contain spaces.
+     * Splits the text into rows. If the header uses a tab, semicolon or comma as its separator, lines that contain this
+     * separator are split at no other character. So cells may be empty or contain spaces.
      */
     private static List<Row> splitRows(String text) {
         List<Row> rows = new ArrayList<>();

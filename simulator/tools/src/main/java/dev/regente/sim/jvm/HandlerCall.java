@@ -50,12 +50,14 @@ public final class HandlerCall implements HandlerObserver {
         }
     }
 
+    /** Notes that the thread starts to handle an event. */
     @Override
     public void begin(Supplier<String> what) {
         number++;
         event.lazySet(what);
     }
 
+    /** Notes that the handler has returned. */
     @Override
     public void end() {
         event.lazySet(null);

@@ -12,9 +12,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /**
- * The connection to one process of an external program that implements a kernel (a simulated node's state machine). If
- * the program has a twin (a second process that detects non-determinism), each request goes to both and the replies are
- * compared. Callers must hold this object's lock from sending a request until they have read its last reply. After a
+ * The connection to one process of an external program that implements a kernel (a simulated node's state machine). The
+ * program may have a twin: a second process that detects non-determinism. Each request then goes to both processes, and
+ * their replies are compared. A reply lists effects, which are the actions that the kernel requests, such as sending a
+ * message. Callers must hold this object's lock from sending a request until they have read its last reply. After a
  * protocol violation the process is killed, and every later request fails.
  */
 final class Connection implements AutoCloseable {
@@ -102,8 +103,8 @@ final class Connection implements AutoCloseable {
     }
 
     /**
-     * Sends the result of the {@code choose} or {@code persist} effect that ended the last reply, and returns the next
-     * reply.
+     * Sends the result of the {@code choose} (draw a random number) or {@code persist} (write to disk) effect that
+     * ended the last reply, and returns the next reply.
      */
     Value.Rec sendEffectResult(long answer) {
         return exchange(createEffectResultRequest(answer));
@@ -116,7 +117,7 @@ final class Connection implements AutoCloseable {
         return createRequest("answer").with("answer", answer);
     }
 
-    /** Returns the effects listed in a reply: the actions that the kernel requests, such as sending a message. */
+    /** Returns the effects listed in a reply. */
     static List<Value> readEffects(Value.Rec reply) {
         return reply.has("effects") ? reply.seq("effects") : List.of();
     }

@@ -32,7 +32,8 @@ final class EffectApplier {
     /**
      * Passes an effect to the host.
      *
-     * @return the host's result for a {@code choose} or {@code persist} effect, and 0 for any other effect
+     * @return the host's result for a {@code choose} effect (a random number) or a {@code persist} effect (the id of
+     *     the write), and 0 for any other effect
      * @throws IllegalArgumentException if the value is not a valid effect, or the host rejects it
      */
     static long apply(Value value, Host<JsonMessage> host) {

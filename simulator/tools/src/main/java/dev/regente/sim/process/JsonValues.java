@@ -21,8 +21,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Converts the JSON that the simulator exchanges with external programs to a {@link Value} and back, without loss. JSON
- * texts with the same meaning give equal values, and each value has one canonical JSON text.
+ * Converts the JSON that the simulator exchanges with external programs to a {@link Value} (the simulator's immutable
+ * data tree) and back, without loss. JSON texts with the same meaning give equal values, and each value has one
+ * canonical JSON text.
  *
  * <p>{@code Value} has no booleans, null or floating-point numbers, so these are represented as text values such as
  * {@code true}, {@code null} or {@code 0.5}, which are easy to read in a trace. To avoid ambiguity, a JSON string that

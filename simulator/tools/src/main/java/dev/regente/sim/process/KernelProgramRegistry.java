@@ -19,9 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The external kernel programs given with {@code --kernel}, for scenarios with {@code algorithm: process:NAME}. Only
- * the command line can define a program. Scenarios and recorded runs contain just its name, because they may come from
- * untrusted sources.
+ * The external kernel programs given with {@code --kernel}, for scenarios with {@code algorithm: process:NAME}. A
+ * kernel program implements a simulated node's state machine in any language. Only the command line can define a
+ * program. Scenarios and recorded runs contain just its name, because they may come from untrusted sources.
  *
  * <p>The programs are visible to the thread that opens them and to its child threads, until they are closed.
  */

@@ -28,6 +28,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
         this.setting = setting;
     }
 
+    /** Lets the external process handle an event, and applies the resulting effects to {@code host}. */
     @Override
     public void on(Event<JsonMessage> event, Host<JsonMessage> host) {
         try {

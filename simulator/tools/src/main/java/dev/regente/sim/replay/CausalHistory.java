@@ -36,8 +36,8 @@ public final class CausalHistory {
      * Replays the run and returns sentences that describe the events leading to the violation, followed by the
      * violation itself. See {@link CausalStory}.
      *
-     * @param property the name of the violated property. The violation may also be a finding, that is, one that
-     *     occurred outside the algorithm's assumptions
+     * @param property the name of the violated property. The violation may also be one that occurred outside the
+     *     algorithm's assumptions
      */
     public static List<String> explain(SystemUnderTest system, RunFile file, String property) {
         CausalHistory history =

@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Runs scenarios in tests. A failing run is saved as {@code target/regente-failures/*.run}, together with the smallest
- * run that fails in the same way, so the test framework does not need to shrink it. {@link FailureMessage} builds the
- * error message.
+ * Runs a scenario in a test, and fails the test if a property is violated. A failing run is saved as
+ * {@code target/regente-failures/*.run}, together with the smallest run that fails in the same way, so the test
+ * framework does not need to shrink it. {@link FailureMessage} builds the error message.
  */
 public final class GeneratedRun {
     /** The directory for failing runs, relative to the working directory. */
@@ -68,7 +68,7 @@ public final class GeneratedRun {
 
     /**
      * Returns a file name for saving a run. It consists of the scenario's name, the violated property and the start of
-     * the run's fingerprint, so different runs get different names.
+     * the run's fingerprint (a hash of its events), so different runs get different names.
      */
     public static String fileName(ScenarioRun.Outcome outcome) {
         String property = outcome.held()

@@ -36,6 +36,10 @@ import java.util.stream.Stream;
  * Reduces a failing run to a small one that violates the same property, by delta debugging: nodes, faults, settings and
  * random choices are removed or simplified as long as the run still fails. Not thread-safe; use a new instance for each
  * run.
+ *
+ * <p>A random choice is a recorded decision, such as the delay or loss of a message; its simplest value is zero. The
+ * best run is the smallest failing run so far. A finding is a violation that occurred outside the algorithm's
+ * assumptions.
  */
 public final class Shrinker {
     /**
@@ -65,10 +69,7 @@ public final class Shrinker {
     private String property;
     private BooleanSupplier mayContinue = () -> true;
     private Consumer<Progress> listener = progress -> {};
-    /**
-     * Whether findings count as violations of {@link #property}. A finding is a violation that occurred outside the
-     * algorithm's assumptions.
-     */
+    /** Whether findings count as violations of {@link #property}. */
     private boolean acceptsFindings;
 
     private String brokenAssumption;
@@ -224,8 +225,8 @@ public final class Shrinker {
 
     /**
      * Tries to start the run with a leader already in place, dropping the initial election and the earliest faults.
-     * This is skipped for user-written kernels, which may not support such a start, in which case no node would ever
-     * begin an election.
+     * This is skipped for user-written algorithms. If one did not support such a start, no node would ever begin an
+     * election.
      */
     private void tryStartingWithLeader() {
         Scenario scenario = best.scenario();
@@ -416,7 +417,7 @@ public final class Shrinker {
 
     /**
      * Chooses the property to examine. This is {@code wanted} if it is given. Otherwise it is the first property or
-     * expectation that the run violates or, if the run has only findings, the property of those findings.
+     * expectation that the run violates. If the run has only findings, it is the property of those findings.
      *
      * @param wanted the property that the user named, or null to choose one
      * @throws IllegalArgumentException if the run does not violate {@code wanted}, violates nothing, or has findings

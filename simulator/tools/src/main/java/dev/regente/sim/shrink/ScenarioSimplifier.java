@@ -51,8 +51,8 @@ public final class ScenarioSimplifier {
     }
 
     /**
-     * Returns the scenario reduced to {@code nodes}. Faults that name a removed node are dropped, except partitions,
-     * from whose groups the node is removed.
+     * Returns the scenario reduced to {@code nodes}. Faults that name a removed node are dropped. Partitions are kept,
+     * without that node.
      */
     public static Scenario withNodes(Scenario scenario, List<NodeId> nodes) {
         List<Fault> faults = new ArrayList<>();

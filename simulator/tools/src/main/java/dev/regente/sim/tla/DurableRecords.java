@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Tracks which writes to a node's store have become durable. When a run is validated against a TLA+ model, a write
- * counts as a step at the moment when it becomes durable: when the node is told that the write has completed, or at a
- * crash that the write survives. A write lost in a crash is treated as if it never happened.
+ * Tracks which writes to a node's store (a log on its disk) have become durable. When a run is validated against a TLA+
+ * model, a write counts as a step at the moment when it becomes durable: when the node is told that the write has
+ * completed, or at a crash that the write survives. A write lost in a crash is treated as if it never happened.
  */
 final class DurableRecords {
     private final String store;

@@ -101,8 +101,9 @@ final class ElectionRecording extends Recording {
     }
 
     /**
-     * Adds the step for a record that became durable. Adds nothing if the record leaves the state unchanged, or if the
-     * same event sent a vote or an acknowledgement, whose step already includes the write.
+     * Adds the step for a record that became durable. Adds nothing if the record leaves the state unchanged. Also adds
+     * nothing if the same event sent a vote or an acknowledgement, because the step for that message includes the
+     * write.
      */
     private void addRecordStep(NodeId id, TermRecord record, List<List<Object>> sent, List<List<Object>> steps) {
         if (record.disk().replacing() || record.disk().returned()) {
@@ -174,6 +175,7 @@ final class ElectionRecording extends Recording {
         return term;
     }
 
+    /** Returns the minimum value that each constant of the model needs for this run. */
     @Override
     Map<String, Long> requiredConstants() {
         return Map.of("MaxT", highestTerm, "MaxRestart", restarts);

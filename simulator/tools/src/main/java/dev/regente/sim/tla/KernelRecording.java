@@ -6,8 +6,8 @@ import dev.regente.sim.core.World;
 import java.util.List;
 
 /**
- * Records every event of a kernel (a node's state machine) without interpreting it, for use with a user-written TLA+
- * mapping.
+ * Records every event of a kernel (a node's state machine) without interpreting it. A user-written TLA+ module then
+ * maps these events to the steps of the user's model.
  */
 final class KernelRecording extends Recording {
     @Override

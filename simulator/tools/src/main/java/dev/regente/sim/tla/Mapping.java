@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A TLA+ model together with the module that maps the simulator's events to the model's steps. Trace validation checks
- * that simulated runs are behaviours of the model.
+ * A TLA+ model together with its mapping: the TLA+ module that maps the simulator's events to the model's steps. Trace
+ * validation checks that simulated runs are behaviours of the model.
  *
  * @param description a description of the model, for the report
  * @param files the text of each module, by the name of its file
@@ -187,7 +187,7 @@ public record Mapping(
         }
         rejectIf(scenario.clocks().driftPpb() != 0, "Register.tla has no clock drift; use --set clocks.drift=0");
         // Times are rounded down to ticks, so the model's lease gets one extra tick. At the level "leased" this is not
-        // needed, because the leader's lease has a safety margin.
+        // needed, because the leader stops acting a little before its lease expires.
         long lease = cluster.leaseNanos() / RegisterRecording.TICK_NANOS + (leased ? 0 : 1);
         rejectIf(lease > MAX_LEASE_TICKS, "a lease of more than 1000 s does not fit the integers of TLC");
         return createBundled(

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Observes one run and records its events in the form that a TLA+ model needs for trace validation. */
+/**
+ * Observes one run and records its events in the form that a TLA+ model needs for trace validation, which checks that
+ * the run is a behaviour of the model.
+ */
 abstract class Recording implements Checker {
     /** The maximum number of events in one validation. The model checker TLC parses only a few thousand per second. */
     static final int MAX_EVENTS = 200_000;

@@ -15,8 +15,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Translates the events of the lease store and its candidates into named steps of {@code Register.tla}; {@code
- * RegisterTrace.tla} defines what each name means. One tick of the model is one microsecond.
+ * Translates the events of the lease store and its candidates into named steps of {@code Register.tla};
+ * {@code RegisterTrace.tla} defines what each name means. One tick of the model is one microsecond.
+ *
+ * <p>The lease store (the "register" in the model) is a database with one row, which names the leader. Candidates are
+ * the nodes that compete to write that row.
  */
 final class RegisterRecording extends Recording {
     static final long TICK_NANOS = 1_000;
@@ -215,6 +218,7 @@ final class RegisterRecording extends Recording {
         return events;
     }
 
+    /** Returns the minimum value that each constant of the model needs for this run. */
     @Override
     Map<String, Long> requiredConstants() {
         return Map.of("MaxVer", highestVersion, "MaxFloor", highestFloor, "MaxRestart", restarts);

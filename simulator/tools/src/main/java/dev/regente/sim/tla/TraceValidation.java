@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 
 /**
  * Checks that simulated runs are behaviours of a TLA+ model (trace validation). All runs are checked in a single
- * process of the model checker TLC. {@code docs/spec/trace/Validation.tla} describes the method.
+ * process of the model checker TLC. A mapping (another TLA+ module) translates the events of a run into steps of the
+ * model. {@code docs/spec/trace/Validation.tla} describes the method.
  */
 public final class TraceValidation {
     static final String MODULE = "Validation";

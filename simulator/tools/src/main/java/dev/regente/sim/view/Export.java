@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Converts a time range of a trace to the input format of a visualization tool: ShiViz, Mermaid or PlantUML.
+ * Converts a time range of a trace (the event log of a run) to the input format of a visualization tool: ShiViz,
+ * Mermaid or PlantUML.
  *
  * @param fromNanos the start of the time range
  * @param toNanos the end of the time range
@@ -184,7 +185,8 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
 
     /**
      * Returns the text of the note that is shown next to an event. It lists a crash, pause or start of the node, the
-     * notices that the node published, and the reasons that it gave for its decisions.
+     * facts that the node reported to its application (such as its election), and the reasons that it gave for its
+     * decisions.
      */
     private static String formatNote(ObjectNode event) {
         Set<String> parts = new LinkedHashSet<>();

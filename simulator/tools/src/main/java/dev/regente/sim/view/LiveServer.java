@@ -29,8 +29,8 @@ import java.util.Locale;
  * The web server of {@code sim serve}: serves a local page on which the user chooses what happens next in a run.
  *
  * <p>The server listens on loopback only. Each request needs a random token, which is part of the address printed at
- * the start. Its {@code Host} must be a name of this machine, which prevents DNS rebinding, and its {@code Origin}, if
- * there is one, must be this server. Requests are handled one after the other.
+ * the start. The {@code Host} header must name this machine, which prevents DNS rebinding. The {@code Origin} header,
+ * if present, must name this server. Requests are handled one after the other.
  */
 public final class LiveServer implements AutoCloseable {
     private static final int MAX_BYTES = 1 << 24;

@@ -28,9 +28,10 @@ import java.util.regex.Pattern;
  * received from another are a subsequence of those that were sent, and can be matched by their text. A sent message
  * without a match is labelled "unmatched".
  *
- * <p>The clocks of different machines disagree. If a process appears to have received a message before it was sent, its
- * clock is moved forward, and the header line records the largest such correction. The successive processes of a
- * restarted node are ordered as they appear in the files, because the clock may have been set back between them.
+ * <p>The clocks of different machines disagree. If a process appears to have received a message before the time of
+ * sending, the receiver's clock is moved forward, and the header line records the largest such correction. The
+ * successive processes of a restarted node are ordered as they appear in the files, because the clock may have been set
+ * back between them.
  */
 public final class TraceMerge {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * One state of a single node, with a cache of the outcomes of its actions. All cluster states in which the node is in
- * this state share the instance.
+ * One state of a single node in the model checker, with a cache of the outcomes of the node's actions. All cluster
+ * states in which the node is in this state share the instance. The checker state is the history that the property
+ * checks carry from step to step.
  */
 final class CachedNode {
     final NodeState state;

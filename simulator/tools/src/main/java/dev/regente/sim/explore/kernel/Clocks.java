@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Models how time passes during an exploration, where the nodes' clocks advance only in explicit jumps. Without drift,
+ * Models how time passes in the model checker, where the nodes' clocks advance only in explicit jumps. Without drift,
  * all clocks advance by the same amount. With drift, each clock runs either as fast or as slow as the drift allows, and
  * every combination is explored for every jump.
  */

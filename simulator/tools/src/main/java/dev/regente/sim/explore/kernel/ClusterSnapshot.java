@@ -3,7 +3,8 @@ package dev.regente.sim.explore.kernel;
 import java.util.List;
 
 /**
- * The state of a cluster at one moment. An exploration may begin from a snapshot instead of from newly started nodes.
+ * The state of a cluster at one moment. The model checker may begin from a snapshot instead of from newly started
+ * nodes.
  *
  * @param nodes the state of each node, in the order of {@link ExploredCluster#nodes}
  * @param messages the messages in flight

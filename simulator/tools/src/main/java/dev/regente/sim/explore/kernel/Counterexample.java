@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * A sequence of actions that violates a property, with all events and messages, ready to be displayed. Each action is a
- * {@link Turn}, and the last one causes the violation. Events are ordered but have no timestamps, because in an
- * exploration clocks advance only by explicit jumps.
+ * {@link Turn}, and the last one causes the violation. Events are ordered but have no timestamps, because in the model
+ * checker, clocks advance only by explicit jumps.
  *
  * @param nodes all nodes, in the order of configuration
  * @param begin the state of each node before the first action, in the same order
@@ -52,7 +52,7 @@ public record Counterexample(
         }
     }
 
-    /** Executes the steps of a finding again and records all events and messages. */
+    /** Executes the steps that led to a violation again, and records all events and messages. */
     public static Counterexample of(KernelModel model, Finding<SystemState> finding) {
         List<NodeState> begin = new ArrayList<>();
         for (int node = 0; node < model.nodes().size(); node++) {
@@ -116,8 +116,8 @@ public record Counterexample(
 
         /**
          * Finds the message that an action receives, and removes it from the messages in flight unless it can be
-         * delivered again. Among equal messages, picks the oldest or, if the network can redeliver messages, the
-         * newest.
+         * delivered again. Among equal messages, picks the oldest. If the network can redeliver messages, picks the
+         * newest instead.
          */
         private NumberedMessage takeReceivedMessage(KernelAction action) {
             NumberedMessage found = null;

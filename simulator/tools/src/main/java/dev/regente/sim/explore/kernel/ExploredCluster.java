@@ -34,7 +34,7 @@ public interface ExploredCluster {
 
     /**
      * Returns whether a kernel's state is within the exploration's limits, such as the highest term. States beyond the
-     * limits are not explored, so a kernel that has exceeded a limit must never be able to come back within it.
+     * limits are not explored, so none of them may lead back to a state within the limits.
      */
     default boolean isWithinBounds(Kernel<?> kernel) {
         return true;
@@ -50,7 +50,10 @@ public interface ExploredCluster {
         return true;
     }
 
-    /** Returns true if the named store keeps only its latest record, and false if it keeps all records. */
+    /**
+     * Returns true if the named store (a log on the node's disk) keeps only its latest record, and false if it keeps
+     * all records.
+     */
     default boolean keepsOnlyLatestRecord(String store) {
         return false;
     }

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates the initial state of an exploration. Process startup is not explored: the writes made during startup are made
- * durable and, if {@link ExploredCluster#deliversStartupMessagesFirst} is true, the messages sent during startup are
- * delivered.
+ * Creates the initial state for the model checker. The startup of the processes is not explored, so all its writes are
+ * made durable at once. Its messages are delivered too, if {@link ExploredCluster#deliversStartupMessagesFirst} is
+ * true.
  */
 record InitialStates(KernelModel model, ExploredCluster cluster, Network network) {
     private static final int MAX_MESSAGES = 10_000;
-    /** The initial clock value. It is not zero, in order to expose kernels that treat a time of zero as "never". */
+    /** The initial clock value. It is not zero, in order to expose protocols that treat a time of zero as "never". */
     private static final long FIRST_NANOS = 1_000_000_000_000L;
 
     private int nodeCount() {

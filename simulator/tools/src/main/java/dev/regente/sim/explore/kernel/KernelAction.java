@@ -45,6 +45,7 @@ record KernelAction(
         return new KernelAction(Step.Kind.ASK, node, null, null, 0, false, asking);
     }
 
+    /** Returns a key that is equal for all messages on one link, and for all expiries of one timer. */
     @Override
     public Object source() {
         return List.of(node, message != null ? message.from() : timer != null ? timer : kind);

@@ -39,7 +39,7 @@ public final class KernelModel implements Model<SystemState> {
     private final ThreadLocal<KernelRunner> runner;
     private final Map<Long, CachedNode> nodes = new ConcurrentHashMap<>();
     private final Map<Long, Message> messages = new ConcurrentHashMap<>();
-    /** Interns the parts of kernel states to save memory, because most steps change only a small part. */
+    /** Interns the top-level fields of kernel states to save memory, because most steps change only a few of them. */
     private final Map<Value, Value> parts = new ConcurrentHashMap<>();
 
     private final AtomicLong outcomeCount = new AtomicLong();
@@ -242,6 +242,7 @@ public final class KernelModel implements Model<SystemState> {
 
     // ------------------------------------------------------------------ outcomes
 
+    /** Executes an action, and returns its possible outcomes. */
     @Override
     public List<Outcome<SystemState>> take(SystemState state, Action taken) {
         KernelAction action = (KernelAction) taken;
@@ -379,6 +380,7 @@ public final class KernelModel implements Model<SystemState> {
         };
     }
 
+    /** Describes a state, with a line for each node and each message in flight. */
     @Override
     public List<String> show(SystemState state) {
         List<String> lines = new ArrayList<>();
@@ -422,11 +424,13 @@ public final class KernelModel implements Model<SystemState> {
         return 250;
     }
 
+    /** Estimates the memory that the caches use. */
     @Override
     public long bytes() {
         return nodes.size() * NODE_BYTES + outcomeCount.get() * OUTCOME_BYTES;
     }
 
+    /** Returns the number of outcomes that were skipped because they exceed a bound. */
     @Override
     public long beyondBounds() {
         return stepsBeyondBounds.get();

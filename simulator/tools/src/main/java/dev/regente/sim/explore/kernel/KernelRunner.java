@@ -176,7 +176,8 @@ final class KernelRunner {
 
     /**
      * Returns a kernel instance for the node. Unless the node has just started, the caller must restore the kernel's
-     * state. One instance is reused for all states of a node if its {@code restore} is known to overwrite every field.
+     * state. If the kernel's {@code restore} is known to overwrite every field, one instance is reused for all states
+     * of the node.
      */
     // The cast is safe, because kernels receive messages only from kernels of the same class.
     @SuppressWarnings("unchecked")

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The state of one node: its process, clock, disk and connections. Immutable.
+ * The state of one node in the model checker: its process, clock, disk and connections. Immutable.
  *
  * @param up whether the node's process is running
  * @param life the number of processes started on this node so far

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The {@link Host} that kernels (the nodes' state machines) use during model checking. It records a kernel's effects
- * instead of performing them. It also enumerates all combinations of the kernel's random choices, so that an event can
- * be handled once for each combination.
+ * The {@link Host} that kernels (the nodes' state machines) use during model checking. It records a kernel's effects,
+ * such as messages and writes, instead of performing them. It also enumerates all combinations of the kernel's random
+ * choices, so that an event can be handled once for each combination.
  */
 final class RecordingHost implements Host<Object> {
     private static final int MAX_CHOICES = 256;
@@ -87,6 +87,7 @@ final class RecordingHost implements Host<Object> {
         return words.toString();
     }
 
+    /** Returns the value of a random choice, from 0 to {@code n - 1}, in the current combination. */
     @Override
     public int choose(String label, int n) {
         if (n < 1 || n > MAX_CHOICES) {
@@ -132,11 +133,13 @@ final class RecordingHost implements Host<Object> {
         return tickets;
     }
 
+    /** Records a fact that the kernel reports to its application, such as its election. */
     @Override
     public void publish(Notice notice) {
         notices.add(notice);
     }
 
+    /** Records the reason that the kernel gave for a decision. */
     @Override
     public void explain(Explanation explanation) {
         explanations.add(explanation);

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The properties that must hold during an exploration. Checks that depend on history keep it in their "memory", an
- * immutable record that is part of the explored state, so a larger memory means more states. Implementations must be
- * thread-safe.
+ * The properties that must hold in every state and step that the model checker explores. Checks that depend on history
+ * keep it in their "memory", an immutable record that is part of the explored state, so a larger memory means more
+ * states. Implementations must be thread-safe.
  */
 public interface StateChecks {
     /** Returns the memory before the first step. */

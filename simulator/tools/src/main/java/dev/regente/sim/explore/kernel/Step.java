@@ -9,13 +9,13 @@ import dev.regente.sim.explore.search.BrokenProperty;
 import java.util.List;
 
 /**
- * The result of executing one action on one node: the node's state before and after, and the effects of its kernel (the
- * node's state machine).
+ * The result of one action of the model checker on one node: the node's state before and after, and the effects of its
+ * kernel (the node's state machine).
  *
  * @param event the event that the kernel handled; null if there was none
  * @param sent the messages sent, in order
  * @param written the writes started, in order
- * @param notices the notices published, in order
+ * @param notices the facts that the kernel reported to its application, such as its election, in order
  * @param explanations the reasons that the kernel gave for its decisions, in order
  * @param choice a description of the random choices that the kernel made; empty if it made none
  * @param violation the violation that the kernel itself detected; null if there was none

@@ -3,7 +3,7 @@ package dev.regente.sim.explore.kernel;
 import java.util.Arrays;
 
 /**
- * An immutable state of the whole cluster during an exploration: all nodes, the messages in flight, and the number of
+ * An immutable state of the whole cluster in the model checker: all nodes, the messages in flight, and the number of
  * faults so far.
  */
 public final class SystemState {

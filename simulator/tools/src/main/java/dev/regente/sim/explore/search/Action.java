@@ -1,8 +1,8 @@
 package dev.regente.sim.explore.search;
 
 /**
- * An action that may happen in a state, such as a delivery or a crash. Instances that represent the same action in
- * different states must be equal.
+ * An action that the model checker can take in a state, such as a delivery or a crash. Instances that represent the
+ * same action in different states must be equal.
  */
 public interface Action {
     /** Returns the zero-based index of the node at which the action happens, or -1 if it affects all nodes. */

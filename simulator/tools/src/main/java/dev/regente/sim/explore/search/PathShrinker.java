@@ -17,7 +17,7 @@ public final class PathShrinker<S> {
     }
 
     /**
-     * Shrinks a finding and returns the shortest path that could be found within the time limit.
+     * Shrinks a counterexample and returns the shortest path that could be found within the time limit.
      *
      * @param nanos the time limit
      */
@@ -34,8 +34,8 @@ public final class PathShrinker<S> {
     }
 
     /**
-     * Returns the last step and the steps on which it may causally depend: the earlier steps on its node and on the
-     * sender of its message, and transitively the steps on which those depend.
+     * Returns the last step and all steps on which it may depend, directly or not. A step depends on the earlier steps
+     * of the same node and, if it receives a message, on those of the sender.
      */
     private List<Finding.Step<S>> findCausalSteps() {
         BitSet nodes = new BitSet();
@@ -56,8 +56,8 @@ public final class PathShrinker<S> {
     }
 
     /**
-     * Executes the steps, skipping any that are no longer possible. Returns the resulting finding, or empty if the
-     * steps do not violate the original property.
+     * Executes the steps, skipping any that are no longer possible. Returns the resulting counterexample, or empty if
+     * the steps do not violate the original property.
      */
     private Optional<Finding<S>> execute(List<Finding.Step<S>> steps) {
         List<Finding.Step<S>> taken = new ArrayList<>();

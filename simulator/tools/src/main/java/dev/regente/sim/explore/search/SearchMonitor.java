@@ -3,7 +3,7 @@ package dev.regente.sim.explore.search;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/** Checks the limits of a search, and reports its progress. */
+/** Checks the limits of a state-space search, and reports its progress. */
 final class SearchMonitor {
     private static final long SECOND = 1_000_000_000L;
 

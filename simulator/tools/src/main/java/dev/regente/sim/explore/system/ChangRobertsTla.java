@@ -20,11 +20,13 @@ public class ChangRobertsTla implements Explorable {
         return "the Chang-Roberts ring election as specified in the TLA+ examples; any set of nodes may start";
     }
 
+    /** Returns the default bounds. */
     @Override
     public Bounds standard() {
         return Bounds.NONE.with(Bound.NODES, 6);
     }
 
+    /** Creates the state space within the given bounds. */
     @Override
     public Model<?> open(Bounds bounds) {
         for (Bound bound : bounds.numbers().keySet()) {

@@ -23,13 +23,18 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Checks the safety properties of an election during an exploration. It is the model checker's counterpart of {@link
- * dev.regente.sim.election.ElectionChecks} and uses the same property names. As part of the explored state, it
- * remembers which process held each term and which nodes currently claim to be the leader.
+ * Checks the safety properties of an election in the model checker. It is the counterpart of
+ * {@link dev.regente.sim.election.ElectionChecks} and uses the same property names. As part of the explored state, it
+ * keeps a history (the "memory"): which process held each term, and which nodes currently claim to be the leader. A
+ * leader's fencing token is its term.
  *
- * <p>How {@code one-leader-at-a-time} is checked depends on the safety level. At {@code leased}, the property is
- * checked by calling {@code isLeader()} on each node. At {@code classic}, it is checked against the leadership changes
- * that the nodes announce. At {@code tokens}, it is not checked, because that level does not guarantee it.
+ * <p>How {@code one-leader-at-a-time} is checked depends on the configured safety level:
+ *
+ * <ul>
+ *   <li>{@code leased}: by calling {@code isLeader()} on each node;
+ *   <li>{@code classic}: against the leadership changes that the nodes announce;
+ *   <li>{@code tokens}: not at all, because this level allows leaders to overlap.
+ * </ul>
  *
  * @param expected the properties to report first, if one step violates several
  */

@@ -21,8 +21,9 @@ import java.util.function.Predicate;
 
 /**
  * Adds a scenario's expectations to the safety checks that the model checker applies to an election. As in a simulated
- * run, the expectations are evaluated on the notices (such as "elected") that nodes have published. These notices
- * become part of the explored state only if an expectation needs them.
+ * run, the expectations are evaluated on notices: the facts that nodes report to their application, such as "elected".
+ * These notices become part of the checks' history (the "memory"), and so of the explored state, only if an expectation
+ * needs them.
  */
 final class ExpectationChecks implements StateChecks {
 

@@ -162,6 +162,7 @@ public final class PackedRing implements Model<Long> {
         return actions;
     }
 
+    /** Executes an action, and returns its only outcome. */
     @Override
     public List<Outcome<Long>> take(Long state, Action action) {
         int node = action.node();
@@ -197,7 +198,10 @@ public final class PackedRing implements Model<Long> {
         return 0;
     }
 
-    /** Checks that the winner is the starter with the lowest id, and that all others have lost. */
+    /**
+     * Checks that the winner has the lowest id among the nodes that started the election, and that all other nodes have
+     * lost.
+     */
     @Override
     public List<BrokenProperty> check(Long state) {
         int winner = findWinner(state) - 1;
@@ -233,6 +237,7 @@ public final class PackedRing implements Model<Long> {
         return formatNode(action.node()) + (id == Move.NONE ? begins : " receives the id " + (id + 1));
     }
 
+    /** Describes a state, with a line for each node. */
     @Override
     public List<String> show(Long state) {
         List<String> lines = new ArrayList<>();

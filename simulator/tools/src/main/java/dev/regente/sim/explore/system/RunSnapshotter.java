@@ -22,7 +22,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Replays a recorded run up to a given time and takes a snapshot of the cluster, from which an exploration can start.
+ * Replays a recorded run up to a given time and takes a snapshot of the cluster, from which the model checker can
+ * start.
  */
 final class RunSnapshotter implements Checker {
     private final StateChecks checks;

@@ -77,7 +77,8 @@ final class ScenarioCluster implements ExploredCluster {
     }
 
     /**
-     * Returns whether a majority or a lease store confirms each leader. Textbook algorithms elect without confirmation.
+     * Returns whether a node needs a majority's votes, or a lease in a database, before it may lead. Textbook
+     * algorithms need neither.
      */
     boolean confirmsLeaders() {
         return confirms;
@@ -94,8 +95,8 @@ final class ScenarioCluster implements ExploredCluster {
     }
 
     /**
-     * Creates a kernel. A {@link Program} returns the kernel of a restarted node when it is asked for that node a
-     * second time, so this method asks twice if {@code restarted} is true.
+     * Creates a kernel. The second call of a {@link Program} for the same node returns the kernel for a restart. So if
+     * {@code restarted} is true, this method calls the program twice.
      */
     @Override
     public Kernel<?> createKernel(NodeId node, boolean restarted) {
@@ -170,7 +171,7 @@ final class ScenarioCluster implements ExploredCluster {
 
     /**
      * Returns the memberships that a leader may be asked to change to. Each takes its voters from one of the scenario's
-     * membership changes, and has all other nodes as observers.
+     * membership changes, and has all other nodes as observers (members without a vote).
      */
     private List<List<Configuration.Member>> findNextMemberships(NodeState state) {
         if (((Value.Rec) state.kernel()).rec("tenure").num("token") == 0) {

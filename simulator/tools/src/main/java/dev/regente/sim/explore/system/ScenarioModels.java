@@ -17,7 +17,8 @@ import java.util.List;
 
 /**
  * Creates the model checker's state space for a scenario. The nodes, algorithm, safety level and disabled rules come
- * from the scenario. Its faults, network and duration are replaced by the {@link Bounds} of the exploration.
+ * from the scenario. The scenario's faults, network and duration are replaced by {@link Bounds}, such as a maximum
+ * number of crashes.
  */
 public final class ScenarioModels {
     private ScenarioModels() {}
