@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * election.
  *
  * <p>Two functions connect the election and your kernel: one turns events of the election into requests to your kernel,
- * the other turns notices of your kernel into requests to the election. Both are called on the event loop and must do
- * nothing but convert their argument.
+ * the other turns notices of your kernel (the facts that it publishes to its own node) into requests to the election.
+ * Both are called on the event loop and must do nothing but convert their argument.
  *
  * <p>On a connection, the messages of attached kernels keep their order. The election's messages have priority over
  * them, so a kernel that sends more than the link can carry does not delay heartbeats. Up to 8 MiB are queued for one
@@ -64,7 +64,7 @@ public final class Attachment<M> {
     private Consumer<Notice> listener = notice -> {};
     private Consumer<Explanation> explanations = explanation -> {};
     private @Nullable KernelSetup<M> setup;
-    /** The host of the kernel on the node; null before the start. */
+    /** The object that runs the kernel on the node; null before the start. */
     private volatile @Nullable KernelHost<M> host;
 
     private Attachment(String name, Kernel<M> kernel, MessageCodec<M> codec) {
@@ -88,7 +88,9 @@ public final class Attachment<M> {
         return new Attachment<>(name, kernel, codec);
     }
 
-    /** Gives the kernel a store that keeps only its last record, of at most 4076 bytes. */
+    /**
+     * Gives the kernel a store (a file for its durable state) that keeps only its last record, of at most 4076 bytes.
+     */
     public Attachment<M> keepsLast(String store) {
         stores.put(store, null);
         return this;
@@ -126,8 +128,8 @@ public final class Attachment<M> {
     }
 
     /**
-     * Lets the {@linkplain Election#members members} of the cluster change. Without this call, the members are always
-     * the configured ones.
+     * Lets the cluster's {@linkplain Election#members member list} change. Without this call, the configured list
+     * always applies.
      */
     public Attachment<M> followsMembers(MemberChanges changes) {
         memberChanges = changes;
@@ -136,9 +138,9 @@ public final class Attachment<M> {
 
     /**
      * Sets the request that the kernel receives when the election finds that this node's stores may be missing writes,
-     * because a clone of the node has run or its data directory was rolled back. A kernel that votes or acknowledges
-     * writes must then act as after a start from a {@linkplain dev.regente.election.kernel.Restored#copy copy}. The
-     * request may be repeated after a restart.
+     * because a clone (a second process on a copy of its data directory) has run, or the directory was rolled back. A
+     * kernel that votes or acknowledges writes must then act as after a start from a
+     * {@linkplain dev.regente.election.kernel.Restored#copy copy}. The request may be repeated after a restart.
      *
      * @param request creates the request from a random number that identifies this incident. Called on the event loop
      */
@@ -164,8 +166,8 @@ public final class Attachment<M> {
     }
 
     /**
-     * Sets a function that receives the kernel's explanations on the callback thread. If callbacks are slow, some
-     * explanations are left out.
+     * Sets a function that receives the kernel's explanations (why it did, refused or ignored something) on the
+     * callback thread. If callbacks are slow, some explanations are left out.
      */
     public Attachment<M> explanations(Consumer<Explanation> consumer) {
         explanations = consumer;
@@ -212,12 +214,12 @@ public final class Attachment<M> {
         return name;
     }
 
-    /** Returns whether the members can change while this kernel runs. */
+    /** Returns whether the member list can change while this kernel runs. */
     boolean followsMembers() {
         return memberChanges != null;
     }
 
-    /** Tells the kernel that the members of the cluster have changed. Called on the event loop. */
+    /** Tells the kernel that the member list has changed. Called on the event loop. */
     void notifyMembersChanged(Roster members, boolean isFirstDisk) {
         if (memberChanges != null) {
             memberChanges.changed(members, isFirstDisk).forEach(host::requestNow);
@@ -231,7 +233,7 @@ public final class Attachment<M> {
         }
     }
 
-    /** Returns why the kernel cannot switch to these members yet; empty if it can. Called on the event loop. */
+    /** Returns why the kernel cannot switch to this member list yet; empty if it can. Called on the event loop. */
     String whyNotYet(Roster next) {
         return memberChanges == null ? "" : memberChanges.whyNotYet(next);
     }

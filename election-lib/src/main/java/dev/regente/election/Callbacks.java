@@ -41,11 +41,11 @@ final class Callbacks {
     /** The application address that this node advertises to other nodes; null if it advertises none. */
     @Nullable
     Service service;
-    /** Receives the lines of the trace; null if tracing is off. */
+    /** Receives the lines of the trace (the record of every protocol event); null if tracing is off. */
     @Nullable
     Consumer<String> trace;
 
-    /** Decides which clients may change the members of the cluster. */
+    /** Decides which clients may change the cluster's member list. */
     MemberRights memberRights = MemberRights.ALL;
     /** The requests that the election's state machine receives at each start, before any network message. */
     final List<ElectionAsk> firstRequests = new ArrayList<>();

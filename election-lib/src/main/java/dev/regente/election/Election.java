@@ -54,8 +54,9 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Opens the data directory or the lease store, listens, and takes part in the election. May be called again after a
-     * failure and after {@link #stop}, also from a callback.
+     * Opens the data directory or the lease store (a database or Kubernetes that confirms the leader), listens on its
+     * port, and takes part in the election. May be called again after a failure and after {@link #stop}, also from a
+     * callback.
      *
      * @return this
      * @throws ElectionStartException if the node cannot start; no thread or socket is left open
@@ -70,7 +71,8 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     /**
      * Returns whether this node leads, computed at this moment. At {@link Safety#LEASED} no two nodes return true at
-     * one instant. But the leadership may end before the next line of the program runs: only a token protects a write.
+     * one instant. But the leadership may end before the next line of the program runs: only a fencing token protects a
+     * write.
      */
     @Override
     public boolean isLeader() {
@@ -245,7 +247,7 @@ public final class Election implements LeaderElection, AutoCloseable {
         return node.requireGeneration().loop.port();
     }
 
-    /** Returns an object that lists and changes the members of the running cluster. */
+    /** Returns an object that lists and changes the member list of the running cluster. */
     public Members members() {
         return new Members(config(), config().self());
     }

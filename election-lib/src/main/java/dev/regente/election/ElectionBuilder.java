@@ -23,8 +23,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds an {@link Election}. Either {@link #register} must be called, or {@link #node}, {@link #peers(String)} and one
- * of {@link #data} and {@link #volatileData}. Not thread-safe.
+ * Builds an {@link Election}. Not thread-safe. Choose one of two ways to confirm a leader:
+ *
+ * <ul>
+ *   <li>by a majority of the nodes: call {@link #node}, {@link #peers(String)}, and either {@link #data} or
+ *       {@link #volatileData}
+ *   <li>by a lease store, such as a database or Kubernetes: call {@link #register} ("register" is the API's word for a
+ *       lease store)
+ * </ul>
  */
 public final class ElectionBuilder {
     /** The priority of a voter that never leads: it makes the voter a witness. */
@@ -96,8 +102,8 @@ public final class ElectionBuilder {
     /**
      * Sets the list of all nodes, including this one, in the order of the ring:
      * {@code 1=127.0.0.1:7101,2=127.0.0.1:7102}. An address may be followed by a role and a priority:
-     * {@code 3=127.0.0.1:7103/witness/priority=5}; {@code priority=never} makes a witness. Use the same text on all
-     * nodes.
+     * {@code 3=127.0.0.1:7103/witness/priority=5}; {@code priority=never} makes a witness (a voter that never leads).
+     * Use the same text on all nodes.
      *
      * @throws IllegalArgumentException with one line that shows what is wrong
      */
@@ -135,7 +141,8 @@ public final class ElectionBuilder {
 
     /**
      * Sets the address on which this node listens, such as {@code 0.0.0.0:7101}, if it differs from the node's address
-     * in the list of peers. With a {@link #register} the default is any free port, at all addresses of this machine.
+     * in the list of peers. With a {@linkplain #register lease store} the default is any free port, at all addresses of
+     * this machine.
      */
     public ElectionBuilder bind(String address) {
         bind = address;
@@ -170,9 +177,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Sets how long a leader's lease lasts after each heartbeat or, with a {@link #register}, after each renewal in the
-     * lease store. The default is 500 ms, or 3 s with a database and 15 s with Kubernetes. The lease must be longer
-     * than three heartbeats and, without a lease store, equal on all nodes.
+     * Sets how long a leader's lease lasts after each heartbeat or, with a {@linkplain #register lease store}, after
+     * each renewal in the lease store. The default is 500 ms, or 3 s with a database and 15 s with Kubernetes. The
+     * lease must be longer than three heartbeats and, without a lease store, equal on all nodes.
      */
     public ElectionBuilder lease(Duration duration) {
         lease = Objects.requireNonNull(duration, "lease");
@@ -219,7 +226,10 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** Sets whether a node of higher rank replaces a leader of lower rank; default {@link Preemption#sticky}. */
+    /**
+     * Sets whether a node of higher rank (priority, then node number) replaces a leader of lower rank; default
+     * {@link Preemption#sticky}.
+     */
     public ElectionBuilder preemption(Preemption policy) {
         preemption = Objects.requireNonNull(policy, "preemption");
         return this;
@@ -276,8 +286,9 @@ public final class ElectionBuilder {
 
     /**
      * Declares that the data of this node was restored from a backup into an empty directory, and now belongs to a new
-     * cluster. The node then ignores the machines of the old cluster that knew its previous data directory, and never
-     * concludes from their list of members that its own data is stale. Call this at every start with this directory.
+     * cluster. The node then ignores the machines of the old cluster that knew its previous data directory. It never
+     * concludes from those machines' member list that its own data is outdated. Call this at every start with this
+     * directory.
      */
     public ElectionBuilder restored() {
         singleElectionMethods.add("restored");
@@ -299,7 +310,7 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Lets only the certificates that name one of these node numbers change the {@linkplain Members members}; by
+     * Lets only the certificates that name one of these node numbers change the {@linkplain Members member list}; by
      * default all may, except those of removed nodes. A number need not be that of a member. The leader enforces this
      * setting, so set it on all nodes. Needs {@link Security.Certificates}.
      */
@@ -410,8 +421,8 @@ public final class ElectionBuilder {
 
     /**
      * Sets the receiver of the election's trace, which has one JSON object per line
-     * ({@code docs/simulator/trace-format.md}): every event that its kernel handled, and the effects. Called on the
-     * event loop, so it must return at once; {@code observe.TraceLog} writes a file.
+     * ({@code docs/simulator/trace-format.md}): every event that the election's state machine handled, and the effects.
+     * Called on the event loop, so it must return at once; {@code observe.TraceLog} writes a file.
      */
     public ElectionBuilder trace(Consumer<String> lines) {
         singleElectionMethods.add("trace");
@@ -436,7 +447,7 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** Runs a kernel of your own on this node. */
+    /** Runs a kernel (a deterministic state machine) of your own on this node, over the election's connections. */
     public ElectionBuilder attach(Attachment<?> attachment) {
         singleElectionMethods.add("attach");
         attachments.add(Objects.requireNonNull(attachment, "attach"));

@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * Drives the kernel (the protocol's state machine) of one election on one event loop: passes requests to the kernel,
  * and the kernel's notices to the application. {@link MajorityDriver} adds the parts that only elections with voters
  * need.
+ *
+ * <p>The kernel's notices are the facts that it publishes to its own node. A lease store is a database or Kubernetes,
+ * when it confirms the leader instead of voters.
  */
 class ElectionDriver implements KernelSetup.Listener {
     /** The store in which the only election of a node keeps its votes. */
@@ -78,7 +81,7 @@ class ElectionDriver implements KernelSetup.Listener {
     /**
      * Creates the driver of a kernel that has not started.
      *
-     * @param kernelState returns the kernel's explanation of its state at a given time
+     * @param kernelState returns the kernel's description of its own state at a given time
      * @param voter the same object as {@code kernel} if a majority confirms leaders, otherwise null
      */
     ElectionDriver(
@@ -120,7 +123,7 @@ class ElectionDriver implements KernelSetup.Listener {
     // --- start and end
 
     /**
-     * Connects this driver with the host of its kernel.
+     * Connects this driver with the host, which runs its kernel on the event loop.
      *
      * @param previous the driver of this election before a restart, whose eligibility is taken over; null if there was
      *     none
@@ -142,7 +145,7 @@ class ElectionDriver implements KernelSetup.Listener {
     }
 
     /**
-     * Lets operators change the members while the node runs. Does nothing unless the election has voters. Call it
+     * Lets operators change the member list while the node runs. Does nothing unless the election has voters. Call it
      * before the start.
      */
     void acceptMemberChanges() {}
@@ -192,7 +195,8 @@ class ElectionDriver implements KernelSetup.Listener {
     }
 
     /**
-     * Passes a request from an attached kernel to the election's kernel, without queueing it. Called on the event loop.
+     * Passes a request from an attached kernel (an application's protocol beside the election) to the election's
+     * kernel, without queueing it. Called on the event loop.
      */
     void requestNow(ElectionRequest request) {
         ask(toKernelRequest(request));
@@ -302,7 +306,7 @@ class ElectionDriver implements KernelSetup.Listener {
 
     // --- queries, on the loop
 
-    /** Returns why this voter is non-voting; empty if it votes, or if this kind of election has no voters. */
+    /** Returns why this voter may not vote now; empty if it may, or if this kind of election has no voters. */
     Optional<String> nonVotingReason() {
         return Optional.empty();
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An event of the election on this node. Events are delivered in the order in which they happened; {@link Kind#ELECTED}
- * and {@link Kind#REVOKED} alternate, and both events of a pair carry the same token.
+ * and {@link Kind#REVOKED} alternate, and both events of a pair carry the same fencing token.
  *
  * @param kind the kind of event
  * @param node the leader, peer or target; null if none
@@ -57,8 +57,8 @@ public record ElectionEvent(
     }
 
     /**
-     * Converts a notice of the election's kernel (its state machine) to an event; returns null if the notice has no
-     * corresponding event. This is meant for simulations, which run that kernel themselves.
+     * Converts a notice (a fact that the election's kernel, or state machine, has published) to an event; returns null
+     * if the notice has no corresponding event. This is meant for simulations, which run that kernel themselves.
      */
     public static @Nullable ElectionEvent of(Notice notice, NodeId self, long nanos, long wallMillis) {
         if (notice instanceof ElectionNotice.Suspected it) {

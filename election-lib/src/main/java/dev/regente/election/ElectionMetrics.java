@@ -3,9 +3,9 @@ package dev.regente.election;
 import java.util.List;
 
 /**
- * Receives counts and measurements of an election. Implement the methods that you need. {@link
- * dev.regente.election.observe.Counters} collects all of them, and there are binders for Micrometer and the flight
- * recorder.
+ * Receives counts and measurements of an election. Implement the methods that you need.
+ * {@link dev.regente.election.observe.Counters} collects all of them, and there are adapters for Micrometer and Java
+ * Flight Recorder.
  *
  * <p>Called on the election's own threads: a method must return at once and must not block. Exceptions are logged and
  * ignored. All durations are nanoseconds and never negative.

@@ -56,7 +56,7 @@ public final class ElectionNode implements AutoCloseable {
     }
 
     /**
-     * Returns a builder for this node's part in an election.
+     * Returns a builder with which this node joins an election.
      *
      * @param name the name of the election, which must be the same on all nodes: 1 to 64 characters, none of them a
      *     control character

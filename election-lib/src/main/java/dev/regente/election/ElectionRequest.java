@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to the election, by the application ({@link ElectionControl#request(ElectionRequest)}) or by an attached
- * kernel ({@link Attachment}).
+ * A request to the election, by the application ({@link ElectionControl#request(ElectionRequest)}) or by a protocol
+ * that runs beside the election ({@link Attachment}).
  */
 public sealed interface ElectionRequest {
 

@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks who leads an election, for the queries of {@link Election}, and turns the kernel's notices into events and
  * callbacks. Written on the event loop, and read from any thread.
+ *
+ * <p>A kernel is a protocol, written as a deterministic state machine; its notices are the facts that it publishes to
+ * its own node. Its explanations say why it did, refused or ignored something. A generation is one run of the node,
+ * from a start to the next stop or failure. A leadership is "announced" once its {@code onElected} callback has been
+ * queued.
  */
 final class ElectionState {
     private static final long NO_TOKEN = -1;
@@ -55,8 +60,8 @@ final class ElectionState {
      */
     private @Nullable Runnable revokeAfterFailure;
     /**
-     * The token whose event {@code ELECTED} was published, and {@code REVOKED} was not; {@link #NO_TOKEN} if there is
-     * none.
+     * The token for which {@code ELECTED} has been published, but not yet {@code REVOKED}; {@link #NO_TOKEN} if there
+     * is none.
      */
     private long publishedToken = NO_TOKEN;
 

@@ -29,8 +29,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a {@link Node}, from a start to the next stop or failure: its storage, its registration in the lease
- * store, its event loop and its kernels (the protocols' state machines). It starts from the durable records, as a new
- * process would. Its fields do not change after {@link #listen}.
+ * store, its event loop and its kernels (the protocols' state machines). It starts from the state that was stored on
+ * disk, as a new process would. Its fields do not change after {@link #listen}.
+ *
+ * <p>A lease store is a database or Kubernetes, when it confirms the leader instead of voters.
  */
 final class Generation implements NodeLoop.Owner {
     /** The callbacks from a generation to its node. Called on the event loop. */
@@ -139,7 +141,9 @@ final class Generation implements NodeLoop.Owner {
         sharedChecks.add(createEligibilityWatch(config.self().toString(), check));
     }
 
-    /** Connects an election to its new driver, which then answers the application's queries. */
+    /**
+     * Connects an election to its new driver, which runs the election's kernel and answers the application's queries.
+     */
     void bind(LocalElection election, ElectionDriver driver, KernelHost<ElectionMessage> host, String logName) {
         List<EligibilityWatch> checks = new ArrayList<>();
         // An observer needs the eligibility checks too, because it may become a voter later.

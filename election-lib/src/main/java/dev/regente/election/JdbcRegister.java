@@ -14,16 +14,17 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease store in a relational database, for up to 64 equal instances that share the database. Each election has a
- * row, and the instance that holds the row leads. The candidates also discover each other through the database.
+ * A lease store in a relational database: the database confirms the leader, instead of a majority of voters.
+ * ("Register" is the API's word for a lease store.) Up to 64 equal instances may share the database. Each election has
+ * a row, and the instance that holds the row leads. The candidates also discover each other through the database.
  *
  * <pre>{@code
  * Election.builder("orders").register(JdbcRegister.of(database)).onElected(...).build().start();
  * }</pre>
  *
- * <p>Immutable. The tables are looked up at the first use of the {@code DataSource}, in the schema that its connection
- * has then, and are created only then. The election uses the database on a thread of its own, with one connection at a
- * time.
+ * <p>Immutable. At the first use of the {@code DataSource}, the tables are looked up in the current schema of its
+ * connection. Missing tables are created only at that time. The election uses the database on a thread of its own, with
+ * one connection at a time.
  */
 public final class JdbcRegister implements LeaseStore {
     private final DataSource database;

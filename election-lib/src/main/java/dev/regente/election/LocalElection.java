@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of one election on this node that survives restarts, that is, from one {@link Generation} to the next.
  * Thread-safe.
+ *
+ * <p>A generation is one run of the node, from a start to the next stop or failure. It has its own kernel (the
+ * election's state machine) and its own driver, which connects that kernel to the application.
  */
 final class LocalElection {
     /** The name of the election; empty if it is the only election of its node. */
@@ -43,7 +46,7 @@ final class LocalElection {
      * Creates the kernel (the protocol's state machine) for the next generation, and its driver. The configuration
      * decides whether a lease store, a majority or nothing confirms the leader.
      *
-     * @param self the number of this node, which a lease store assigns again at each restart
+     * @param self the number of this node, which a lease store (a database or Kubernetes) assigns again at each restart
      */
     ElectionDriver createDriver(String kernelName, NodeId self, Store term) {
         LeaseStore store = configured.leaseStore();
@@ -77,7 +80,7 @@ final class LocalElection {
         return driver;
     }
 
-    /** Returns the advertised services of this node and of the peers that have connected. */
+    /** Returns the advertised application addresses of this node and of the peers that have connected. */
     Map<NodeId, Service> services() {
         ElectionDriver driver = last;
         Map<NodeId, Service> services = new TreeMap<>(driver == null ? Map.of() : driver.services);

@@ -23,15 +23,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The driver of an election in which a majority of voters confirms the leader. In addition to what
- * {@link ElectionDriver} does, it reports whether this node can vote, and passes membership changes to the network and
- * to the attached kernels (the application's own state machines).
+ * Drives the kernel (the state machine) of an election in which a majority of voters confirms the leader. In addition
+ * to what {@link ElectionDriver} does, it reports whether this node can vote, and passes membership changes to the
+ * network and to the attached kernels (the application's own state machines).
  */
 final class MajorityDriver extends ElectionDriver implements MemberService.Host {
     private final ElectionKernel kernel;
-    /** Handles operators' requests to list and change the members; null if the members cannot change. */
+    /** Handles operators' requests to show and change the member list; null if the list cannot change. */
     private @Nullable MemberService memberService;
-    /** The membership that the latest change produced; null if the members have never changed. */
+    /** The membership that the latest change produced; null if the member list has never changed. */
     private volatile @Nullable Configuration changed;
 
     private List<String> warnings = List.of();

@@ -41,7 +41,7 @@ public final class Members {
     public record Member(int id, Role role, String address, String state) {}
 
     /**
-     * The members that a node has stored.
+     * The member list that a node has stored.
      *
      * @param peers the members, in the format of {@link ElectionBuilder#peers(String)}
      * @param removed the numbers of the nodes that have been removed
@@ -109,8 +109,8 @@ public final class Members {
     }
 
     /**
-     * Reads the members in the data directory of a node, for a backup. The node may run, but in another process. The
-     * result is empty if the members were never changed, in which case the configured list still applies.
+     * Reads the member list in the data directory of a node, for a backup. The node may run, but in another process.
+     * The result is empty if the list was never changed, in which case the configured list still applies.
      */
     public static Optional<Stored> stored(Path data) throws IOException {
         Path file = data.resolve(ElectionDriver.TERM_STORE + ".record");
@@ -136,9 +136,13 @@ public final class Members {
     }
 
     /**
-     * Returns a variant that forces two kinds of changes which are otherwise refused: those after which no majority of
-     * the voters would be reachable, and those that give a vote to a known node number whose data directory has been
-     * replaced. A cluster without a majority has no leader, and cannot undo the change.
+     * Returns a variant that forces two kinds of changes which are otherwise refused.
+     *
+     * <ul>
+     *   <li>A change after which no majority of the voters would be reachable. Such a cluster has no leader, and cannot
+     *       undo the change.
+     *   <li>A change that gives a vote to a known node number whose data directory has been replaced.
+     * </ul>
      */
     public Members forced() {
         return new Members(client, true);

@@ -8,7 +8,9 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Builds this node's part in one election of an {@link ElectionNode}. Everything has a default. Not thread-safe. */
+/**
+ * Configures and opens one of the many elections of an {@link ElectionNode}. Everything has a default. Not thread-safe.
+ */
 public final class NamedElectionBuilder {
     private final NamedElectionsNode<Election> node;
     private final String name;
@@ -40,8 +42,8 @@ public final class NamedElectionBuilder {
      * elections, and the share of a node that is down is spread evenly over the others. Call it on all nodes or on
      * none.
      *
-     * <p>The {@link #preemption} policy decides whether a preferred leader that returns takes its share back; with
-     * {@link Preemption#sticky} it does not.
+     * <p>The {@link #preemption} policy decides whether a preferred leader takes its elections back after it was down;
+     * with {@link Preemption#sticky} it does not.
      */
     public NamedElectionBuilder spread() {
         ElectionConfig config = node.config();
@@ -60,7 +62,10 @@ public final class NamedElectionBuilder {
         return this;
     }
 
-    /** Sets whether a node of higher rank replaces a leader of lower rank; default: the node's policy. */
+    /**
+     * Sets whether a node of higher rank (priority, then node number) replaces a leader of lower rank; default: the
+     * node's policy.
+     */
     public NamedElectionBuilder preemption(Preemption policy) {
         preemption = Objects.requireNonNull(policy, "preemption");
         return this;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param <E> the type of the handle that the application gets for each open election
  */
 final class NamedElectionsNode<E> extends Node {
-    /** The name of the shared channel and of the record file. */
+    /** The name of the shared channel and of the file of votes. */
     private static final String SHARED = "elections";
 
     private record Open<E>(LocalElection election, E handle) {}

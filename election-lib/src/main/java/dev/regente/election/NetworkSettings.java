@@ -85,7 +85,8 @@ record NetworkSettings(ElectionConfig config) {
     }
 
     /**
-     * Returns what this node tells the others: its role, its priority and the address of its application.
+     * Returns the profile, which this node sends to each peer when it connects: its role, its priority and the address
+     * of its application.
      *
      * @param service null if it advertises none
      */

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. The monitor guards the transitions, and is never held during I/O or a call of the application.
  * Queries take the monitor too, because a new generation's threads may call the application before the transition to
  * {@code RUNNING} is complete.
+ *
+ * <p>A generation is one run of the node, from a start to the next stop or failure. A lease store is a database or
+ * Kubernetes, when it confirms the leader instead of voters.
  */
 abstract class Node implements Generation.Owner {
     private static final Log LOG = Log.of(Node.class);
@@ -126,7 +129,10 @@ abstract class Node implements Generation.Owner {
         return state == State.RUNNING && generation.loop.isRunning();
     }
 
-    /** Asks the event loop for an explanation, and adds a note if a callback is stuck. Blocks for at most a second. */
+    /**
+     * Asks the event loop to describe the node's state, and adds a note if a callback is stuck. Blocks for at most a
+     * second.
+     */
     Explanation explain(Supplier<Explanation> onLoop, List<LocalElection> concerned) {
         Optional<Explanation> answer = isRunning() ? generation.loop.query(onLoop) : Optional.empty();
         if (!isRunning()) {
@@ -339,8 +345,8 @@ abstract class Node implements Generation.Owner {
     }
 
     /**
-     * Returns whether the caller runs on the event loop, as metrics, traces and attachments do. Such a caller must not
-     * wait for the loop.
+     * Returns whether the caller runs on the event loop, as the application's metrics, trace receivers and attached
+     * protocols do. Such a caller must not wait for the loop.
      */
     private synchronized boolean isOnLoop() {
         Generation last = generation;

@@ -80,8 +80,8 @@ final class PeerSettings {
     }
 
     /**
-     * Returns the members as node {@code self} sees them: its own role and priority replace the listed ones, unless
-     * they are null.
+     * Returns the member list for node {@code self}. The arguments {@code role} and {@code priority}, unless null,
+     * replace the values that are listed for that node.
      */
     Roster createRoster(int self, Roster.@Nullable Role role, @Nullable Integer priority) {
         check(!isEmpty(), "no peers are given: peers(\"1=10.0.0.1:7101,2=...\") lists all nodes, this one included");

@@ -26,7 +26,7 @@ public enum Role {
         throw new IllegalArgumentException("'" + text + "' is not a role: voter, witness or observer");
     }
 
-    /** Converts this role to the type that kernels use. */
+    /** Converts this role to the type that the protocol code uses internally. */
     Roster.Role toRosterRole() {
         return Roster.Role.valueOf(name());
     }

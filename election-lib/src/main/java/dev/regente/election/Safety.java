@@ -2,7 +2,10 @@ package dev.regente.election;
 
 /** The guarantees of a cluster; see {@code docs/concepts/guarantees.md}. All nodes must use the same level. */
 public enum Safety {
-    /** The textbook algorithm: a nominated node leads at once. No guarantee under partition, and no tokens. */
+    /**
+     * The textbook algorithm: the node that it chooses leads at once. No guarantee under partition, and no fencing
+     * tokens.
+     */
     CLASSIC,
     /**
      * Each leader has the durable votes of a majority: a token has one holder, and tokens only grow. This guarantee

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 
 /**
  * The wall clocks of a cluster's nodes at one moment, as one of them knows them. The cluster's time is the median of
- * the known clocks, if more than half of them are close to it. Otherwise nobody can tell which clock is right, as with
- * two nodes that differ.
+ * the known clocks, if more than half of the clocks are close to that median. Otherwise nobody can tell which clock is
+ * right, as with two nodes that differ.
  *
  * @param self the node that makes the comparison, called "this node" below
  * @param agreed whether the cluster's time is known

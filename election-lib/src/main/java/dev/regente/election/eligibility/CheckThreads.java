@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs the eligibility checks of a node, each on a thread of its own, so that one that hangs delays no other. There are
- * at most 32 threads; further checks wait.
+ * Runs a node's eligibility checks (application code that says whether the node may lead), each on a thread of its own,
+ * so that one that hangs delays no other. There are at most 32 threads; further checks wait.
  */
 public final class CheckThreads {
     private static final int MAX_THREADS = 32;

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
  * Runs work under a fencing token, and refuses tokens that are smaller than one it has seen. Thread-safe.
  *
  * <p>While work runs, a caller with a larger token waits. So the check and the work are atomic: an older leader does
- * nothing after a newer one was admitted. Work that never ends keeps the next leader out, so keep it short: it should
- * not wait for the network, a user or a device.
+ * nothing after the token of a newer one was accepted. Work that never ends keeps the next leader out, so keep it
+ * short: it should not wait for the network, a user or a device.
  *
  * <p>Every writer of the protected resource must go through a guard; writes that bypass it are not protected.
  */
@@ -47,8 +47,8 @@ public interface FencingGuard {
     }
 
     /**
-     * Records a token, so that no older leader is admitted any more. A new leader calls this before it reads the data
-     * for its work: then all writes of older leaders are done and visible, and no others follow.
+     * Records a token, so that the tokens of older leaders are refused from now on. A new leader calls this before it
+     * reads the data for its work: then all writes of older leaders are done and visible, and no others follow.
      *
      * @throws StaleTokenException if a larger token was seen
      */

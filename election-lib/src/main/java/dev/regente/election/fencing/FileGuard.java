@@ -17,10 +17,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards files that several processes of one machine write. The guard keeps the largest token in a <em>token file</em>.
- * Operating-system locks on that file and on {@code FILE.lock} admit only one process at a time to {@link #call}. The
- * largest token is durable before the work starts, in two copies, so that no crash, partial write or single damaged
- * copy restores an older one.
+ * Guards files that several processes of one machine write, by refusing work under an outdated fencing token. The guard
+ * keeps the largest token in a <em>token file</em>. Operating-system locks on that file and on {@code FILE.lock} let
+ * only one process at a time into {@link #call}. The largest token is durable before the work starts, in two copies, so
+ * that no crash, partial write or single damaged copy restores an older one.
  *
  * <p>The operating system releases the locks when the process ends, for whatever reason. A process that is paused
  * inside its work blocks all others until it continues or is killed; after a second, those who wait write a warning to
@@ -131,6 +131,7 @@ public final class FileGuard implements FencingGuard {
         return work.run();
     }
 
+    /** Takes all locks, checks that the token is not stale, and stores it if it is the largest so far. */
     private GuardLock lockAndAdmit(long token) {
         GuardLock lock = null;
         boolean admitted = false;

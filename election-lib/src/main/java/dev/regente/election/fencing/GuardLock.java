@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The three locks that a thread holds while it is inside a {@link FileGuard}. The first excludes other threads of this
- * JVM. The second is on the lock file, the only file that older releases lock. The third is on the token file, and
- * still protects if somebody deletes the lock file.
+ * JVM. The second is on the lock file, the only file that older releases lock. The third is on the token file (which
+ * holds the largest fencing token seen), and still protects if somebody deletes the lock file.
  *
  * <p>While this process has locked the token file, it must not open and close that file again, because closing it would
  * release the lock. So the file is opened only under the monitor of the {@link JvmLock}, which also caches the token;

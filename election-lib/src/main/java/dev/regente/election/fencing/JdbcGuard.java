@@ -17,9 +17,10 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards the data of a relational database by a row with the largest token seen. Call {@link #admit} in your own
- * transaction: it compares the token with the row, and keeps the row locked until the transaction ends. So the writes
- * of the transaction are either committed before a newer token is stored in the row, or not committed at all.
+ * Guards the data of a relational database against outdated leaders, by a row with the largest fencing token seen. Call
+ * {@link #admit} in your own transaction: it compares the token with the row, and keeps the row locked until the
+ * transaction ends. So the writes of the transaction are either committed before a newer token is stored in the row, or
+ * not committed at all.
  *
  * <pre>{@code
  * JdbcGuard guard = JdbcGuard.of("orders");
@@ -232,7 +233,7 @@ public final class JdbcGuard {
         return Transaction.<T, X>call(database, new TokenClaim(database, token, null), work::run);
     }
 
-    /** Admits a token as the first step of a transaction. */
+    /** Checks and stores a token as the first step of a transaction. */
     private final class TokenClaim implements Transaction.Claim {
         private final DataSource database;
         private final long token;

@@ -5,9 +5,10 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards an object of this process, such as the state of a server. Work under one token runs concurrently; the first
- * work under a larger token waits for it. The guard forgets its tokens when the process ends: use it only for a
- * resource that is lost then too, or as a fast first check before another guard.
+ * Guards an object of this process, such as the state of a server, by refusing work under an outdated fencing token.
+ * Work under one token runs concurrently; the first work under a larger token waits until that work has ended. The
+ * guard forgets its tokens when the process ends: use it only for a resource that is lost then too, or as a fast first
+ * check before another guard.
  */
 public final class MemoryGuard implements FencingGuard {
     /** The lock is fair, so that a steady stream of the old leader's work cannot starve the new leader. */
@@ -45,7 +46,7 @@ public final class MemoryGuard implements FencingGuard {
         raiseHighest(token);
         lock.readLock().lock();
         try {
-            // From here on no larger token is admitted.
+            // From here on no larger token can be recorded.
             throwIfStale(token);
             return work.run();
         } finally {

@@ -12,7 +12,8 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32;
 
 /**
- * The SQL statements that read, lock and update the row in which a {@link JdbcGuard} keeps a resource's token.
+ * The SQL statements that read, lock and update the row in which a {@link JdbcGuard} keeps the largest fencing token
+ * that a resource has seen.
  *
  * @param waitSeconds the timeout of each statement in a transaction; with 0, only the application's settings limit the
  *     wait
@@ -69,9 +70,9 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     }
 
     /**
-     * Admits a token on PostgreSQL, where transactions with the same token share the row lock. A new shared row lock
-     * overtakes a waiting update, so a busy old leader could starve the new one. Advisory locks are granted in order,
-     * so they provide the queue, while the row lock provides the fence.
+     * Checks a token and locks its row on PostgreSQL, where transactions with the same token share the row lock. A new
+     * shared row lock overtakes a waiting update, so a busy old leader could starve the new one. Advisory locks are
+     * granted in order, so they provide the queue, while the row lock provides the fence.
      */
     private boolean admitShared(Connection connection, long token) throws SQLException {
         CRC32 hash = new CRC32();

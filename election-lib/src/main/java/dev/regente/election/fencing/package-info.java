@@ -1,5 +1,5 @@
 /**
- * Guards for resources that several nodes write to. A guard admits work only under a fencing token that is not smaller
+ * Guards for resources that several nodes write to. A guard allows work only under a fencing token that is not smaller
  * than any it has seen. So a leader that was replaced, and does not know it yet, cannot change the resource any more.
  *
  * <table>

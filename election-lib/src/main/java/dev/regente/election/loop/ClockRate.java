@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * Compares the rates of the clocks of two nodes, by the times at which one sends and the other receives messages. A
- * node cannot detect a difference alone if its system corrects all of its clocks together. Not thread-safe.
+ * node alone cannot detect that it runs fast or slow, if its operating system adjusts all local clocks together. Not
+ * thread-safe.
  *
  * <p>Messages can be delayed, so only the least delayed message of each second is used. The network can become slower
  * for a moment, so only a difference that lasts for some seconds is reported.

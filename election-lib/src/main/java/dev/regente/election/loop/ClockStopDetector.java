@@ -4,8 +4,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Detects before each event whether the monotonic clock has stood still, as it does while a machine is suspended. To
- * stay cheap, it reads the uptime only once a second, or when the wall clock has jumped. Not thread-safe.
+ * Detects before each event of the event loop whether the monotonic clock has stood still, as it does while a machine
+ * is suspended. To stay cheap, it reads the uptime only once a second, or when the wall clock has jumped. Not
+ * thread-safe.
  */
 public final class ClockStopDetector {
     private static final long MILLI = 1_000_000L;

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The answer of a node to a {@link MemberRequest}. */
+/**
+ * The answer of a node to an operator's request to show or change the cluster's member list ({@link MemberRequest}).
+ */
 public sealed interface MemberAnswer {
     /** A majority has stored the change. */
     record Done() implements MemberAnswer {}

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The admin client for membership: finds the leader of a cluster, and asks it to list or change the members. Each call
- * blocks, and may take seconds. Not thread-safe.
+ * The admin client for membership: finds the leader of a cluster, and asks it to show or change the cluster's member
+ * list. Each call blocks, and may take seconds. Not thread-safe.
  *
  * <p>Rule numbers such as R15 refer to {@code docs/internals/protocol/confirmation.md}.
  */
@@ -71,7 +71,7 @@ public final class MemberClient {
         while (!nodes.isEmpty()) {
             NodeId node = nodes.remove();
             if (asked.contains(describeNode(node)) && given.containsKey(node)) {
-                // The address that the members have stored may be older than the given one.
+                // The address in the stored member list may be older than the given one.
                 addresses.put(node, given.get(node));
             }
             String place = describeNode(node);
@@ -153,10 +153,10 @@ public final class MemberClient {
     }
 
     /**
-     * Returns whether the new node could never vote: its data directory is outdated, or it is the only voter of its own
-     * cluster, which makes its directory outdated when it meets this cluster (rule R15). The leader cannot detect this
-     * condition, and would count on the new node's vote. Returns false if the node does not answer, because it may
-     * start later or be behind a firewall.
+     * Returns whether the new node could never vote. That is so if its data directory is outdated. It is also so if the
+     * node is the only voter of its own cluster, because its directory then becomes outdated when it meets this cluster
+     * (rule R15). The leader cannot detect either case, and would count on the new node's vote. Returns false if the
+     * node does not answer, because it may start later or be behind a firewall.
      */
     private boolean probeWhetherNodeCannotJoin(MemberRequest.Add add) throws InterruptedException {
         if (lastLeader == null || lastLeader.equals(add.id())) {

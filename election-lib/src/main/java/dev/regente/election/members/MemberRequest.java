@@ -5,10 +5,11 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.tcp.Address;
 
 /**
- * An operator's request to list or change the members. The client repeats a change request until the change is done.
+ * An operator's request to show or change the cluster's member list. The client repeats a change request until the
+ * change is done.
  */
 public sealed interface MemberRequest {
-    /** Asks for the members that the node knows. */
+    /** Asks for the member list that the node knows. */
     record Show() implements MemberRequest {}
 
     /** A change that concerns one node. */
@@ -18,7 +19,7 @@ public sealed interface MemberRequest {
     }
 
     /**
-     * Adds a node, or gives an observer a vote.
+     * Adds a node, or turns an observer (a member without a vote) into a voter.
      *
      * @param force whether to add the node even if the cluster would lose its majority, or knows a different data
      *     directory under this node's number

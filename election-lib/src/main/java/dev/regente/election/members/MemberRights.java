@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides who may change the members of a cluster. Only certificates identify a client; with a shared key, everybody
- * who has the key may change them.
+ * Decides who may change the cluster's member list. Only certificates identify a client; with a shared key, everybody
+ * who has the key may change the list.
  *
- * @param named the nodes whose certificates may change the members; if it is empty, every certificate may
+ * @param named the nodes whose certificates may change the list; if it is empty, every certificate may
  */
 public record MemberRights(Set<NodeId> named) {
-    /** Allows every certificate to change the members, except that of a removed node. */
+    /** Allows every certificate to change the list, except that of a removed node. */
     public static final MemberRights ALL = new MemberRights(Set.of());
 
     /** Makes an immutable copy of {@code named}. */

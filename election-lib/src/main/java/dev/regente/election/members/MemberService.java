@@ -34,9 +34,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles operators' requests to list or change the members of the cluster. The client repeats a change request. Each
+ * Handles operators' requests to show or change the cluster's member list. The client repeats a change request. Each
  * time, the leader takes the next step if it can, and answers with what it is waiting for. So a change can be
  * interrupted, repeated, and continued by the next leader. Used on the event loop only.
+ *
+ * <p>The kernel is the election's state machine. A node's "disk" is its data directory, which peers recognize by a
+ * random number, its identity.
  */
 public final class MemberService {
     private static final Log LOG = Log.of(MemberService.class);
@@ -54,16 +57,16 @@ public final class MemberService {
          */
         List<Member> members();
 
-        /** Returns why the members of this cluster can never change; empty if they can. */
+        /** Returns why the member list of this cluster can never change; empty if it can. */
         Optional<String> findReasonMembersAreFixed();
 
         /**
-         * Returns why one of the application's attached state machines cannot switch to the members {@code next} yet;
-         * empty if all of them can.
+         * Returns why one of the application's attached state machines cannot switch to the member list {@code next}
+         * yet; empty if all of them can.
          */
         Optional<String> findReasonToWait(Roster next);
 
-        /** Passes a request to the kernel (the election's state machine), which handles it at once. */
+        /** Passes a request to the kernel, which handles it at once. */
         void ask(Ask ask);
     }
 
@@ -324,7 +327,7 @@ public final class MemberService {
                 + " first; --force makes the change all the same"));
     }
 
-    /** Asks the kernel to change the members. Returns what the change is waiting for now. */
+    /** Asks the kernel to change the member list. Returns what the change is waiting for now. */
     private MemberAnswer requestChange(List<Member> members, String step) {
         Optional<String> reason = host.findReasonToWait(new Configuration(0, 0, members).toRoster(self));
         if (reason.isPresent()) {

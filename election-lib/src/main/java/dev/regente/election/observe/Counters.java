@@ -64,16 +64,19 @@ public final class Counters implements ElectionMetrics {
         tenure.record(tenureNanos);
     }
 
+    /** Records how much of the lease was left when it was renewed. */
     @Override
     public void leadExtended(long slackNanos) {
         slack.record(slackNanos);
     }
 
+    /** Records how long a write of this node's votes took to reach the disk. */
     @Override
     public void recordDurable(long nanos) {
         writes.record(nanos);
     }
 
+    /** Records the round-trip time of a heartbeat. */
     @Override
     public void echo(int peer, long nanos) {
         getOrCreateForLabel(echoes, Integer.toString(peer), new Histogram(ROUND_TRIP_BUCKETS))

@@ -52,11 +52,13 @@ record ElectionBean(Election election) implements ElectionMXBean {
         return election.explain().toString();
     }
 
+    /** Returns warnings about the configuration. */
     @Override
     public String[] getAdvice() {
         return election.config().advice().toArray(String[]::new);
     }
 
+    /** Transfers the leadership to the target node, and describes the result. */
     @Override
     public String handOff(int target) {
         return ElectionJmx.handOff(election, target);

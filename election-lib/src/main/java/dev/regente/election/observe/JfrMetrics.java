@@ -164,6 +164,7 @@ public final class JfrMetrics implements ElectionMetrics {
         commit(event);
     }
 
+    /** Records how much of the lease was left when it was renewed. */
     @Override
     public void leadExtended(long slackNanos) {
         LeadExtended event = new LeadExtended();
@@ -171,6 +172,7 @@ public final class JfrMetrics implements ElectionMetrics {
         commit(event);
     }
 
+    /** Records how long a write of this node's votes took to reach the disk. */
     @Override
     public void recordDurable(long nanos) {
         RecordDurable event = new RecordDurable();
@@ -178,6 +180,7 @@ public final class JfrMetrics implements ElectionMetrics {
         commit(event);
     }
 
+    /** Records the round-trip time of a heartbeat. */
     @Override
     public void echo(int peer, long nanos) {
         Echo event = new Echo();

@@ -39,6 +39,7 @@ record NodeBean(ElectionNode node) implements ElectionNodeMXBean {
         return node.elections().stream().filter(which).map(Election::name).toArray(String[]::new);
     }
 
+    /** Returns warnings about the configuration. */
     @Override
     public String[] getAdvice() {
         return node.config().advice().toArray(String[]::new);
@@ -65,6 +66,7 @@ record NodeBean(ElectionNode node) implements ElectionNodeMXBean {
         return node.find(election).map(each -> each.explain().toString()).orElse(NOT_OPEN);
     }
 
+    /** Transfers the leadership to the target node, and describes the result. */
     @Override
     public String handOff(String election, int target) {
         return node.find(election)

@@ -9,9 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Writes the trace of an election to a file, on its own thread, so that a slow disk never delays the election. A full
- * file is renamed to {@code FILE.1}, the previous {@code FILE.1} to {@code FILE.2}, and so on; the oldest is deleted.
- * Each file begins with the header line of the trace, so it can be read alone.
+ * Writes the trace of an election (a JSON line for each protocol event) to a file, on its own thread, so that a slow
+ * disk never delays the election. A full file is renamed to {@code FILE.1}, the previous {@code FILE.1} to
+ * {@code FILE.2}, and so on; the oldest is deleted. Each file begins with the header line of the trace, so it can be
+ * read alone.
  *
  * <pre>{@code
  * TraceLog trace = TraceLog.open(Path.of("trace-1.jsonl"), 20_000_000, 2);

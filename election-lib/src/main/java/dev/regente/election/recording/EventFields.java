@@ -8,6 +8,8 @@ import java.util.Map;
 /**
  * Writes the fields of a trace event ({@code docs/simulator/trace-format.md}) that real nodes and simulated runs have
  * in common.
+ *
+ * <p>A trace records each event that a kernel (a protocol, written as a deterministic state machine) has handled.
  */
 public final class EventFields {
     private EventFields() {}
@@ -33,14 +35,17 @@ public final class EventFields {
         return otherwise;
     }
 
-    /** Adds to {@code event} a record that the kernel (the traced state machine) has asked to write to disk. */
+    /**
+     * Adds to {@code event} a record that the kernel has asked to write to disk. The ticket is the sequence number of
+     * the write.
+     */
     public static void addWrite(JsonLine event, String store, long ticket, Value record) {
         event.add(
                 "wrote",
                 new JsonLine().with("store", store).with("ticket", ticket).with("record", record));
     }
 
-    /** Adds an explanation of the kernel. */
+    /** Adds the reason that the kernel gave for a decision. */
     public static void addExplanation(JsonLine event, Explanation why) {
         JsonLine each = new JsonLine().with("key", why.key());
         why.details()

@@ -10,8 +10,8 @@ import java.util.Set;
 public record MessageLabel(String type, String content) {
     private static final int MAX_CONTENT = 200;
     /**
-     * The types of routine messages: those of the library, and the names that students commonly use in their own
-     * protocols.
+     * The types of routine messages, such as acknowledgements: those of the library, and the names that students
+     * commonly use in their own protocols.
      */
     private static final Set<String> ROUTINE_TYPES =
             Set.of("ACK", "NACK", "PRECHECK", "PRECHECK-ANSWER", "GREETING", "HOP-ACK", "HEARD", "BATIMENTO");

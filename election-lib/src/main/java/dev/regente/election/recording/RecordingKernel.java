@@ -19,6 +19,8 @@ import java.util.function.Function;
  * matched only later, when the trace files are read. Used on the thread of the host; the consumer of the lines must not
  * block.
  *
+ * <p>The host delivers the kernel's events and carries out its effects: messages, timers and disk writes.
+ *
  * @param <M> the protocol's messages
  */
 public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
@@ -57,7 +59,8 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
      * The node and kernel that are recorded.
      *
      * @param node the number of this node
-     * @param nodes the numbers of all nodes, in the order of configuration
+     * @param nodes the numbers of all nodes, in configured order
+     * @param part the name of the kernel within its node
      */
     public record Subject(
             String cluster, int node, List<Integer> nodes, String part, String algorithm, String safety) {}

@@ -15,8 +15,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs the application's callbacks in order on one thread, so that a slow callback delays other callbacks but never
- * the protocol. If the queue grows too long, the node stops. Optional callbacks are dropped much earlier.
+ * Runs the application's callbacks in order on one thread, so that a slow callback delays other callbacks but never the
+ * protocol. If the queue grows too long, the node stops. Callbacks that were {@linkplain #addOptional added as
+ * optional} are dropped long before that.
  *
  * <p>One object serves a node across all its restarts. Its thread ends when the node has stopped and the queue is
  * empty, and a new one begins only after that. A callback that was {@linkplain #prepare prepared} needs no memory to be

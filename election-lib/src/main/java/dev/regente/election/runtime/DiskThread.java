@@ -18,14 +18,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Writes the records of a node's state machines (kernels) to disk on a dedicated thread. Records that were queued while
- * the disk was busy are written as one batch, with one fsync for each file. Never interrupt the thread, because that
- * would close its file channels. An unexpected error, such as an {@code OutOfMemoryError}, fails the event loop,
- * because it is then unknown which records were written.
+ * Writes records (the values that a node's protocols save, such as votes) to their stores on disk, on a dedicated
+ * thread. Records that were queued while the disk was busy are written as one batch, with one fsync for each file.
+ * Never interrupt the thread, because that would close its file channels. An unexpected error, such as an
+ * {@code OutOfMemoryError}, fails the event loop, because it is then unknown which records were written.
  *
  * <p>The operating system accepts writes to a deleted file, but they are lost at the next start. So once a file is
- * gone, writes are no longer reported at all. Reporting them as failed would make a supervisor restart the node with an
- * empty directory.
+ * gone, writes are reported neither as done nor as failed. Reporting them as failed would make a supervisor restart the
+ * node with an empty directory.
  */
 final class DiskThread {
     private static final Log LOG = Log.of(DiskThread.class);

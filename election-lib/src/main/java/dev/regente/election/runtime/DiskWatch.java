@@ -15,8 +15,8 @@ final class DiskWatch {
     private static final int MIN_TICKS_UNTIL_HUNG = 5;
 
     /**
-     * A write counts as hung after this many election timeouts. Elections succeed with writes of up to half a timeout,
-     * so a disk that is merely slow stays far below this limit.
+     * A write counts as hung after this many election timeouts. Elections succeed even if a write takes half of the
+     * election timeout, so a disk that is merely slow stays far below this limit.
      */
     private static final int TIMEOUTS_UNTIL_HUNG = 4;
 
@@ -27,8 +27,8 @@ final class DiskWatch {
     private final String hung;
 
     /**
-     * The operation of the disk thread at the last tick, and for how many ticks it has run. A pause of the process adds
-     * no ticks.
+     * The operation of the disk thread at the last call of {@link #tick}, and for how many ticks it has run. A pause of
+     * the process adds no ticks.
      */
     private long operation;
 

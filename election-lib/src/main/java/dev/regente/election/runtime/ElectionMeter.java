@@ -7,6 +7,8 @@ import dev.regente.election.protocol.ElectionNotice;
 /**
  * Derives the metrics of an election from the events and notices of its kernel (the protocol's state machine). Used on
  * the event loop only.
+ *
+ * <p>Notices are the facts that the kernel publishes, such as a renewed lease.
  */
 public final class ElectionMeter {
     /**
@@ -19,7 +21,7 @@ public final class ElectionMeter {
         /** Called when a leadership was extended {@code slackNanos} before it would have ended. */
         void onLeadershipExtended(long slackNanos);
 
-        /** Called when a record became durable {@code nanos} after the kernel asked for it. */
+        /** Called when a write of this node's votes reached the disk {@code nanos} after the kernel requested it. */
         void onRecordDurable(long nanos);
 
         /** Called when a peer acknowledged a heartbeat {@code nanos} after it was sent. */

@@ -27,6 +27,9 @@ import java.util.function.Supplier;
 /**
  * Runs one kernel (a deterministic state machine) on a real node: delivers its events, and carries out the messages,
  * timers and disk writes that it requests. Used on the event loop only, except for {@link #request}.
+ *
+ * <p>A store is a file in which the kernel saves records, its durable state. A channel is a named stream of messages
+ * within a connection.
  */
 public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     private static final Log LOG = Log.of(KernelHost.class);
@@ -45,7 +48,8 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
      * Creates the host of a kernel that has not started.
      *
      * @param channel the number of the channel on which the kernel's messages travel
-     * @param logName the suffix of the name of the logger that receives the kernel's explanations
+     * @param logName the suffix of the name of the logger that receives the reasons that the kernel gives for its
+     *     decisions
      */
     KernelHost(RunningNode node, KernelSetup<M> setup, int channel, String logName) {
         this.node = node;
@@ -257,11 +261,13 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         return ticket;
     }
 
+    /** Returns a random number below {@code n}. */
     @Override
     public int choose(String label, int n) {
         return node.random.nextInt(n);
     }
 
+    /** Passes a fact that the kernel has published to the log, the metrics and the listener. */
     @Override
     public void publish(Notice notice) {
         node.watch.onNotice(this, notice);
@@ -271,6 +277,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         setup.listener().onNotice(notice, now());
     }
 
+    /** Logs the reason that the kernel gave for a decision, and passes it to the listener. */
     @Override
     public void explain(Explanation explanation) {
         if (explanations.isDebugEnabled()) {

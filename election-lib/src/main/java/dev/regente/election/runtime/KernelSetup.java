@@ -14,6 +14,9 @@ import java.util.Optional;
 /**
  * A kernel (a protocol's deterministic state machine) with its stores and listeners, ready to run on a node.
  *
+ * <p>The kernel's notices are the facts that it publishes to its own node. Its explanations say why it did, refused or
+ * ignored something. Its stores are the files for its durable state.
+ *
  * @param name the name of the kernel and of its channel, which must be unique on the node and the same on all nodes
  * @param kernel the protocol, not started yet
  * @param codec encodes and decodes the kernel's messages
@@ -71,7 +74,10 @@ public record KernelSetup<M>(
          */
         default void onDiskProblem(String reason) {}
 
-        /** Answers an admin request. Returns an empty text if the request is not meant for this kernel. */
+        /**
+         * Answers an operator's request, such as a change of the member list. Returns an empty text if the request is
+         * not meant for this kernel.
+         */
         default String answerAdminRequest(String question, AdminRequest.Asker asker) {
             return "";
         }

@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
  * Writes the log lines about a node's elections: who leads, why there is no leader, and which problems could make the
  * next failover fail. The same event in many elections is merged into one line. The caller supplies the time and the
  * log. Used on the event loop only.
+ *
+ * <p>The lines come from notices, which are the facts that an election's state machine publishes. A lease store is a
+ * database or Kubernetes, when it confirms the leader instead of voters.
  */
 final class LeaderLog {
     private static final long SECOND = 1_000_000_000L;
@@ -47,7 +50,7 @@ final class LeaderLog {
         /** Says why the lease store has not renewed a lease; empty if there is no lease store. */
         Optional<String> describeRenewalFailure();
 
-        /** Says which links or disk are too slow for the settings; empty if none is. */
+        /** Describes how the network or the disk is too slow for the settings; empty if both are fast enough. */
         Optional<String> describeTimingProblem();
 
         /**
@@ -262,7 +265,7 @@ final class LeaderLog {
         };
     }
 
-    /** Returns the target of a leadership transfer. The kernel names it in a notice that follows the revocation. */
+    /** Returns the target of a leadership transfer. The election names it in a notice that follows the revocation. */
     private Optional<NodeId> findTransferTarget(String election) {
         for (QueuedNotice each : queuedNotices) {
             if (each.election().equals(election)

@@ -14,6 +14,9 @@ import java.util.TreeSet;
 /**
  * Runs one of a node's many named elections over the {@link SharedChannel}. Such an election can be opened and closed
  * while the node runs.
+ *
+ * <p>Each election is a kernel (a deterministic state machine), and all of them share one stream of messages to each
+ * peer.
  */
 public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     private final SharedChannel channel;

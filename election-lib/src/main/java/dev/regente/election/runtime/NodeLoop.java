@@ -38,6 +38,9 @@ import java.util.function.Supplier;
  * <p>A broken invariant stops the node: no kernel gets another event. After any other failure of the event loop or the
  * disk thread, such as an {@code OutOfMemoryError}, the state of the node may be half changed: the node ends at once,
  * as in a crash of the process, and its owner may start another one with the same stores.
+ *
+ * <p>A kernel's stores are the files for its durable state. A channel is a named stream of messages within a
+ * connection. A lease store is a database or Kubernetes, when it confirms the leader instead of voters.
  */
 public final class NodeLoop {
     /**
@@ -48,9 +51,12 @@ public final class NodeLoop {
 
     private static final Log LOG = Log.of(NodeLoop.class);
     private static final long QUERY_MILLIS = 1_000;
-    /** A channel that carries no messages. A node offers it to signal that it supports changes of the members. */
+    /** A channel that carries no messages. A node offers it to signal that it supports changes of the member list. */
     private static final String MEMBERS = "regente-members";
-    /** A channel that carries no messages. A node offers it to signal that it understands the membership history. */
+    /**
+     * A channel that carries no messages. A node offers it to signal that it understands messages with the earlier
+     * versions of the member list.
+     */
     static final String HISTORY = "regente-history";
 
     /**
@@ -211,7 +217,7 @@ public final class NodeLoop {
         return loop;
     }
 
-    /** Returns the host of a kernel that this node was created with. */
+    /** Returns the object that runs a kernel that this node was created with. */
     public <M> KernelHost<M> findHost(KernelSetup<M> kernel) {
         return node.findHost(kernel);
     }
@@ -233,7 +239,9 @@ public final class NodeLoop {
         node.watch.changeMembers(members, isMember);
     }
 
-    /** Returns the connected peers whose version does not support changes of the members. Call it on the event loop. */
+    /**
+     * Returns the connected peers whose version does not support changes of the member list. Call it on the event loop.
+     */
     public List<NodeId> findPeersWithoutMembershipSupport() {
         return node.mesh.findPeersWithoutChannel(MEMBERS);
     }
@@ -267,8 +275,8 @@ public final class NodeLoop {
     }
 
     /**
-     * Makes this node connect to every missing peer, also to those with higher ids. That is needed if the members can
-     * change. Call it before the start.
+     * Makes this node connect to every missing peer, also to those with higher ids. That is needed if the member list
+     * can change. Call it before the start.
      */
     public void dialAllPeers() {
         node.mesh.dialAllPeers();
@@ -331,7 +339,10 @@ public final class NodeLoop {
         return node.mesh.certificateExpiry();
     }
 
-    /** Adds to an explanation any problem of the lease store, and a note if no other candidate is connected. */
+    /**
+     * Adds to the description of an election any problem of the lease store, and a note if no other candidate is
+     * connected.
+     */
     public Explanation addStoreDetails(Explanation state, String election, Map<NodeId, String> links) {
         return node.store.addProblemDetails(state, election, !links.isEmpty() && !links.containsValue(Mesh.CONNECTED));
     }

@@ -8,6 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Ends a node: gracefully, after a broken invariant, or after a failure such as an {@code OutOfMemoryError}. Used on
  * the event loop only. Each method may fail for lack of memory, and continues its work when it is called again.
+ *
+ * <p>A lease store is a database or Kubernetes, when it confirms the leader instead of voters.
  */
 final class NodeShutdown {
     /** The logger keeps its name from earlier releases, because operators configure loggers by name. */
@@ -38,7 +40,7 @@ final class NodeShutdown {
 
     private boolean hasWarnedOfDisk;
 
-    /** @param onEnded called when the stores are closed */
+    /** @param onEnded called when the node's files are closed */
     NodeShutdown(String logName, NodeLoop.Owner owner, RunningNode node, Runnable onEnded) {
         this.logName = logName;
         this.owner = owner;
@@ -103,7 +105,7 @@ final class NodeShutdown {
         }
     }
 
-    /** Closes the stores after the end of the loop, and tells the owner. */
+    /** Closes the node's files after the end of the loop, and tells the owner. */
     void finish() {
         if (failure == null) {
             awaitLeaseStore();

@@ -22,6 +22,8 @@ import java.util.Optional;
 /**
  * Monitors a running node: detects jumps of its clock, compares its clock with those of its peers, and feeds the
  * {@link LeaderLog}. Used on the event loop only, except for {@link #compareClocks}.
+ *
+ * <p>Notices are the facts that a kernel (a protocol's state machine) publishes to its own node.
  */
 final class NodeWatch implements LeaderLog.View {
     private static final Log LOG = Log.of(NodeWatch.class);
@@ -31,7 +33,10 @@ final class NodeWatch implements LeaderLog.View {
      * until the election is over.
      */
     private static final long LOG_AFTER_NANOS = 50_000_000L;
-    /** A disk write counts as recent for this many timeouts, which is longer than any pause between two campaigns. */
+    /**
+     * A disk write counts as recent for this many timeouts, which is longer than any pause between two attempts to
+     * become the leader.
+     */
     private static final int RECENT_WRITE_TIMEOUTS = 20;
 
     private final RunningNode node;
@@ -132,14 +137,14 @@ final class NodeWatch implements LeaderLog.View {
 
     // --- leaders
 
-    /** Called when an election was opened on the shared channel. */
+    /** Called when one of the node's many named elections was opened. */
     void onElectionOpened(String election) {
         if (leaderLog != null) {
             leaderLog.onElectionOpened(election, node.loop.now());
         }
     }
 
-    /** Called when an election was closed on the shared channel, after its last notices. */
+    /** Called when one of the node's many named elections was closed, after its last notices. */
     void onElectionClosed(String election) {
         if (leaderLog != null) {
             leaderLog.onElectionClosed(election);

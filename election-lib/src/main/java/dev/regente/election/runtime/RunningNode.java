@@ -21,6 +21,9 @@ import java.util.function.Supplier;
  * Holds the components of a running node: the hosts that run its kernels (the protocols' state machines), and the
  * network, disk thread and lease store that they share. Forwards network events to the kernels. Once the node runs, it
  * is used on the event loop only.
+ *
+ * <p>A channel is a named stream of messages within a connection. A lease store is a database or Kubernetes, when it
+ * confirms the leader instead of voters.
  */
 final class RunningNode implements Mesh.Listener {
     final NodeId self;
@@ -141,8 +144,8 @@ final class RunningNode implements Mesh.Listener {
     }
 
     /**
-     * Returns whether an attached kernel must not talk to this peer, because the node's election ignores the peer. See
-     * {@link ElectionKernel#ignores}.
+     * Returns whether an attached kernel (an application's protocol beside the election) must not talk to this peer,
+     * because the node's election ignores the peer. See {@link ElectionKernel#ignores}.
      */
     boolean mustIgnorePeer(KernelHost<?> kernel, NodeId peer) {
         if (kernel.setup().election() != null) {

@@ -17,9 +17,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Multiplexes many elections over one channel. Each election sees only the peers that have opened it too. All messages
- * to one peer in one turn of the loop share a frame; repeated heartbeats and acknowledgements take a few bytes. Used on
- * the event loop only.
+ * Multiplexes many elections over one channel (a stream of messages within each connection). Each election sees only
+ * the peers that have opened it too. All messages to one peer in one turn of the loop share a frame; repeated
+ * heartbeats and acknowledgements take a few bytes. Used on the event loop only.
+ *
+ * <p>The payload of such a frame is called a bundle. A round is the set of heartbeats, or of their acknowledgements,
+ * that many elections send at the same time.
  */
 final class SharedChannel implements Mesh.Receiver {
     private final RunningNode node;
@@ -86,7 +89,7 @@ final class SharedChannel implements Mesh.Receiver {
         }
     }
 
-    /** Closes an election. Call it only after the election has published its last notices. */
+    /** Closes an election. Call it only after the election has published its last events. */
     void close(NamedElectionHost host) {
         elections.remove(host.name());
         usedNumbers.clear(host.number());
@@ -188,7 +191,7 @@ final class SharedChannel implements Mesh.Receiver {
         private record Opened(int number, String profile) {}
 
         private final Map<String, Opened> opened = new TreeMap<>();
-        /** The elections that both nodes have opened, by the peer's number. */
+        /** The elections that both nodes have opened, by the number that the peer has given to each. */
         private final Map<Integer, NamedElectionHost> byNumber = new HashMap<>();
 
         Connection(NodeId peer) {

@@ -25,6 +25,8 @@ import java.util.List;
  * <p>Both nonces are fresh. Every derived key comes from the shared key and a hash of OPEN and of ACCEPT without its
  * proof. So messages that were recorded on another connection, or for another direction, node, cluster or key, cannot
  * be replayed. This class is a state machine that uses neither sockets nor a clock. Not thread-safe.
+ *
+ * <p>The dialler is the side that opened the connection, and the acceptor is the other side.
  */
 public final class KeyHandshake {
     /** The length of a nonce in bytes. */

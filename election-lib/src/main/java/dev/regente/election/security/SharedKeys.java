@@ -6,7 +6,10 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The keys of a cluster, the preferred one first. There is more than one key only during a key rotation. Immutable. */
+/**
+ * The secret keys with which a cluster's nodes authenticate each other, the preferred one first. There is more than one
+ * key only during a key rotation. Immutable.
+ */
 public final class SharedKeys implements Credentials {
     /** The minimum length of a key in bytes. */
     public static final int MIN_BYTES = 32;

@@ -19,13 +19,21 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The data directory of one node, open in one process at a time.
+ * The data directory of one node, open in one process at a time. It holds stores: named files of records, which are the
+ * values that a protocol saves, such as its votes.
  *
- * <p>It contains a lock file, a {@link DirectoryMeta} with its owner and the list of its stores, the marker file of
- * {@link DiskCopyDetector}, which shows whether it was copied, and one file for each store. A listed store must exist
- * and be intact: a directory in which a store's file is missing is refused, so that the node never starts again at term
- * 0 (rule R13 in {@code docs/internals/protocol/confirmation.md}). A store is created before it is listed, so a crash
- * in between leaves an unused file, which is created again.
+ * <p>The directory contains:
+ *
+ * <ul>
+ *   <li>a lock file
+ *   <li>a {@link DirectoryMeta}, which names the owning node and lists the stores
+ *   <li>the marker file of {@link DiskCopyDetector}, which shows whether the directory was copied
+ *   <li>one file for each store
+ * </ul>
+ *
+ * <p>A listed store must exist and be intact: a directory in which a store's file is missing is refused, so that the
+ * node never starts again at term 0 (rule R13 in {@code docs/internals/protocol/confirmation.md}). A store is created
+ * before it is listed, so a crash in between leaves an unused file, which is created again.
  */
 public final class DataDirectory implements AutoCloseable {
     private static final String RECORD = "record";

@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * The metadata of a data directory: the cluster and node that own it, and the stores that it contains. The metadata is
  * kept in a small text file that ends with a checksum and is replaced atomically.
  *
+ * @param identity the random number by which peers recognize the directory
  * @param stores the kind of each store that was ever used here, by name
  */
 record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String, String> stores) {

@@ -5,7 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The file format of a journal. The first sector of the file is {@code magic(8)}; every batch starts at a sector:
+ * The file format of a journal (a write-ahead log), in which a batch is the group of records that one fsync makes
+ * durable. The first sector of the file is {@code magic(8)}; every batch starts at a sector:
  *
  * <pre>
  * magic(4) sequence(8) length(4) count(4) zeroSectors(4) payloadCrc32c(4) headerCrc32c(4), then the payload:

@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a journal and decides whether its end is a partial write or damage. A batch is written only after an fsync has
- * confirmed the one before, so only the last batch can be partial: the file is too short for it, or sectors of it were
- * never written and still contain zeros. Everything else is damage and is refused: cutting it off would lose confirmed
- * records.
+ * Reads a journal (a write-ahead log) and decides whether its end is a partial write or damage. A batch (a group of
+ * records) is written only after an fsync has confirmed the one before, so only the last batch can be partial: the file
+ * is too short for it, or sectors of it were never written and still contain zeros. Everything else is damage and is
+ * refused: cutting it off would lose confirmed records.
  */
 final class JournalScan {
     private final Path file;

@@ -11,7 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** The stores of a running node, opened and closed together: in its data directory, or in memory if it has none. */
+/**
+ * The stores of a running node, opened and closed together: in its data directory, or in memory if it has none.
+ *
+ * <p>A store keeps records, which are the values that a protocol saves, such as its votes.
+ */
 public final class NodeStorage implements AutoCloseable {
     /** The data directory, or null if the node has none. */
     private final DataDirectory directory;

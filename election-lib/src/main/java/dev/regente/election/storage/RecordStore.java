@@ -15,11 +15,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * A store that keeps only its last record: two slots in separate 4 KiB blocks, written in turn.
+ * A file that keeps only the last record (saved value) written to it. It has two slots, which are 4 KiB blocks that are
+ * written in turn.
  *
  * <p>A slot is {@code magic(4) sequence(8) length(4) crc32c(4) payload}; the checksum covers sequence, length and
- * payload. Each write replaces the older slot and ends with an fsync. So a crash can only damage a record that was not
- * confirmed, and the other slot still has the previous one. If both slots are damaged, the store is refused.
+ * payload. Each write replaces the older slot and ends with an fsync. So a crash can only damage a record whose fsync
+ * had not finished, and the other slot still has the previous one. If both slots are damaged, the store is refused.
  */
 public final class RecordStore extends StoreFile {
     private static final Log LOG = Log.of(RecordStore.class);

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Many stores, called rows, in one {@link Journal}. Each row keeps its last record. Simultaneous writes of many rows
- * need only one fsync. The guarantees are those of the journal: a confirmed record is never lost, a partial write is
- * dropped, and damage is refused.
+ * A table of named rows in one write-ahead log ({@link Journal}). Each row is a {@link Store} that keeps only its last
+ * record, such as a node's votes in one election. Simultaneous writes of many rows need only one fsync. The guarantees
+ * are those of the journal: a record is never lost after its fsync, a partial write is dropped, and damage is refused.
  *
  * <p>When the file is several times larger than its rows, all rows are written as one snapshot to a new file. A row is
  * never deleted, because it holds an election's votes, which are binding for as long as the directory exists.

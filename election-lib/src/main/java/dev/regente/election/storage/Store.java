@@ -4,9 +4,9 @@ import dev.regente.election.kernel.Value;
 import java.util.List;
 
 /**
- * A durable sequence of records, written in order and read once at the start. Used by one thread at a time. After a
- * failed write the content of the disk is unknown, so the store accepts no more writes in this process: a retried fsync
- * may report success although data was lost.
+ * A durable sequence of records (values that a protocol saves, such as its votes), written in order and read once at
+ * the start. Used by one thread at a time. After a failed write the content of the disk is unknown, so the store
+ * accepts no more writes in this process: a retried fsync may report success although data was lost.
  */
 public interface Store extends AutoCloseable {
 

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A store in one file of a data directory. It is read once, when it is opened, and takes no more writes after one has
- * failed.
+ * The base of the stores that keep their records (saved values) in one file of a data directory. The file is read once,
+ * when it is opened. After a write has failed, no more writes are accepted.
  */
 abstract class StoreFile implements Store {
     final Path file;

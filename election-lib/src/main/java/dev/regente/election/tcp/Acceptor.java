@@ -166,6 +166,7 @@ final class Acceptor {
         }
     }
 
+    /** Registers an accepted connection, after closing the oldest half-open one if a limit is reached. */
     private void admit(SocketChannel channel) {
         try {
             closeOldestIfTooManyHalfOpen(channel.socket().getInetAddress());

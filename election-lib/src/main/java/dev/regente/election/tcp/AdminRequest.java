@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends one admin request, such as a change of the members, to a node and waits for the answer. The connection is
- * authenticated like those between nodes.
+ * Sends one admin request, such as a change of the cluster's member list, to a node and waits for the answer. The
+ * connection is authenticated like those between nodes.
  */
 public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
     /** The node id that admin clients use. No real node has it. */
@@ -102,7 +102,8 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
 
     @Override
     public void onLinkUp(NodeId peer, String profile) {
-        // Never called: a node answers an admin request without a greeting, so no link comes up.
+        // Never called: a node answers an admin request and closes the connection, which never becomes a link between
+        // peers.
     }
 
     @Override

@@ -14,14 +14,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates the greeting ({@link Hello}) that this node sends on a new connection, and validates the greeting of the
  * other side.
+ *
+ * <p>The greeting is the message in which each side of a new connection introduces itself. It includes the settings
+ * that must be equal on all nodes, which the code calls facts.
  */
 final class Greeting {
     private static final int MAX_SHOWN = 8;
     private static final int MAX_SHOWN_CHARS = 100;
 
     /**
-     * The setting that replaces {@link #VOTERS} in the greeting once the members have been changed. The nodes then
-     * exchange the current members in messages, so their configured voters need not match.
+     * The setting that replaces {@link #VOTERS} in the greeting once the cluster's member list has been changed. The
+     * nodes then exchange the current list in messages, so their configured voters need not match.
      */
     private static final String MEMBERS = "members";
 
@@ -34,7 +37,7 @@ final class Greeting {
         this.config = config;
     }
 
-    /** Records that the members have been changed, so that the configured voters are no longer compared. */
+    /** Records that the member list has been changed, so that the configured voters are no longer compared. */
     void markMembersChanged() {
         membersChanged = true;
     }

@@ -11,6 +11,10 @@ import java.util.Set;
 /**
  * Handles the first message on a new connection. The connection then becomes the link with a peer, is refused, or gets
  * the answer to an admin request. Used on the event loop only.
+ *
+ * <p>The greeting is the message in which each side of a new connection introduces itself. It includes a random number
+ * that identifies the sender's data directory (its "disk"). A clone is a second process that runs on a copy of that
+ * directory. A probe is a small frame that the peer must answer, to show that it is alive.
  */
 final class Handshakes {
     private static final Log LOG = Log.of(Mesh.class);

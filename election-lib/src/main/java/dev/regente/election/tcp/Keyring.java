@@ -12,9 +12,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The current keys or certificates of this node. Reads the files again when they change; if the new ones cannot be
- * used, it logs why and keeps the old ones. Warns of a certificate that expires. Used on the event loop only, except
- * for {@link #load}.
+ * The current keys or certificates of this node. Reads the files again when they change; if the new files cannot be
+ * used, it logs why and keeps the old credentials. Warns of a certificate that expires. Used on the event loop only,
+ * except for {@link #load}.
  */
 final class Keyring {
     private static final Log LOG = Log.of(Mesh.class);

@@ -26,6 +26,9 @@ import javax.net.ssl.SSLException;
 /**
  * One TCP connection to a peer or an admin client, from connecting through authentication to closing. Used on the
  * event loop only.
+ *
+ * <p>The greeting is the message in which each side of a new connection introduces itself. A probe is a small frame
+ * that the peer must answer, to show that it is alive. A channel is a named stream of messages within a connection.
  */
 final class Link implements EventLoop.Selected {
     private static final long CLOSE_TIMEOUT_NANOS = 200_000_000L;

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * connection is reported at once.
  *
  * <p>Used on the event loop only, except for {@link #open}, which is called before the loop starts.
+ *
+ * <p>A channel is a named stream of messages. The identity of a data directory is the random number by which peers
+ * recognize it.
  */
 public final class Mesh {
     /** The link state of a peer that is connected, and whose votes count. */
@@ -227,7 +230,7 @@ public final class Mesh {
         }
     }
 
-    /** Replaces the configured peers, because the members of the cluster were changed. */
+    /** Replaces the configured peers, because the cluster's member list was changed. */
     public void changeMembers(Map<NodeId, Address> listed) {
         greeting.markMembersChanged();
         if (!closing) {
@@ -397,7 +400,7 @@ public final class Mesh {
         }
     }
 
-    // --- for the parts of the mesh and for the links
+    // --- for the other classes of this package
 
     Collection<Peer> peers() {
         return peers.all();

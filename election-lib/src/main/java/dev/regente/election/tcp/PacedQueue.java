@@ -28,7 +28,10 @@ final class PacedQueue {
     private final SendWindow window = new SendWindow();
     private final ArrayDeque<Message> waiting = new ArrayDeque<>();
 
-    /** The number of the channel for parts; 0 if messages must stay whole. */
+    /**
+     * The number of the channel (a stream within the connection) that carries the parts of split messages; 0 if
+     * messages must stay whole.
+     */
     private int partsChannel;
     /** How many bytes of the first message have been sent as parts. */
     private int offset;

@@ -12,7 +12,13 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one peer, and of the connection with it. Used on the event loop only. */
+/**
+ * The state of one peer, and of the connection with it. Used on the event loop only.
+ *
+ * <p>A target is a resolved socket address of the peer. The greeting is the message in which each side of a new
+ * connection introduces itself. It names the sender's data directory ("disk") and its process ("session") by random
+ * numbers. A probe is a small frame that the peer must answer, to show that it is alive.
+ */
 final class Peer {
     private static final int MAX_DUPLICATES = 8;
     private static final long FIRST_BACK_OFF_NANOS = 20_000_000;
@@ -159,7 +165,8 @@ final class Peer {
 
     /**
      * Records a second process that claims to be this peer. Returns whether the connected process has answered probes
-     * since the second one first greeted, which proves that the second is a clone and not a restart.
+     * since the second one first greeted, which proves that the second runs beside it on a copy of its data, and is not
+     * a restart.
      */
     boolean recordDuplicateAndCheckAlive(Hello duplicate) {
         if (duplicates.size() >= MAX_DUPLICATES && !duplicates.containsKey(duplicate.session())) {

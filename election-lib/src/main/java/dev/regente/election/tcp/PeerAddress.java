@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One address of a peer, with the results of resolving its host name. The {@link Dialler} performs the look-ups. Used
- * on the event loop only.
+ * One address of a peer, with the results of resolving its host name. Each resolved socket address is called a target.
+ * The {@link Dialler} performs the look-ups. Used on the event loop only.
  */
 final class PeerAddress {
     static final long LOOKUP_INTERVAL_NANOS = 500_000_000;

@@ -104,7 +104,8 @@ final class PeerList {
 
     /** Dials the missing peers that would normally dial this node. Called at each tick. */
     void dialMissing() {
-        // An incoming connection that has not greeted yet may be the missing peer on a slow link, so wait longer.
+        // An incoming connection that has not identified itself yet may be the missing peer on a slow link, so wait
+        // longer.
         MeshConfig.Times times = mesh.config.times();
         long mostTicks = Math.max(TICKS_BEFORE_DIAL, times.greetingNanos() / times.tickNanos());
         long dueTicks = mesh.links().stream().anyMatch(Link::isHalfOpen) ? mostTicks : TICKS_BEFORE_DIAL;
@@ -137,7 +138,7 @@ final class PeerList {
             return false;
         }
         if (dialsAll && !isChanging && !Greeting.hasChangedMembers(caller)) {
-            // The peer dials only to find out whether the members have changed.
+            // The peer dials only to find out whether the cluster's member list has changed.
             return true;
         }
         // Both nodes dialled at the same time, and this node's connection came first.

@@ -4,7 +4,7 @@ package dev.regente.election.wire;
  * Defines and encodes the frames on channel 0, which control a connection. The first byte of a payload gives its kind.
  */
 public final class ControlFrames {
-    /** A greeting: a {@link Hello} follows in the payload. */
+    /** A greeting, in which a node introduces itself: a {@link Hello} follows in the payload. */
     public static final int HELLO = 1;
 
     /** A refusal: the reason follows as a text, and the sender closes the connection. */

@@ -308,6 +308,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         };
     }
 
+    /** Reads the message inside a {@code Marked}, the wrapper that adds the version of the member list. */
     private static Body readUnmarkedBody(ByteReader in) throws MalformedMessage {
         Body body = read(in);
         if (body instanceof Marked) {
@@ -316,6 +317,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         return body;
     }
 
+    /** Writes one version of the member list. */
     private static void writeConfiguration(Configuration configuration, ByteWriter out) {
         out.writeUnsigned(configuration.term()).writeUnsigned(configuration.version());
         out.writeUnsigned(configuration.members().size());
@@ -344,6 +346,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         }
     }
 
+    /** Writes the earlier versions of the member list, and the removed members. */
     private static void writeHistory(History history, ByteWriter out) {
         out.writeUnsigned(history.steps().size());
         history.steps().forEach(step -> out.writeSigned(step.digest()).writeNode(step.soleVoter()));
@@ -358,6 +361,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         return new History(steps, readNodes(in));
     }
 
+    /** Writes a leader's declaration that it has given up its term, or null. */
     private static void writeRelease(Release release, ByteWriter out) {
         out.writeFlag(release != null);
         if (release != null) {
@@ -376,6 +380,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         return new Release(leader, readTerm(in));
     }
 
+    /** Writes the node that a resigning leader has chosen as its successor, or null. */
     private static void writeHeir(Heir heir, ByteWriter out) {
         out.writeNode(heir == null ? null : heir.node());
         if (heir != null) {
@@ -388,6 +393,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         return node == null ? null : new Heir(node, readInt(in), readTerm(in));
     }
 
+    /** Writes an election's row in a lease store, such as a database. */
     private static void writeRow(RegisterRow row, ByteWriter out) {
         out.writeUnsigned(row.term())
                 .writeNode(row.holder())
@@ -418,6 +424,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         return in.readFlag() ? readRow(in) : null;
     }
 
+    /** Writes the id of a lap, which is one trip of a message around the ring of nodes. */
     private static void writeLapId(LapId lap, ByteWriter out) {
         out.writeNode(lap.initiator()).writeUnsigned(lap.boot()).writeSigned(lap.seq());
     }
@@ -426,6 +433,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         return new LapId(readRequiredNode(in), readInt(in), in.readSigned());
     }
 
+    /** Writes what one node has added to a message on its way around the ring. */
     private static void writeEntry(LapEntry entry, ByteWriter out) {
         out.writeNode(entry.node())
                 .writeSigned(entry.priority())

@@ -14,8 +14,9 @@ import java.util.zip.CRC32C;
 
 /**
  * The format of a frame: {@code length(4) crc32c(4) channel(1) payload}. Both length and checksum cover channel and
- * payload. Channel 0 controls the connection; the other channels are announced in the greeting ({@link Hello}) that
- * opens the connection. With a shared key, each payload ends with the tag of a {@link FrameAuthenticator}.
+ * payload. A channel is a stream of messages within the connection. Channel 0 controls the connection; the other
+ * channels are announced in the greeting ({@link Hello}) that opens the connection. With a shared key, each payload
+ * ends with the tag of a {@link FrameAuthenticator}.
  */
 public final class Frames {
     /** The number of bytes before the channel: length and checksum. */
@@ -24,7 +25,7 @@ public final class Frames {
     /** The protocol version; a peer with another one is refused. */
     public static final int PROTOCOL_VERSION = 1;
 
-    /** The channel that controls the connection: greetings, refusals, probes. */
+    /** The channel that controls the connection: greetings, refusals, liveness probes. */
     public static final int CONTROL = 0;
 
     /** The maximum size of a frame's channel and payload, in bytes. */

@@ -19,7 +19,8 @@ import java.util.TreeMap;
  *     clone
  * @param facts the settings that must be equal on all nodes, by name
  * @param profile the role and priority of the sender, as a text
- * @param channels the names of the sender's channels; the first one has number 1
+ * @param channels the names of the sender's channels (streams of messages within the connection); the first one has
+ *     number 1
  */
 public record Hello(
         int version,

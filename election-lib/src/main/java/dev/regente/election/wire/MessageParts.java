@@ -6,11 +6,12 @@ import java.util.Optional;
 
 /**
  * Splits a large message into parts, so that heartbeats can be sent between them, and reassembles the parts. A part is
- * the payload of a frame on the channel {@link #CHANNEL}: {@code channel(1) last(1) bytes}. One message is complete
- * before the next begins. An instance reassembles the parts of one connection, and is not thread-safe.
+ * the payload of a frame on a channel (a stream within the connection) of its own, {@link #CHANNEL}: {@code channel(1)
+ * last(1) bytes}. One message is complete before the next begins. An instance reassembles the parts of one connection,
+ * and is not thread-safe.
  */
 public final class MessageParts {
-    /** The name of the channel. A node sends parts only to a peer that has it. */
+    /** The name of the channel. A node sends parts only to a peer that offers this channel. */
     public static final String CHANNEL = "regente-parts";
 
     /** The size of all parts of a message but the last. */

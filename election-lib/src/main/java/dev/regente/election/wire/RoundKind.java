@@ -8,6 +8,8 @@ import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 /**
  * The kinds of messages that a stable election sends periodically, with only the time stamp changing. Such messages of
  * many elections are sent together, in a group called a <em>round</em>.
+ *
+ * <p>The time stamp is the time at which the leader sent the heartbeat.
  */
 public enum RoundKind {
     /** Heartbeats, from the leader to a follower. */
