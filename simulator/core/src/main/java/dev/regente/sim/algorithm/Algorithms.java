@@ -35,6 +35,8 @@ import java.util.function.Function;
 /**
  * The catalogue of simulated election algorithms, by the name that a scenario gives in {@code cluster.algorithm}. It
  * does not include the election library's own {@code bully} and {@code ring} with a failure detector.
+ *
+ * <p>A kernel is a protocol, written as a deterministic state machine.
  */
 public final class Algorithms {
     private static final Map<String, Set<Assumption>> CRASH_STOP = oneLeaderClaimAssuming(
@@ -268,8 +270,8 @@ public final class Algorithms {
 
     /**
      * Returns the built-in algorithm or the user's kernel that {@code cluster} selects. Without a failure detector,
-     * {@code bully} and {@code ring} are the textbook's Bully and list ring. The result is empty if the name selects
-     * one of the election library's own algorithms.
+     * {@code bully} and {@code ring} are the textbook's Bully and the textbook's ring, whose message collects a list of
+     * ids. The result is empty if the name selects one of the election library's own algorithms.
      *
      * @throws dev.regente.sim.scenario.ScenarioException if the named class is not a kernel
      */

@@ -11,7 +11,8 @@ import java.util.Set;
 
 /**
  * A simulated program whose nodes run Bully or Ring at the safety level {@code classic}, where no majority confirms the
- * leader. If the scenario asks for a perfect failure detector, each kernel is wrapped in a {@link DetectorKernel}.
+ * leader. If the scenario asks for a perfect failure detector, each kernel (a protocol state machine) is wrapped in a
+ * {@link DetectorKernel}.
  */
 public final class ClassicProgram implements Program {
 

@@ -21,11 +21,11 @@ import java.util.TreeMap;
 
 /**
  * A ring algorithm that uses the election library's kernels (deterministic state machines) for the safety level
- * {@code classic}.
+ * {@code classic}, at which no majority confirms the leader.
  *
- * <p>If something can fail in the scenario (it has a failure detector, nodes that are down, or faults), nodes
- * acknowledge each hop and skip a silent successor after the timeout. In a scenario without failures they neither
- * acknowledge nor skip, so that message counts match the papers.
+ * <p>If something can fail in the scenario (it has a failure detector, nodes that are down, or faults), each node
+ * acknowledges the messages of its predecessor, and nodes skip a silent successor after the timeout. In a scenario
+ * without failures they neither acknowledge nor skip, so that message counts match the papers.
  */
 record ClassicRingAlgorithm(String name, String description, Map<String, Set<Assumption>> claims, KernelFactory kernel)
         implements SimulatedAlgorithm {

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Wraps a Bully or Ring kernel so that it uses an oracle, a failure detector that knows which nodes are down. By
- * itself, a kernel of the level {@code classic} treats silence as a crash. With this wrapper, the kernel's suspicion
- * timers expire only when the oracle suspects the node too. This turns Bully into its variant for failure detectors (S.
- * D. Stoller, "Leader election in distributed systems with crash failures", 1997): a candidate waits for each higher
- * node until it answers or is known to be down.
+ * Wraps a Bully or Ring kernel (a protocol state machine) so that it uses an oracle, a failure detector that knows
+ * which nodes are down. By itself, a kernel of the safety level {@code classic} (no majority confirms the leader)
+ * treats silence as a crash. With this wrapper, the kernel's suspicion timers expire only when the oracle suspects the
+ * node too. This turns Bully into its variant for failure detectors (S. D. Stoller, "Leader election in distributed
+ * systems with crash failures", 1997): a candidate waits for each higher node until it answers or is known to be down.
  */
 public final class DetectorKernel implements Kernel<ElectionMessage> {
-    /** How long to wait for the acknowledgement of a hop: longer than any run, so that the oracle decides. */
+    /** How long to wait for the ring successor's acknowledgement: longer than any run, so that the oracle decides. */
     public static final long UNLIMITED_NANOS = 1L << 60;
 
     private static final String LEADER_SILENT = "LEADER-SILENT";

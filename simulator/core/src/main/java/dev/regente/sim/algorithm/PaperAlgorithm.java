@@ -27,8 +27,8 @@ import java.util.function.Function;
  *
  * @param claims the properties that the algorithm guarantees, each with the assumptions that it needs
  * @param ring whether the nodes form a ring; nodes that are down from the start are then left out of it
- * @param startsByDefault whether all nodes start an election at time 0 if the scenario names neither starters nor an
- *     initial leader
+ * @param startsByDefault whether all nodes start an election at time 0 if the scenario names neither the nodes that
+ *     start one nor an initial leader
  */
 public record PaperAlgorithm(
         String name,

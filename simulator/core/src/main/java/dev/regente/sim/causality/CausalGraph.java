@@ -46,7 +46,7 @@ public final class CausalGraph implements Checker {
      * Creates an empty graph. For a violation of mutual exclusion, such as two leaders, the graph must know when each
      * node acquired the exclusive role.
      *
-     * @param holds tests whether a notice says that its node has acquired that role
+     * @param holds tests whether a node's notification says that the node has acquired that role
      */
     public CausalGraph(Predicate<Notice> holds) {
         this.holds = holds;
@@ -137,10 +137,16 @@ public final class CausalGraph implements Checker {
     }
 
     /**
-     * Returns the causal past of a violation that was found after the last event. It is traced back from the last event
-     * of {@code node}, and from one event of each other node that the violation's description {@code text} names (as in
-     * {@code [n2, n5] all lead}): the last event in which that node acquired the exclusive role, or else the last that
-     * changed it. If no node is named, it is traced back from the last events of all nodes.
+     * Returns the causal past of a violation that was found after the last event. The past is traced back from these
+     * events:
+     *
+     * <ul>
+     *   <li>the last event of {@code node};
+     *   <li>for each other node that the violation's description {@code text} names (as in {@code [n2, n5] all lead}),
+     *       the last event in which that node acquired the exclusive role, or else the last event that changed that
+     *       node;
+     *   <li>if no node is named, the last events of all nodes.
+     * </ul>
      *
      * @param node the node on which the violation was found, or null if it concerns no single node
      */

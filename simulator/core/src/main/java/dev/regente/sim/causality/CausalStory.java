@@ -46,7 +46,7 @@ public final class CausalStory implements Checker {
      * Creates a checker that must observe a run after {@code causes}.
      *
      * @param routineType tests whether messages of a type are routine
-     * @param routineNotice tests whether a notice is routine
+     * @param routineNotice tests whether a notification that a node publishes is routine
      */
     public CausalStory(CausalGraph causes, Predicate<String> routineType, Predicate<Notice> routineNotice) {
         this.causes = causes;
@@ -191,7 +191,7 @@ public final class CausalStory implements Checker {
             String node = each.node().toString();
             if (!each.effects().isEmpty()) {
                 others.add(node + each.effects().replaceFirst(";", ""));
-            } else if (!plain.contains(node)) { // only once: a node has a start event for each part
+            } else if (!plain.contains(node)) { // only once: a node has a start event per protocol
                 plain.add(node);
             }
             event = past.nextSetBit(event + 1);

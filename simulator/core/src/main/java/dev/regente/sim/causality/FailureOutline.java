@@ -36,7 +36,7 @@ public final class FailureOutline implements Checker {
     /**
      * One step of the outline.
      *
-     * @param values the field values in the step's notices and messages, used to find related steps
+     * @param values the field values in the step's messages and published notifications, used to find related steps
      */
     private record Step(long atNanos, Kind kind, String text, Set<String> values) {}
 
@@ -118,7 +118,7 @@ public final class FailureOutline implements Checker {
 
     /**
      * Returns the steps as numbered lines. If there are too many, it prefers later steps, and steps that mention the
-     * same values as the last notice that the application published.
+     * same values as the last notification that the application published.
      */
     public List<String> formatSteps() {
         Set<String> disputed = steps.stream()

@@ -191,11 +191,14 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
      * @param loseUnsynced whether a crash may lose writes that are not yet durable; otherwise it keeps them all
      * @param tornWrites whether a crash may leave a partial record. Its checksum reveals it at the next start, and it
      *     is dropped like a record that was never written
-     * @param inPlace whether a store that keeps only its last record overwrites it, instead of using two slots in turn;
-     *     then a torn write destroys the previous record too
+     * @param inPlace whether a store that keeps only its last record overwrites it, instead of writing to two places on
+     *     the disk in turn; then a torn write destroys the previous record too
      */
     public record Storage(Latency sync, boolean loseUnsynced, boolean tornWrites, boolean inPlace) {
-        /** Creates disks without torn writes, with two slots for a store that keeps only its last record. */
+        /**
+         * Creates disks without torn writes, on which a store that keeps only its last record writes to two places in
+         * turn.
+         */
         public Storage(Latency sync, boolean loseUnsynced) {
             this(sync, loseUnsynced, false, false);
         }

@@ -305,7 +305,7 @@ final class Engine {
 
     /**
      * Schedules a start event for a process that is already running at time zero, before all other events. The event
-     * tells the checkers which notices the process has published.
+     * tells the checkers which notifications the process has published.
      */
     void scheduleAlreadyRunningEvent(SimNode node, List<Notice> published) {
         QueuedEvent item = new QueuedEvent.Step(

@@ -2,7 +2,8 @@ package dev.regente.sim.core;
 
 /**
  * The hash of a whole run: time, node, kind and content of every event in order, what each event sent and published,
- * and at intervals the state of all kernels. Equal fingerprints mean equal runs, on every JVM.
+ * and at intervals the state of all kernels (protocol state machines). Equal fingerprints mean equal runs, on every
+ * JVM.
  *
  * @param high the upper 64 bits of the hash
  * @param low the lower 64 bits of the hash

@@ -15,6 +15,9 @@ import java.util.List;
  * restores a second kernel (the twin) from the saved state of the first, gives it the same event, and compares the
  * effects and the final states. This finds fields that {@code save()} omits or {@code restore()} ignores, and anything
  * else that makes equal kernels behave differently.
+ *
+ * <p>A kernel is a protocol, written as a deterministic state machine. The host is the interface through which a kernel
+ * sends messages, starts timers and writes to disk; these calls are the kernel's effects.
  */
 final class HandlerDeterminismCheck {
     private static final int MAX_TEXT = 300;
@@ -74,7 +77,7 @@ final class HandlerDeterminismCheck {
 
     /**
      * Returns whether the event with the given number is handled twice. The sample does not use the run's recorded
-     * choices, so the check does not change the run.
+     * random choices, so the check does not change the run.
      */
     boolean isSampled(long event) {
         return Math.floorMod(SplitMix64.mix(event), 1_000_000L) < ppm;

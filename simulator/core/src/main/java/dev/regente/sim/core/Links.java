@@ -8,6 +8,9 @@ import java.util.function.LongConsumer;
 /**
  * The simulated network. It decides what happens to each message, and tracks cut links and open connections. A
  * <i>hint</i> is the delayed notification that tells a node that a connection has opened or closed.
+ *
+ * <p>The oracle is a simulated failure detector that knows which nodes are down. An incarnation number counts the
+ * starts of a node, and so identifies one of its processes.
  */
 final class Links {
     private static final long MIN_HINT_NANOS = 100_000;
@@ -244,8 +247,8 @@ final class Links {
     }
 
     /**
-     * Schedules a notification at both ends if the nodes can connect. If {@code b} is down and an oracle (a simulated
-     * failure detector) is in use, notifies {@code a} of that instead.
+     * Schedules a notification at both ends if the nodes can connect. If the oracle is in use and {@code b} is down,
+     * tells {@code a} that {@code b} is down instead.
      */
     void reconnect(SimNode a, SimNode b, long cause) {
         if (canConnect(a, b)) {

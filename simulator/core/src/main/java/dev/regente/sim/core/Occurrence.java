@@ -11,6 +11,8 @@ import java.util.Locale;
 /**
  * One event of a simulated run together with its effects, as checkers see it. The engine reuses one object for all
  * events, so callers must copy what they want to keep.
+ *
+ * <p>A kernel is a protocol, written as a deterministic state machine.
  */
 public final class Occurrence {
 
@@ -204,12 +206,12 @@ public final class Occurrence {
         return written;
     }
 
-    /** Returns the notices published, in order. */
+    /** Returns the notifications that the kernel published to its application, in order. */
     public List<Notice> notices() {
         return notices;
     }
 
-    /** Returns the explanations given, in order. */
+    /** Returns the reasons that the kernel gave for its decisions, in order. */
     public List<Explanation> explanations() {
         return explanations;
     }

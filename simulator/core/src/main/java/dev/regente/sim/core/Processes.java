@@ -54,8 +54,8 @@ final class Processes {
     }
 
     /**
-     * Tells the run's checkers about a process that is already running at time zero, and about the notices that the
-     * process has published. The process's kernels (its state machines) receive no event.
+     * Tells the run's checkers about a process that is already running at time zero, and about the notifications that
+     * the process has published. The process's kernels (its state machines) receive no event.
      */
     void reportAlreadyRunning(SimNode node, List<Notice> published) {
         for (int i = 0; i < node.parts.size(); i++) {
@@ -80,7 +80,7 @@ final class Processes {
         engine.recordEvent(Occurrence.Kind.CRASHED, node, why + torn);
     }
 
-    /** Reports an exception from a kernel as a violation and stops the node, as a real host does. */
+    /** Reports an exception from a kernel as a violation and stops the node, as a real server does. */
     void onKernelException(SimNode node, Throwable failure) {
         if (failure instanceof InvariantBroken invariant) {
             engine.reportViolation(invariant.invariant(), node.id, invariant.getMessage());

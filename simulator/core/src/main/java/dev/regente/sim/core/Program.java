@@ -28,8 +28,9 @@ public interface Program {
     List<Part<?>> parts(NodeId node);
 
     /**
-     * Returns the requests that a published notice triggers for other parts of the same node. They are delivered later
-     * as separate events, in order, as through a queue between two threads; a crash in between loses them.
+     * Returns the requests that a notice (a notification that a part publishes) triggers for other parts of the same
+     * node. The requests are delivered later as separate events, in order, as through a queue between two threads; a
+     * crash in between loses them.
      */
     default List<Routed> route(NodeId node, String part, Notice notice) {
         return List.of();
@@ -58,22 +59,27 @@ public interface Program {
     }
 
     /**
-     * Returns whether the given node has a disk that outlives its process. Otherwise each process has a new disk, with
-     * another identity.
+     * Returns whether the given node has a disk that outlives its process. Otherwise each process has a new, empty
+     * disk.
      */
     default boolean keepsDisk(NodeId node) {
         return true;
     }
 
     /**
-     * Returns whether time passes as in textbooks: a message that arrives at the very instant of a timeout is in time,
-     * and a connection opens without delay, so that a node that has restarted is not skipped.
+     * Returns whether time passes as in textbooks:
+     *
+     * <ul>
+     *   <li>A message that arrives at the very instant of a timeout is in time.
+     *   <li>A connection opens without delay, so that peers do not skip a restarted node in an election because they
+     *       still consider it down.
+     * </ul>
      */
     default boolean hasTextbookTiming() {
         return false;
     }
 
-    /** Returns whether the given store keeps only its last record, instead of all. */
+    /** Returns whether the given store (a named file on the node's disk) keeps only its last record, instead of all. */
     default boolean keepsOnlyLast(String part, String store) {
         return false;
     }

@@ -7,6 +7,8 @@ import java.util.function.LongConsumer;
 /**
  * A future event in the simulation's event queue: a message delivery, a timer, or another scheduled step. Events are
  * ordered by time, then by sequence number.
+ *
+ * <p>An incarnation number counts the starts of a node, and so identifies one of its processes.
  */
 abstract class QueuedEvent {
     /**

@@ -12,6 +12,8 @@ import java.util.function.Supplier;
 /**
  * The simulated disk of one node, with the durable records and the unsynced writes of each store (a named file of
  * records). A crash keeps all durable records, and a randomly chosen prefix of the unsynced writes.
+ *
+ * <p>A kernel is a protocol, written as a deterministic state machine.
  */
 public final class SimDisk {
     private final Map<String, Store> stores = new TreeMap<>();

@@ -8,7 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** A simulated machine: its clock, its disk, and the process that runs on it, if any. */
+/**
+ * A simulated machine: its clock, its disk, and the process that runs on it, if any.
+ *
+ * <p>A kernel is a protocol, written as a deterministic state machine.
+ */
 final class SimNode {
     private static final long MIN_ASK_NANOS = 1_000;
     private static final long MAX_ASK_NANOS = 200_000;

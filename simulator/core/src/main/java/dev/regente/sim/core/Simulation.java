@@ -17,6 +17,8 @@ import java.util.function.Predicate;
  * <p>Configure it, add checkers, schedule faults and requests, then call {@link #run}. An exception in a kernel (a
  * node's deterministic state machine) is reported as a violation and stops that node; only a bug in a checker or in the
  * caller makes a method throw.
+ *
+ * <p>Each node runs one or more named kernels, which are also called parts.
  */
 public final class Simulation implements World {
     final Engine engine;
@@ -132,8 +134,8 @@ public final class Simulation implements World {
     /**
      * Lets the nodes reach a steady state before time zero: runs with a fault-free network until the condition holds at
      * a whole millisecond. That moment becomes time zero; clocks, disks, timers and connections stay as they are. At
-     * time zero each process repeats, in an event of the kind STARTED, its last notice of each kind. Must be called
-     * before checkers are added.
+     * time zero each process repeats the last notification of each kind that it has published, in an event of the kind
+     * STARTED. Must be called before checkers are added.
      *
      * @param mostNanos the longest virtual time to wait for the condition
      * @return whether the condition became true; if it did not, this simulation must be discarded
@@ -484,7 +486,7 @@ public final class Simulation implements World {
         engine.traffic = engine.traffic.withZeroCounts();
     }
 
-    /** Returns the source of the run's choices. */
+    /** Returns the source of the run's random choices. */
     public Choices choices() {
         return engine.choices;
     }

@@ -70,7 +70,7 @@ public final class Traffic {
             return sent;
         }
 
-        /** Returns how many messages a kernel handled. */
+        /** Returns how many messages their receivers handled. */
         public long delivered() {
             return delivered;
         }

@@ -7,6 +7,8 @@ import java.util.List;
 /**
  * A global view of a simulated run, for checkers and workloads. It shows all nodes at once, which no simulated node can
  * see.
+ *
+ * <p>A kernel is a protocol, written as a deterministic state machine.
  */
 public interface World {
 

@@ -20,8 +20,9 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * One simulated run of a published algorithm or a user's kernel, as opposed to the election library's own
- * ({@link LibraryRun}). It records the purpose of each message type and the measurements that kernels publish.
+ * One simulated run of a published algorithm or a user's kernel (a protocol state machine), as opposed to the election
+ * library's own ({@link LibraryRun}). It records the purpose of each message type and the measurements that kernels
+ * publish.
  */
 public final class AlgorithmRun implements SystemRun, Checker {
     private static final String PHASES = "phases";

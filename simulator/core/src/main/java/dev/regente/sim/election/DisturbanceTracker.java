@@ -14,7 +14,9 @@ import java.util.TreeSet;
 /**
  * Tracks disturbances of the cluster (faults, restarts and application requests), and which nodes are healthy enough to
  * lead. These are the preconditions of the liveness guarantee L1 in {@code docs/concepts/guarantees.md}. Other checkers
- * query it, so this tracker must observe each event before they do.
+ * query this tracker, so it must observe each event before they do.
+ *
+ * <p>A kernel is a protocol, written as a deterministic state machine.
  */
 final class DisturbanceTracker implements Checker {
     private final Set<NodeId> slow = new TreeSet<>();

@@ -18,23 +18,29 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks the election's guarantees (see {@code docs/concepts/guarantees.md}) after every event.
+ * Checks the election's guarantees (see {@code docs/concepts/guarantees.md}) after every event. A token is a leader's
+ * fencing token. At the safety levels {@code tokens} and {@code leased} a majority confirms the leader; at
+ * {@code leased} the leader also holds a lease. The rules R3, R7 and R8 are in
+ * {@code docs/internals/protocol/confirmation.md}.
  *
  * <ul>
  *   <li>{@code one-leader-per-term} (S1): no term is held by two nodes, or by two processes of one node.
- *   <li>{@code tokens-only-grow}: each node's tokens grow strictly, also across its restarts; at the level {@code
- *       leased}, the tokens of all nodes together grow in the order in which the leaders became active.
+ *   <li>{@code tokens-only-grow}: each node's tokens grow strictly, also across its restarts; at the level
+ *       {@code leased}, the tokens of all nodes together grow in the order in which the leaders were acknowledged by a
+ *       majority.
  *   <li>{@code one-leader-at-a-time} (S2, {@code leased} only): {@code isLeader()} is never true on two nodes at the
  *       same time. Leadership begins or is extended only while a node handles an event, so a check after each event
  *       finds every overlap.
- *   <li>{@code paired-notices}: on each node, the notices {@code Elected} and {@code Revoked} alternate, and each pair
- *       has the same token.
- *   <li>{@code ended-lead-stays-ended} (R8, the library's kernels only): a lease that has run out is not extended.
+ *   <li>{@code paired-notices}: on each node, the notifications {@code Elected} and {@code Revoked} alternate, and each
+ *       pair has the same token.
+ *   <li>{@code ended-lead-stays-ended} (R8, the library's own protocol only): a lease that has run out is not extended.
  *   <li>{@code acks-only-grow} (R3): no voter acknowledges a leader of a lower term after one of a higher term, also
  *       across its restarts.
  *   <li>{@code warned-before-loss} (R7): a leader that steps down because it lost its majority has first reported that
  *       its leadership is at risk.
  * </ul>
+ *
+ * <p>A kernel is a protocol, written as a deterministic state machine.
  */
 public final class ElectionChecks implements Checker {
     private final boolean leased;

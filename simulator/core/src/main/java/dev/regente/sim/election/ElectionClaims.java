@@ -15,8 +15,9 @@ public final class ElectionClaims {
     private ElectionClaims() {}
 
     /**
-     * Adapts the claims of the level {@code classic} to an oracle, a simulated failure detector that knows which nodes
-     * are down. The assumption that the oracle is accurate replaces the timing assumptions.
+     * Adapts the claims of the level {@code classic} (no majority confirms the leader) to an oracle, a simulated
+     * failure detector that knows which nodes are down. The assumption that the oracle is accurate replaces the timing
+     * assumptions.
      */
     static Map<String, Set<Assumption>> adaptToOracle(Map<String, Set<Assumption>> claims) {
         Map<String, Set<Assumption>> known = new TreeMap<>(claims);
@@ -32,8 +33,9 @@ public final class ElectionClaims {
     }
 
     /**
-     * Adapts the claims to an election through a lease store. The store must not lose its data, because no other node
-     * remembers its terms. Properties about voters do not apply.
+     * Adapts the claims to an election through a lease store (the register): a database or Kubernetes confirms the
+     * leader instead of voters. The store must not lose its data, because no other node remembers its terms. Properties
+     * about voters do not apply.
      */
     static Map<String, Set<Assumption>> adaptToLeaseStore(Map<String, Set<Assumption>> claims) {
         Map<String, Set<Assumption>> known = new TreeMap<>();

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * @param settings the settings of each node
  * @param removed the protocol rules that all nodes disable, to demonstrate why the rules are needed; empty for the real
  *     protocol
- * @param nomination the algorithm that nominates candidates
+ * @param nomination the algorithm that chooses which node asks for votes, such as Bully or Ring
  */
 public record ElectionProgram(Function<NodeId, ElectionSettings> settings, Set<Rule> removed, Nomination nomination)
         implements Program {

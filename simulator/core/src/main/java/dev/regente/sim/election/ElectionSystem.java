@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  */
 public final class ElectionSystem implements SystemUnderTest {
     /**
-     * The name of the algorithm in which a database row confirms the leader. Bully nominates the candidate, and the
-     * last node simulates the database.
+     * The name of the algorithm in which a database row confirms the leader. Bully chooses the node that tries to take
+     * the lease, and the last node simulates the database.
      */
     static final String DATABASE = "database";
 

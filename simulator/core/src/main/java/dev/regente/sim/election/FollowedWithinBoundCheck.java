@@ -10,9 +10,10 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 
 /**
- * Checks the property {@code followed-within-bound} (rule R12 of the election protocol): once a node has been the
- * leader for {@code boundNanos} without faults, restarts or application requests, every node with a working two-way
- * link to the leader must accept that leader and its term. This includes nodes that had voted in a higher term before.
+ * Checks the property {@code followed-within-bound} (rule R12 in {@code docs/internals/protocol/confirmation.md}). Once
+ * a node has been the leader for {@code boundNanos} without faults, restarts or application requests, every node with a
+ * working two-way link to the leader must accept that leader and its term. This includes nodes that had voted in a
+ * higher term before.
  */
 final class FollowedWithinBoundCheck implements Checker {
     private final DisturbanceTracker disturbances;

@@ -35,7 +35,7 @@ public final class KnownRecords implements RecordReader {
 
     /** Called by the service loader. */
     public KnownRecords() {
-        // saved states, disk writes and explanations
+        // saved states, disk writes, and the reasons given for decisions
         registerReader(Value.Num.class, r -> arrayOf(r.value()));
         registerReader(Value.Text.class, r -> arrayOf(r.value()));
         registerReader(Value.Seq.class, r -> arrayOf(r.items()));
@@ -43,7 +43,7 @@ public final class KnownRecords implements RecordReader {
         registerReader(Explanation.class, r -> arrayOf(r.key(), r.details()));
         registerReader(Explanation.Detail.class, r -> arrayOf(r.name(), r.value()));
         registerReader(Occurrence.Written.class, r -> arrayOf(r.store(), r.ticket(), r.record()));
-        // the messages, requests and notices of the election library
+        // the messages, requests and notifications of the election library
         registerReader(ElectionMessage.class, r -> arrayOf(r.identity(), r.boot(), r.content()));
         registerReader(ElectionMessage.Release.class, r -> arrayOf(r.leader(), r.term()));
         registerReader(

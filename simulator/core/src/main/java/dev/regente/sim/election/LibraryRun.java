@@ -33,6 +33,9 @@ import java.util.TreeSet;
  * One simulated run of the election library's own kernels (its protocol state machines). With the workload
  * {@code app: commands}, random nodes are asked at the workload's rate to transfer leadership, to step down for a
  * while, or to raise their minimum term.
+ *
+ * <p>Except in the name of the workload {@code register}, a register is a lease store: a database that confirms the
+ * leader instead of voters.
  */
 final class LibraryRun implements SystemRun {
     private static final long MILLI = 1_000_000;
@@ -96,8 +99,8 @@ final class LibraryRun implements SystemRun {
     }
 
     /**
-     * Creates a kernel for the level {@code classic}. Only a node's first process knows the initial leader and which
-     * nodes start an election.
+     * Creates a kernel for the safety level {@code classic}, at which no majority confirms the leader. Only a node's
+     * first process knows the initial leader and which nodes start an election.
      */
     private Kernel<ElectionMessage> createClassicKernel(ElectionProgram elections, NodeId node, boolean first) {
         return elections
@@ -151,7 +154,8 @@ final class LibraryRun implements SystemRun {
     }
 
     /**
-     * Returns whether messages arrive within the configured times, as the guarantee L1 assumes; up to 2 % may be late.
+     * Returns whether messages arrive within the configured times, as the liveness guarantee L1 in
+     * {@code docs/concepts/guarantees.md} assumes; up to 2 % may be late.
      */
     private boolean messagesArriveInTime() {
         Conditions.Network network = scenario.network();

@@ -22,8 +22,8 @@ import java.util.function.BiPredicate;
 
 /**
  * A simulated operator who carries out the membership changes of {@link Fault.Members}. Like the library's command for
- * changing members, the operator repeatedly asks the current leader for the next step: a new node joins as an observer
- * first, voters change one at a time, and a leader that is to leave transfers leadership.
+ * changing members, the operator repeatedly asks the current leader for the next step: a new node first joins as an
+ * observer (a member without a vote), voters change one at a time, and a leader that is to leave transfers leadership.
  */
 public final class MembershipOperator {
     private static final long PAUSE_NANOS = 5_000_000;
@@ -50,8 +50,8 @@ public final class MembershipOperator {
     }
 
     /**
-     * Returns the members with which a node is configured. A node that joins later knows the initial voters and itself,
-     * but the initial voters do not know that node.
+     * Returns the member list with which a node is configured. A node that joins later knows the initial voters and
+     * itself, but the initial voters do not know that node.
      */
     public static Roster initialRoster(Scenario scenario, NodeId node) {
         List<Roster.Member> members = new ArrayList<>();
@@ -63,7 +63,7 @@ public final class MembershipOperator {
         return new Roster(members);
     }
 
-    /** Returns the voters of the newest configuration that any running node knows. */
+    /** Returns the voters of the newest member list that any running node knows. */
     public List<NodeId> currentVoters(World world) {
         return findNewestConfiguration(world)
                 .map(configuration -> List.copyOf(configuration.voters()))
@@ -141,7 +141,7 @@ public final class MembershipOperator {
         }
     }
 
-    /** Returns the members after the next step; null if the leader must transfer leadership first. */
+    /** Returns the member list after the next step; null if the leader must transfer leadership first. */
     private List<Member> nextMembers(Configuration present, NodeId leader) {
         if (present == null) {
             return initialVoters.stream()

@@ -22,7 +22,12 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The library's algorithms for nominating a leader candidate, as scenarios select them. */
+/**
+ * The library's algorithms for nomination, that is, for choosing the node that tries to become the leader next.
+ * Scenarios select them by name. At the safety level {@code classic}, no majority confirms the leader.
+ *
+ * <p>A kernel is a protocol, written as a deterministic state machine.
+ */
 public enum Nomination {
     /** Nominates the highest node that answers. */
     BULLY,

@@ -28,7 +28,8 @@ public final class RegisterNode implements Kernel<ElectionMessage> {
      * A request that simulates the deletion of the lease record. The row is replaced by one with an unknown holder, as
      * a real store does when it finds its record missing.
      *
-     * @param identity the identity of the new row; not 0, and different for each deletion
+     * @param identity the number that distinguishes the new row from earlier ones; not 0, and different for each
+     *     deletion
      */
     public record Delete(long identity) implements Ask {}
 

@@ -14,10 +14,12 @@ import java.util.function.Function;
  * A simulated program in which one node is the lease store (the register) and all others are candidates that compete
  * for its lease.
  *
+ * <p>A kernel is a protocol, written as a deterministic state machine.
+ *
  * @param settings the settings of each candidate
  * @param register the node that simulates the lease store
  * @param removed the protocol rules that all candidates disable; empty for the real protocol
- * @param nomination the algorithm that nominates candidates
+ * @param nomination the algorithm that chooses which candidate tries to take the lease
  */
 public record RegisterProgram(
         Function<NodeId, ElectionSettings> settings, NodeId register, Set<LeaseRule> removed, Nomination nomination)
@@ -36,8 +38,8 @@ public record RegisterProgram(
     }
 
     /**
-     * Returns true only for the lease store. Candidates have no persistent state, so each process starts with a new
-     * identity.
+     * Returns true only for the lease store. Candidates have no persistent state, so each process starts with an empty
+     * disk and a new random identity.
      */
     @Override
     public boolean keepsDisk(NodeId node) {

@@ -9,10 +9,10 @@ import dev.regente.sim.core.World;
 import java.util.List;
 
 /**
- * Checks the property {@code one-leader-once-connected} (rule R15 of the election protocol): if two leaders can reach
- * each other, and one has the other in its membership, one of them must stop leading within {@code boundNanos}. Unlike
- * the election's other properties, this property is guaranteed even after a node with an old or empty disk has elected
- * itself because it wrongly believed that it was the only voter.
+ * Checks the property {@code one-leader-once-connected} (rule R15 in {@code docs/internals/protocol/confirmation.md}):
+ * if two leaders can reach each other, and one has the other in its member list, one of them must stop leading within
+ * {@code boundNanos}. Unlike the election's other properties, this property is guaranteed even after a node with an old
+ * or empty disk has elected itself because it wrongly believed that it was the only voter.
  */
 final class SplitBrainCheck implements Checker {
     private final long boundNanos;

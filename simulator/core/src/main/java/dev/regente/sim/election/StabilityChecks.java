@@ -19,17 +19,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks that the election is stable while nothing disturbs it.
+ * Checks that the election is stable while nothing disturbs it. The rules R8 and R9 are in
+ * {@code docs/internals/protocol/confirmation.md}.
  *
  * <ul>
- *   <li>{@code no-votes-when-cut-off} (R9): a node that for some time has had no working links in both directions with
- *       a majority requests no votes, so that it raises no term. One request is allowed for each leadership transfer to
- *       the node (R8), because a transfer skips the pre-vote and the old leader cannot know the links of its successor.
+ *   <li>{@code no-votes-when-cut-off} (R9): a node is cut off if it lacks working two-way links with a majority. After
+ *       a grace period, such a node requests no votes, so that terms do not grow. One request is allowed for each
+ *       leadership transfer to the node (R8), because a transfer skips the pre-vote and the old leader cannot know the
+ *       links of its successor.
  *   <li>{@code terms-bounded} (checked, like the following properties, only if messages arrive in time): the highest
  *       term grows with the number of disturbances (faults, restarts and application requests), not with time.
  *   <li>{@code leader-changes-bounded}: the same holds for the number of leader changes.
- *   <li>{@code undisturbed-lead} (level {@code leased}): once {@code boundNanos} has passed without a disturbance,
- *       leadership ends only by a transfer to a preferred leader that has returned.
+ *   <li>{@code undisturbed-lead} (safety level {@code leased}): once {@code boundNanos} has passed without a
+ *       disturbance, leadership ends only by a transfer to the preferred leader (the node with the highest priority,
+ *       then the highest id) after that node has come back.
  * </ul>
  */
 public final class StabilityChecks implements Checker {

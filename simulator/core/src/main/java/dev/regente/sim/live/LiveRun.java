@@ -118,7 +118,7 @@ public final class LiveRun {
     /**
      * Runs the scenario with the given moves until {@code fromNanos}, and at least until the last move.
      *
-     * @param brief whether to omit the kernels' states from the trace, which helps in long runs and large clusters
+     * @param brief whether to omit the nodes' states from the trace, which helps in long runs and large clusters
      */
     public LiveRun(Scenario scenario, List<Move> moves, long fromNanos, boolean brief) {
         this(scenario, () -> Choices.seeded(scenario.seed()), moves, brief);

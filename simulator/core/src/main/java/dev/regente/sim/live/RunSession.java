@@ -78,9 +78,9 @@ public final class RunSession {
      *
      * <ul>
      *   <li>{@code yaml}: the scenario, optionally with {@code seed} to replace its seed, {@code choices} with the
-     *       user's moves as texts, and {@code at} with the time to run to, in nanoseconds
+     *       user's {@link Move moves} as texts, and {@code at} with the time to run to, in nanoseconds
      *   <li>{@code run}: the text of a recorded run, instead of a scenario
-     *   <li>{@code brief}: whether to leave the kernels' states out of the trace
+     *   <li>{@code brief}: whether to leave the nodes' states out of the trace
      * </ul>
      */
     public String open(String json) {

@@ -71,8 +71,8 @@ public final class Assumptions implements Checker {
     }
 
     /**
-     * Checks the timing assumptions under which an election by majority is guaranteed to produce a leader (guarantee
-     * L1).
+     * Checks the timing assumptions under which an election by majority is guaranteed to produce a leader (guarantee L1
+     * in {@code docs/concepts/guarantees.md}).
      */
     private void checkMajorityTimes(Scenario scenario, long answeredNanos) {
         Scenario.Cluster cluster = scenario.cluster();

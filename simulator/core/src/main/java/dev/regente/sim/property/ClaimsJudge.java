@@ -9,8 +9,8 @@ import java.util.Set;
 /**
  * Decides whether a violated property fails the run, based on what the algorithm guarantees (its claims). A violation
  * fails the run if the property's assumptions still hold, or if the scenario lists the property under {@code always};
- * otherwise the violation is only reported. Problems other than election properties, such as an exception in a
- * kernel, always fail the run.
+ * otherwise the violation is only reported. Problems other than election properties, such as an exception in a kernel
+ * (a protocol state machine), always fail the run.
  */
 public record ClaimsJudge(
         Map<String, Set<Assumption>> claims,

@@ -41,8 +41,9 @@ public final class Expectations implements Checker {
         abstract void check(World world);
 
         /**
-         * Called when a process has started. Nodes that restart at the same instant start one after the other, so an
-         * agreement seen earlier in this instant may have been premature.
+         * Called when a process has started. Nodes that restart at the same instant start one after the other, so
+         * {@code agreed-leader} (all running nodes follow one leader) may have been true only until the next of them
+         * started. Such a result is discarded.
          */
         void onProcessStarted(long nanos) {}
 
@@ -52,7 +53,7 @@ public final class Expectations implements Checker {
         }
 
         /**
-         * Returns whether a longer run could still meet this expectation, given that it is undecided and not met now.
+         * Returns whether a longer run could still meet this expectation. Called only while it is undecided and unmet.
          */
         boolean canStillBeMet() {
             return true;
@@ -127,8 +128,8 @@ public final class Expectations implements Checker {
     }
 
     /**
-     * Returns the results; an undecided expectation is judged as if nothing more happened. If a violation has ended the
-     * run, expectations that a longer run could have met are left out.
+     * Returns the results. An undecided expectation is judged as if nothing more happened. If a violation has ended the
+     * run early, expectations that a longer run could have met are left out.
      */
     public List<Result> results(Simulation simulation) {
         boolean endedEarly = !simulation.violations().isEmpty() && simulation.now() < untilNanos;

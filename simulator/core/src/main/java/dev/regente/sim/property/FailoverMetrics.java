@@ -11,8 +11,8 @@ import java.util.TreeMap;
 
 /**
  * Measures the first failover of a run: the time from the crash of the leader to the first suspicion, to the next
- * leader, and to the moment at which all running nodes agree. It also counts false suspicions, which are suspicions of
- * running nodes. It must observe each event after the {@link LeaderView}.
+ * leader, and to the moment at which all running nodes agree on that leader. It also counts false suspicions, which are
+ * suspicions of running nodes. It must observe each event after the {@link LeaderView}.
  */
 public final class FailoverMetrics implements Checker {
     private static final long NEVER = -1;
@@ -29,7 +29,7 @@ public final class FailoverMetrics implements Checker {
     private boolean namesSuspects;
 
     private long elections;
-    /** The leader as of the last event in which a node published an election notice. */
+    /** The leader as of the last event in which a node published a notification about the election. */
     private NodeId leader;
 
     /**

@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tracks which nodes consider themselves leader, and which leader each node follows. It uses only the notices, such as
- * {@code Elected}, that each node's election kernel (its protocol state machine) publishes, so it works with every
- * algorithm. It must observe each event before all other checkers.
+ * Tracks which nodes consider themselves leader, and which leader each node follows. It uses only the notifications,
+ * such as {@code Elected}, that each node's election kernel (its protocol state machine) publishes, so it works with
+ * every algorithm. It must observe each event before all other checkers.
  */
 public final class LeaderView implements Checker {
     /** The name of the kernel that runs the election on each node. */
@@ -50,7 +50,7 @@ public final class LeaderView implements Checker {
     private long reportFromNanos;
     /**
      * The leader on which all nodes agreed during the warm-up, the initial period that the report ignores; null once
-     * that agreement has ended.
+     * they no longer agree on that leader.
      */
     private NodeId agreedBefore;
 
@@ -67,7 +67,10 @@ public final class LeaderView implements Checker {
         this.initialLeader = initialLeader;
     }
 
-    /** Leaves elections and agreements before the given moment out of the report. */
+    /**
+     * Starts measuring at the given moment: the report omits earlier elections, and earlier moments at which all nodes
+     * agreed on a leader.
+     */
     public void reportFrom(long nanos) {
         reportFromNanos = nanos;
     }
@@ -259,7 +262,10 @@ public final class LeaderView implements Checker {
         return elections;
     }
 
-    /** Returns the figures for the report: the leaders, the first election and agreement, and the final leader. */
+    /**
+     * Returns the figures for the report: the leaders, the first election, the first moment at which all nodes agreed
+     * on a leader, and the final leader.
+     */
     public Map<String, Object> report(World world) {
         NodeId agreed = agreedLeader(world);
         Map<String, Object> report = new TreeMap<>();

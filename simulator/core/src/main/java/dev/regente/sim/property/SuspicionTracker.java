@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Tracks which nodes each node suspects of having crashed, from the published notices, and counts the suspicions. */
+/**
+ * Tracks which nodes each node suspects of having crashed, from the notifications that the nodes publish, and counts
+ * the suspicions.
+ */
 final class SuspicionTracker implements Checker {
     private final Map<NodeId, Set<NodeId>> suspects = new TreeMap<>();
     private final Map<NodeId, Long> counts = new TreeMap<>();

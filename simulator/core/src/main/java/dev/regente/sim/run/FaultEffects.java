@@ -33,8 +33,8 @@ final class FaultEffects {
     /**
      * Creates an instance for one run.
      *
-     * @param onLaterEnd a callback that receives the time of each message that a fault affects, because that time is
-     *     not known in advance and may postpone the end of the last fault
+     * @param onLaterEnd a callback that receives the time of each message that a fault affects. That time is not known
+     *     in advance, and may postpone the end of the last fault
      */
     FaultEffects(Simulation simulation, SystemRun system, Assumptions assumptions, LongConsumer onLaterEnd) {
         this.simulation = simulation;

@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 
 /**
  * Injects the random faults of a {@link Fault.Every}, drawing them one after the other during the run. At the end
- * everything is repaired: processes run, links pass messages, disks and clocks have their usual speed. In swarm mode
- * each run leaves out some of the kinds, because some bugs appear only when other kinds of faults do not mask them
- * (Groce and others, Swarm Testing, ISSTA 2012).
+ * everything is repaired: processes run, links pass messages, disks and clocks have their usual speed. With the option
+ * {@code swarm}, each run leaves out some of the kinds, because some bugs appear only when other kinds of faults do not
+ * mask them (Groce and others, Swarm Testing, ISSTA 2012).
  */
 final class RandomFaults {
     private static final long MILLI = 1_000_000;

@@ -16,10 +16,10 @@ import java.util.TreeMap;
 
 /**
  * Simulates the workload {@code register}, which shows whether fencing stops writes from a deposed leader. Clients
- * write to a shared register through a node that believes it is the leader. The node checks that it leads, works for a
- * moment, and then writes; a pause in between delays the write, a crash loses it. With fencing, the register compares
- * the token of the write with the largest one seen and refuses a smaller one. If the election algorithm has no fencing
- * tokens, the register accepts all writes.
+ * write to a shared register (a single stored value) through a node that believes it is the leader. The node checks
+ * that it leads, works for a moment, and then writes; a pause in between delays the write, a crash loses it. With
+ * fencing, the register compares the token of the write with the largest one seen and refuses a smaller one. If the
+ * election algorithm has no fencing tokens, the register accepts all writes.
  *
  * <p>A write is stale if the register has accepted a write from a leader that was elected later. Clients reach every
  * node, whatever the links between the nodes do; if several nodes lead, each client picks one of them at random.

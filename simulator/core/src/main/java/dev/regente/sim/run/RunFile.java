@@ -19,19 +19,19 @@ import java.util.zip.CRC32;
  *
  * <ul>
  *   <li>{@code regente-run 4}: the version of the format. Older versions imply older behaviour. Up to version 2, a
- *       connection could close before its last messages arrived. Up to version 3, nominations were not staggered, the
- *       sales log resent after fixed times, a ring of more than 100 nodes had an event for each connection, and
- *       {@code cluster.legacy-textbook} applied
+ *       connection could close before its last messages arrived. Up to version 3, nodes did not wait in order of rank
+ *       before starting an election, the sales system's replicated log resent entries after fixed times, a ring of more
+ *       than 100 nodes had an event for each connection, and {@code cluster.legacy-textbook} applied
  *   <li>{@code regente}: optional; the version of the program that recorded it
  *   <li>{@code jdk}, {@code system}: the Java version that recorded the run, and the simulated system
  *   <li>{@code digest}, {@code fingerprint}: the SHA-256 of the scenario, and the hash of the whole run
  *   <li>{@code violation}: the first violation, or {@code none}
- *   <li>{@code ingredients}, {@code trail EVERY COUNT}: optional; separate fingerprints of the times, nodes, event
- *       kinds, messages, effects and states, followed by an intermediate hash after every {@code EVERY} events
+ *   <li>{@code ingredients}, {@code trail EVERY COUNT}: optional; separate hashes of the times, nodes, event kinds,
+ *       messages, effects and states, followed by an intermediate hash after every {@code EVERY} events
  *   <li>{@code moves N}: optional; manual steps in {@code sim serve}, such as {@code 201 lose 3512}: after 201 events
  *       the waiting event 3512, a message, is lost
  *   <li>{@code scenario LINES}: the scenario as canonical YAML
- *   <li>{@code labels COUNT}: the names of the streams of choices
+ *   <li>{@code labels COUNT}: the names of the random streams from which the choices were drawn
  *   <li>{@code choices COUNT}: base64 of two numbers for each choice: the index of its label, and its distance from the
  *       smallest value. Each number is a varint: seven bits per byte, lowest first, with the eighth bit set in all
  *       bytes but the last
@@ -121,8 +121,8 @@ public record RunFile(
     }
 
     /**
-     * Creates a recording with a {@link IntermediateHashes}, which shows where a later replay diverges. This runs the scenario a
-     * second time.
+     * Creates a recording with {@link IntermediateHashes}, which show where a later replay diverges. This runs the
+     * scenario a second time.
      */
     public static RunFile of(ScenarioRun run, ScenarioRun.Outcome outcome) {
         IntermediateHashes.Recorder recorder = new IntermediateHashes.Recorder();

@@ -19,6 +19,8 @@ import java.util.function.Supplier;
 /**
  * Runs a scenario one event at a time for the step-through debugger, and keeps each node's state before and after its
  * last event. Not thread-safe.
+ *
+ * <p>A kernel is a protocol, written as a deterministic state machine.
  */
 public final class ScenarioStepper {
     private final Simulation simulation;
@@ -42,7 +44,7 @@ public final class ScenarioStepper {
         labels = NodeLabels.of(scenario);
     }
 
-    /** Returns the labels under which the nodes of this run are shown. */
+    /** Returns the numbers (labels) under which the nodes of this run are shown. */
     public NodeLabels labels() {
         return labels;
     }
@@ -126,7 +128,7 @@ public final class ScenarioStepper {
         return simulation.choices();
     }
 
-    /** Returns the number of choices made before the last step. All later choices belong to that step. */
+    /** Returns the number of random choices made before the last step. All later choices belong to that step. */
     public int choiceCountBeforeLastStep() {
         return choicesBefore;
     }

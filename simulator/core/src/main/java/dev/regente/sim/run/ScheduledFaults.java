@@ -15,7 +15,7 @@ import java.util.List;
 
 /**
  * Applies the faults of a scenario: at their scheduled times, when their conditions become true, or at random. The i-th
- * fault takes its random choices from the stream named {@code fault/i}.
+ * fault takes its random choices from the random stream named {@code fault/i}.
  */
 final class ScheduledFaults implements Checker {
     private static final class ConditionalFault {

@@ -16,6 +16,8 @@ import java.util.Set;
 /**
  * Everything that a simulated system contributes to one run: its program, checkers and clients. It may keep state,
  * because each run has its own instance.
+ *
+ * <p>A kernel is a protocol, written as a deterministic state machine.
  */
 public interface SystemRun {
 
@@ -50,8 +52,8 @@ public interface SystemRun {
     default void workload(Simulation simulation) {}
 
     /**
-     * Returns the leader view for this run. A system that queries the view itself returns its own instance; the default
-     * is a new one.
+     * Returns the view that tracks which nodes lead in this run. A system that queries the view itself returns its own
+     * instance; the default is a new one.
      */
     default LeaderView leaderView() {
         return new LeaderView();
@@ -67,8 +69,8 @@ public interface SystemRun {
 
     /**
      * Returns the election properties that the system guarantees, each with the assumptions that it needs. An election
-     * property that is not listed is not guaranteed; all other properties always are. An empty result means that every
-     * property is guaranteed unconditionally.
+     * property that is not listed is not guaranteed. Properties that do not concern the election are always guaranteed.
+     * An empty result means that every property is guaranteed unconditionally.
      */
     default Optional<Map<String, Set<Assumption>>> claims() {
         return Optional.empty();
@@ -82,7 +84,7 @@ public interface SystemRun {
         return true;
     }
 
-    /** Returns whether the members can change while the cluster runs. */
+    /** Returns whether the member list can change while the cluster runs. */
     default boolean changesMembers() {
         return false;
     }
@@ -95,7 +97,7 @@ public interface SystemRun {
         return world.nodes();
     }
 
-    /** Returns whether the given node was the only voter before a change of the members. */
+    /** Returns whether the given node was the only voter before a change of the member list. */
     default boolean wasOnlyVoter(NodeId node) {
         return false;
     }
@@ -114,7 +116,7 @@ public interface SystemRun {
      */
     default void changeMembers(Simulation simulation, List<NodeId> voters) {}
 
-    /** Deletes the lease record that the given node keeps. */
+    /** Deletes the lease record on the given node, which must simulate a lease store such as a database. */
     default void deleteRecord(Simulation simulation, NodeId node) {
         throw new ScenarioException(
                 "delete-record cannot be applied to " + node

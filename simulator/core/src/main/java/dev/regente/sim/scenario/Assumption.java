@@ -30,11 +30,11 @@ public enum Assumption {
     /** Message delays are bounded and processes never pause, so that silence for the timeout means a crash. */
     SYNCHRONY,
     /**
-     * Links and disks are fast enough for a leader to be elected within the configured timeouts (liveness guarantee
-     * L1), except for one message or write in a hundred.
+     * Links and disks are fast enough for a leader to be elected within the configured timeouts (liveness guarantee L1
+     * in {@code docs/concepts/guarantees.md}), except for one message or write in a hundred.
      */
     ANSWERS_IN_TIME,
-    /** No fault targets individual messages, or clogs or slows a link. */
+    /** No fault targets individual messages, holds back the messages of a link, or slows a link. */
     NO_MESSAGE_FAULTS,
     /** Clocks run within the bound on drift that the cluster is configured with. */
     CLOCK_BOUND,

@@ -7,7 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The {@code expect} section of a scenario: what must hold during a run.
+ * The {@code expect} section of a scenario: what must hold during a run. Some goals apply only at one safety level of
+ * the election ({@code classic}, {@code tokens} or {@code leased}).
  *
  * @param goals the goals that apply at every safety level
  * @param byLevel additional goals that apply only at one safety level, keyed by the level's name

@@ -94,7 +94,10 @@ public sealed interface Fault {
     /** Nodes notice that the leader is gone, and start an election. */
     record Elect(long atNanos, Target target) implements Fault {}
 
-    /** Nodes that are down lose their disks, and with them their identities. */
+    /**
+     * Nodes that are down lose their disks, and with them the random numbers (identities) by which peers recognize a
+     * disk.
+     */
     record Wipe(long atNanos, Target target) implements Fault {}
 
     /**
@@ -198,7 +201,8 @@ public sealed interface Fault {
 
     /**
      * An operator changes the voters of the running cluster to {@code voters}, one node at a time. At time 0 this fault
-     * sets the initially configured voters instead; the other nodes are observers until they become voters.
+     * sets the initially configured voters instead; the other nodes are observers (members without a vote) until they
+     * become voters.
      */
     record Members(long atNanos, List<NodeId> voters) implements Fault {
         /** Rejects an empty list of voters. */

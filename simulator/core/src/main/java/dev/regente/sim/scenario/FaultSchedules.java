@@ -22,9 +22,9 @@ public final class FaultSchedules {
      *
      * @param maxFaults the maximum number of faults
      * @param busyNanos the time within which faults begin and end
-     * @param wipes whether disks may be lost (with their identities)
+     * @param wipes whether disks may be replaced by empty ones
      * @param diskFailures whether fsync may fail
-     * @param swarm whether each schedule uses a random subset of all kinds of faults (swarm testing). If false, it uses
+     * @param swarm whether each schedule uses a random subset of all kinds of faults ("swarm mode"). If false, it uses
      *     only crashes, restarts, lost disks, pauses, partitions, one-way cuts, and slow and failing disks, so that a
      *     seed gives the same schedule as in earlier releases
      * @param returns whether disks may be restored from older copies; this applies only in swarm mode

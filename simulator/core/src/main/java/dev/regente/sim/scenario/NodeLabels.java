@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
  * the library's wire and storage formats use 0 for "no node". A scenario that counts from 0 therefore runs with every
  * id one higher than its label. In all other scenarios ids and labels are the same.
  *
+ * <p>A kernel is a protocol, written as a deterministic state machine.
+ *
  * @param shift how much an id is higher than its label: 0 or 1
  */
 public record NodeLabels(int shift) {

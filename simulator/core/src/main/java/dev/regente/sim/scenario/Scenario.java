@@ -49,16 +49,17 @@ public record Scenario(
      * @param ids the node ids in the configured order, which is also their order in a ring
      * @param down the nodes that are down at the start
      * @param heartbeatNanos the heartbeat interval, or 0 if heartbeats are off
-     * @param preemption {@code sticky}, {@code manual} or {@code after-stable}
-     * @param holdDownNanos how long a returning preferred leader must be stable under {@code after-stable}; 0 under the
-     *     other policies
+     * @param preemption what happens when the preferred leader (the node with the highest priority, then the highest
+     *     id) comes back: {@code sticky}, {@code manual} or {@code after-stable}
+     * @param holdDownNanos under {@code after-stable}, how long the preferred leader must follow another leader after
+     *     coming back, before it asks for the leadership; 0 under the other policies
      * @param starters the nodes that start an election at time 0
      * @param initialLeader the leader on which all agree at the start, even if it is down; null to elect one
      * @param without the names of the protocol rules to disable, so that labs can show what breaks; normally empty
      * @param shuffled whether the ids are put in a random order that depends on the seed; see {@link Scenario#arranged}
-     * @param settings the settings for kernels, by name
-     * @param staggers whether the library's Bully and Ring delay their nominations in order of rank after the leader is
-     *     lost
+     * @param settings custom settings for the simulated algorithm, by name
+     * @param staggers whether the library's Bully and Ring stagger their nominations: after the leader is lost, nodes
+     *     wait in order of rank before they start an election
      * @param fixedResend whether the sales system's replicated log resends after fixed delays instead of adapting to
      *     the round-trip time
      * @param fromZero whether the user counts the nodes from 0: see {@link NodeLabels}
@@ -128,7 +129,7 @@ public record Scenario(
                     false);
         }
 
-        /** Creates a cluster without settings for kernels. */
+        /** Creates a cluster without custom settings for the algorithm. */
         public Cluster(
                 String algorithm,
                 String safety,

@@ -20,7 +20,9 @@ import java.util.stream.IntStream;
 /**
  * Defines the format of scenario files. Each key is declared once, in the order in which it is written; the parser, the
  * writer, the error messages and the JSON Schema for editors all derive from these declarations. Released keys must
- * keep their names and their order, because the digests of recorded runs depend on the text.
+ * keep their names and their order, because recorded runs contain a hash of the text.
+ *
+ * <p>A sweep runs a scenario for every combination (point) of the values of some keys (axes).
  */
 public final class ScenarioFormat {
     private static final KeyFormat<Preemption, Long> STABLE =

@@ -39,7 +39,7 @@ public final class AnswerRecorder implements Checker {
     private long routine;
     private long inTransit;
     private long electionStartNanos;
-    /** Whether the nodes have agreed since the last election began. */
+    /** Whether the nodes have agreed on a leader since the last election began. */
     private boolean decided = true;
     /**
      * Whether a fault, restart, request or suspicion has occurred since the last message. Only then can a new election
@@ -61,7 +61,7 @@ public final class AnswerRecorder implements Checker {
 
     /**
      * Returns whether a scenario runs an algorithm as courses teach it: either without heartbeats, or at the safety
-     * level {@code classic}.
+     * level {@code classic}, at which no majority confirms the leader.
      */
     public static boolean isExercise(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();

@@ -26,7 +26,7 @@ public final class CausalClocks {
         }
     };
 
-    @SuppressWarnings("ArrayRecordComponent") // stamps are never compared
+    @SuppressWarnings("ArrayRecordComponent") // timestamps are never compared
     private record Stamp(long lamport, long[] vector) {}
 
     /** Creates the clocks of the given nodes, with vector clocks if there are at most {@value #VECTOR_NODES} nodes. */

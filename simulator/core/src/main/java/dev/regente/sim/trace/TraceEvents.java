@@ -13,7 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the events of a trace as JSON ({@code docs/simulator/trace-format.md}), one after the other. */
+/**
+ * Writes the events of a trace as JSON ({@code docs/simulator/trace-format.md}), one after the other.
+ *
+ * <p>A part is one of the named state machines that a node runs.
+ */
 public final class TraceEvents {
     private final CausalClocks clocks;
     private final Map<NodeId, PublishedRole> roles = new HashMap<>(); // never iterated: its order is undefined
@@ -116,7 +120,7 @@ public final class TraceEvents {
     }
 
     /**
-     * Adds the role of a node whose earlier notices are not known, as far as its saved state shows it.
+     * Adds the role of a node whose earlier notifications are not known, as far as its saved state shows it.
      *
      * @param state the saved state of the kernel, or null if the node is down
      */

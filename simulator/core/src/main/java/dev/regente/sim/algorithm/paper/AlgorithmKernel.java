@@ -24,7 +24,7 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
     protected final Setting setting;
     /** This node. */
     protected final NodeId self;
-    /** Carries out the effects of an event; valid only while the event is handled. */
+    /** Sends messages, starts timers and writes to disk for this kernel; valid only while an event is handled. */
     protected Host<M> host;
 
     private final String name;
@@ -32,7 +32,7 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
     private boolean leading;
     private long ledTerm;
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     protected AlgorithmKernel(Setting setting) {
         this(setting, "kernel");
     }
@@ -150,6 +150,7 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         ignored("timer", timer);
     }
 
+    /** Called when a write has reached the disk; the first argument identifies the write. */
     @Override
     public void durable(long ticket, Host<M> current) {
         ignored("write", ticket);
@@ -170,6 +171,7 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         // The published algorithms do not model connections.
     }
 
+    /** Handles a request from the application or the scenario. */
     @Override
     public void asked(Ask ask, Host<M> current) {
         ignored("request", ask);

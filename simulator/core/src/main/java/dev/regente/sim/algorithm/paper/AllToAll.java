@@ -17,7 +17,7 @@ public final class AllToAll implements Kernel<NfdS.Heartbeat> {
     private final long periodNanos;
     private long sent;
 
-    /** Creates the kernel of one node, which sends heartbeats every {@code periodNanos}. */
+    /** Creates the state machine of one node, which sends heartbeats every {@code periodNanos}. */
     public AllToAll(Setting setting, long periodNanos) {
         this.setting = setting;
         this.periodNanos = periodNanos;

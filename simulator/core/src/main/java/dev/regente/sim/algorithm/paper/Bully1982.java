@@ -16,9 +16,9 @@ import java.util.TreeSet;
  *
  * <p>Assumes FIFO links, no loss, no pauses, and that a live node answers a call within the timeout: a silent node has
  * crashed. A call takes two messages, or one if it is not answered. A node that gets an answer from a higher node does
- * nothing more. The procedures Check and Timeout, which detect failures, run only with a heartbeat; their messages do
- * not count as election messages. The calls of one step are sent at the same time, except that higher nodes are called
- * one after the other, in ascending order.
+ * nothing more. The procedures Check and Timeout, which detect failures, run only if heartbeats are enabled; their
+ * messages do not count as election messages. The calls of one step are sent at the same time, except that higher nodes
+ * are called one after the other, in ascending order.
  */
 public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
     private static final String CALL = "CALL";
@@ -78,7 +78,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
     private int cursor; // the index of the higher node to call
     private final TreeSet<NodeId> unanswered = new TreeSet<>();
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public Bully1982(Setting setting) {
         super(setting, "bully-1982");
         coordinator = setting.initialLeader();
@@ -267,6 +267,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
         }
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         status = state.constant("status", status);

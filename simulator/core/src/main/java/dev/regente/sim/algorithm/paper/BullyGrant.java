@@ -43,7 +43,7 @@ public final class BullyGrant extends AlgorithmKernel<BullyGrant.Message> {
     private boolean asking;
     private NodeId best; // the highest node that answered OK
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public BullyGrant(Setting setting) {
         super(setting, "bully-grant");
         higher = setting.higher();
@@ -110,6 +110,7 @@ public final class BullyGrant extends AlgorithmKernel<BullyGrant.Message> {
         }
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         asking = state.flag("asking", asking);

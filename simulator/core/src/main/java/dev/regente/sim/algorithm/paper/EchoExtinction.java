@@ -51,7 +51,7 @@ public final class EchoExtinction extends AlgorithmKernel<EchoExtinction.Message
     private int joined;
     private boolean told;
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public EchoExtinction(Setting setting) {
         super(setting, "echo-extinction");
         neighbours = setting.neighbours();
@@ -118,6 +118,7 @@ public final class EchoExtinction extends AlgorithmKernel<EchoExtinction.Message
         return joined;
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         wave = state.integer("wave", wave);

@@ -25,7 +25,7 @@ public final class Franklin extends RingKernel {
     private final Deque<Integer> fromAhead = new ArrayDeque<>();
     private long phases;
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public Franklin(Setting setting) {
         super(setting, "franklin");
     }

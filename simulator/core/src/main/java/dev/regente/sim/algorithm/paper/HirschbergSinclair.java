@@ -19,7 +19,7 @@ public final class HirschbergSinclair extends RingKernel {
     private int phase;
     private int replies;
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public HirschbergSinclair(Setting setting) {
         super(setting, "hirschberg-sinclair");
     }
@@ -76,6 +76,7 @@ public final class HirschbergSinclair extends RingKernel {
         return phase;
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         super.fields(state);

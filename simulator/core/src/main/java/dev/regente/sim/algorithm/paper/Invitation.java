@@ -11,12 +11,12 @@ import java.util.TreeSet;
  * The Invitation algorithm: H. Garcia-Molina, <i>Elections in a Distributed Computing System</i>, IEEE Transactions on
  * Computers C-31(1), 1982, for systems with late messages and network partitions. Nodes form groups, each with a
  * coordinator; at first each node is the coordinator of its own group. A coordinator looks for other coordinators and
- * invites them and their members into a new group; the coordinator with the highest id does so first.
+ * invites them and their members into a new group. The coordinator with the highest id invites first.
  *
  * <p>The algorithm guarantees one coordinator for each group, not one for all nodes: each side of a partition has its
  * own. A group is identified by (node, counter). The counter is durable, and every message about a group names that
- * group. The nodes that start the election look for other coordinators once, at the start. With a heartbeat all
- * coordinators do so in every period, and members ask whether their coordinator is still there.
+ * group. The nodes that start the election look for other coordinators once, at the start. If heartbeats are enabled,
+ * all coordinators do so in every heartbeat period, and members ask whether their coordinator is still there.
  */
 public final class Invitation extends AlgorithmKernel<Invitation.Message> {
     private static final String STORE = "counter";
@@ -84,7 +84,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
     private final TreeSet<NodeId> invited = new TreeSet<>();
     private final TreeSet<NodeId> unready = new TreeSet<>(); // members that have not answered READY
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public Invitation(Setting setting) {
         super(setting, "invitation");
     }
@@ -146,6 +146,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         host.persist(STORE, Value.of(counter));
     }
 
+    /** Called when a write has reached the disk; the first argument identifies the write. */
     @Override
     public void durable(long ticket, Host<Message> current) {
         if (status != Status.ELECTION || hasFormedGroup()) {
@@ -312,7 +313,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         host.startTimer(LEFT_ALONE, 4 * setting.timeoutNanos(), 4 * setting.timeoutNanos());
     }
 
-    /** With a heartbeat, a member that receives nothing within the timeout forms a group of its own. */
+    /** If heartbeats are enabled, a group member that receives nothing within the timeout forms a group of its own. */
     private void awaitCoordinator() {
         host.stopTimer(LEFT_ALONE);
         if (setting.heartbeatNanos() > 0) {
@@ -339,6 +340,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         }
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         status = state.constant("status", status);

@@ -18,7 +18,7 @@ public final class ItaiRodeh extends RingKernel {
     private int round;
     private int drawn;
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public ItaiRodeh(Setting setting) {
         super(setting, "itai-rodeh");
     }

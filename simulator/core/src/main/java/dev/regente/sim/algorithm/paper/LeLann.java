@@ -16,7 +16,7 @@ public final class LeLann extends RingKernel {
     private int largest;
     private boolean waiting; // whether this node's id is still travelling around the ring
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public LeLann(Setting setting) {
         super(setting, "le-lann");
     }
@@ -43,6 +43,7 @@ public final class LeLann extends RingKernel {
         }
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         super.fields(state);

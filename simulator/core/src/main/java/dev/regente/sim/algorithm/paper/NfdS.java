@@ -49,9 +49,10 @@ public final class NfdS implements Kernel<NfdS.Heartbeat> {
     private long suspectedAt = NEVER;
 
     /**
-     * Creates the kernel of one node. The heartbeat period in {@code setting} is eta, and the timeout is eta + delta.
+     * Creates the state machine of one node. The heartbeat period in {@code setting} is eta, and the timeout is eta +
+     * delta.
      *
-     * @throws ScenarioException if the timeout is shorter than the heartbeat, or there is no heartbeat
+     * @throws ScenarioException if the timeout is shorter than the heartbeat interval, or heartbeats are disabled
      */
     public NfdS(Setting setting) {
         this(setting, setting.heartbeatNanos(), setting.timeoutNanos() - setting.heartbeatNanos());
@@ -63,8 +64,8 @@ public final class NfdS implements Kernel<NfdS.Heartbeat> {
     }
 
     /**
-     * Creates the kernel of one node, with the heartbeat period eta and the delay delta from the sending of a heartbeat
-     * to its freshness point.
+     * Creates the state machine of one node, with the heartbeat period eta and the delay delta from the sending of a
+     * heartbeat to its freshness point.
      */
     public NfdS(Setting setting, long etaNanos, long deltaNanos) {
         this.setting = setting;

@@ -13,7 +13,7 @@ package dev.regente.sim.algorithm.paper;
  */
 public final class Peterson extends TwoIdRing {
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public Peterson(Setting setting) {
         super(setting, "peterson", "FIRST", "SECOND");
     }

@@ -11,7 +11,7 @@ package dev.regente.sim.algorithm.paper;
  */
 public final class PetersonAlternating extends TemporaryIdRing {
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public PetersonAlternating(Setting setting) {
         super(setting, "peterson-alternating", "CANDIDATE");
     }

@@ -33,7 +33,7 @@ public final class PhiAccrual implements Kernel<NfdS.Heartbeat> {
     private boolean suspects;
 
     /**
-     * Creates the kernel of the node that {@code setting} describes.
+     * Creates the state machine of the node that {@code setting} describes.
      *
      * @param intervalsNanos the intervals between the sender's heartbeats; the array is neither copied nor modified
      * @param window how many intervals the monitor keeps

@@ -15,9 +15,10 @@ import java.util.TreeSet;
  * when the vote is durable. A candidate with votes of a majority of all configured nodes leads.
  *
  * <p>It guarantees at most one leader per term under any delay, loss, duplication and restart. T is the timeout; with
- * the setting {@code range} the time is drawn from [T, T + range] instead. The nodes that the scenario names as
- * starters become candidates without waiting for the first timeout. Without a heartbeat a leader announces itself once,
- * and a node that knows a leader runs no election timer. Messages, with one node crashed and no split vote: 3n-4.
+ * the setting {@code range} the time is drawn from [T, T + range] instead. The nodes that the scenario selects to start
+ * the election become candidates without waiting for the first timeout. If heartbeats are disabled, a leader announces
+ * itself once, and a node that knows a leader runs no election timer. Messages, with one node crashed and no split
+ * vote: 3n-4.
  */
 public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
     private static final String STORE = "vote";
@@ -59,7 +60,7 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
     private long ticket;
     private final TreeSet<NodeId> votes = new TreeSet<>();
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public RaftLike(Setting setting) {
         super(setting, "raft-like");
         others = setting.others();
@@ -116,6 +117,7 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
         ticket = host.persist(STORE, Value.rec("vote").with("term", term).with("votedFor", node));
     }
 
+    /** Called when a write has reached the disk; the first argument identifies the write. */
     @Override
     public void durable(long written, Host<Message> current) {
         if (written != ticket || votedFor == null) {
@@ -217,6 +219,7 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
         return term;
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         term = state.number("term", term);

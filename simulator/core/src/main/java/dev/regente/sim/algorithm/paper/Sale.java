@@ -11,8 +11,8 @@ import dev.regente.election.kernel.Notice;
  */
 public record Sale(String id) implements Ask {
     /**
-     * Published by a node when it applies a committed sale. If the client sent its request to this node, the notice
-     * also acknowledges that request. A restarted node publishes all sales again, from the first one.
+     * Published by a node when it applies a committed sale. If the client sent its request to this node, this
+     * notification also acknowledges that request. A restarted node publishes all sales again, from the first one.
      */
     public record Recorded(String id) implements Notice {}
 }

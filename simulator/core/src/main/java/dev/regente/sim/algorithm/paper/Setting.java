@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The configuration of one node's kernel: the node's position in the cluster, its timeouts, and the scenario's custom
- * settings. A class that a scenario names with {@code class:...} must have a public constructor whose only parameter is
- * a {@code Setting}.
+ * The configuration of one node's kernel (a protocol state machine): the node's position in the cluster, its timeouts,
+ * and the scenario's custom settings. A class that a scenario names with {@code class:...} must have a public
+ * constructor whose only parameter is a {@code Setting}.
  *
  * @param self this node
  * @param nodes all nodes that take part, in the order of configuration, which is the direction of travel of a ring;

@@ -40,7 +40,7 @@ public final class SwimProbe implements Kernel<SwimProbe.Message> {
     private final long periodNanos;
     private NodeId asked;
 
-    /** Creates the kernel of one node, which sends a probe when it starts and then every {@code periodNanos}. */
+    /** Creates the state machine of one node, which sends a probe when it starts and then every {@code periodNanos}. */
     public SwimProbe(Setting setting, long periodNanos) {
         this.setting = setting;
         this.periodNanos = periodNanos;

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
  *       are volunteers, only they remain. The expected number of rounds tends to 2.4417.
  * </ul>
  *
- * <p>Assumes FIFO links and no failures; all nodes take part, even if the scenario names only some as starters.
- * Messages: n(n-1) in each round.
+ * <p>Assumes FIFO links and no failures; all nodes take part, even if the scenario lets only some of them start the
+ * election. Messages: n(n-1) in each round.
  */
 public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
 
@@ -39,7 +39,10 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
     private int round;
     private boolean over;
 
-    /** Creates a kernel that draws from 1 to {@code numbers}. The rule {@code VOLUNTEER} ignores {@code numbers}. */
+    /**
+     * Creates the state machine of a node that draws from 1 to {@code numbers}. The rule {@code VOLUNTEER} ignores
+     * {@code numbers}.
+     */
     public SynchronousRing(Setting setting, Rule rule, int numbers) {
         super(setting, "synchronous-ring");
         this.rule = rule;
@@ -140,6 +143,7 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
         return round;
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         List<Integer> numbers = saveOrRestoreNumbers(

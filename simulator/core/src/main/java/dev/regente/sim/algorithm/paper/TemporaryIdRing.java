@@ -14,7 +14,7 @@ abstract class TemporaryIdRing extends RingKernel {
     int held; // the temporary id t
     long phases;
 
-    /** Creates the kernel; {@code firstType} is the type of the message that begins a phase. */
+    /** Creates the state machine of one node; {@code firstType} is the type of the message that begins a phase. */
     TemporaryIdRing(Setting setting, String name, String firstType) {
         super(setting, name);
         this.firstType = firstType;
@@ -61,6 +61,7 @@ abstract class TemporaryIdRing extends RingKernel {
         return phases;
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         super.fields(state);

@@ -14,10 +14,10 @@ import java.util.List;
  * answers within the time T1, the asking node becomes the leader and announces that to all lower nodes (COORDINATOR).
  *
  * <p>Assumes a bound on delays, reliable links and correct crash detection. T1 is the timeout, and must be at least two
- * delays; T2, the wait for the COORDINATOR message, is twice that. A node holds one election at a time. For the time T1
- * after a node has learned the coordinator, a late ELECTION message does not make it start a second election. Without
- * this guard, the message counts would exceed those in the textbooks. Messages, if the highest node has crashed and
- * node i starts: (n-i)^2 + n-2 sent, whatever the delays within the bound.
+ * delays; T2, the wait for the COORDINATOR message, is twice that. A node holds one election at a time. After a node
+ * has learned who the coordinator is, late ELECTION messages do not make that node start a second election for the time
+ * T1. Without this rule, the message counts would exceed those in the textbooks. Messages, if the highest node has
+ * crashed and node i starts: (n-i)^2 + n-2 sent, whatever the delays within the bound.
  *
  * <p>With the setting {@code form: coulouris}, a node that notices the failure of the leader right above it knows that
  * no higher node is running, and announces itself at once: n-2 messages.
@@ -64,7 +64,7 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
     private boolean held; // whether this node has held an election in this round of elections
     private boolean settled; // whether the coordinator of this round is known
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public TextbookBully(Setting setting) {
         super(setting, "bully");
         higher = setting.higher();
@@ -98,6 +98,7 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
         }
     }
 
+    /** Handles a request from the application or the scenario. */
     @Override
     public void asked(Ask ask, Host<Message> current) {
         if (ask instanceof ClassicRing.Start) {
@@ -198,6 +199,7 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
         }
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         phase = state.constant("phase", phase);

@@ -38,6 +38,7 @@ abstract class TwoIdRing extends TemporaryIdRing {
         }
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected final void fields(StateFields state) {
         super.fields(state);

@@ -59,7 +59,7 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
     private final TreeSet<NodeId> changing = new TreeSet<>(); // senders of STARTVIEWCHANGE for this view
     private final TreeSet<NodeId> ready = new TreeSet<>(); // senders of DOVIEWCHANGE for this view
 
-    /** Creates the kernel of the node that {@code setting} describes. */
+    /** Creates the state machine of the node that {@code setting} describes. */
     public ViewChange(Setting setting) {
         super(setting, "view-change");
         others = setting.others();
