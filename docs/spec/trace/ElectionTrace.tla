@@ -1,6 +1,6 @@
 --------------------------- MODULE ElectionTrace ---------------------------
 (* Maps the events of the election kernel to the steps of Election.tla at the level tokens; see Validation.tla.
-   ElectionRecording.java names the steps of each event. Every step here is an action of the model, or changes nothing. *)
+   ElectionTraceRecorder.java names the steps of each event. Every step here is an action of the model, or changes nothing. *)
 EXTENDS Election, Sequences
 
 Node(n) == IF n = 0 THEN None ELSE n

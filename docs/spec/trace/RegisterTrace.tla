@@ -1,6 +1,6 @@
 --------------------------- MODULE RegisterTrace ---------------------------
 (* Maps the events of the lease store and its candidates to the steps of Register.tla; see Validation.tla.
-   RegisterRecording.java names the steps of each event. Every step here is an action of the model, or changes nothing;
+   LeaseStoreTraceRecorder.java names the steps of each event. Every step here is an action of the model, or changes nothing;
    Advance(d) is d times Tick. *)
 EXTENDS Register, Sequences
 

@@ -5,7 +5,7 @@ import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.loop.Phrases;
+import dev.regente.election.loop.LogPhrases;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -41,7 +41,7 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
         StringBuilder text = new StringBuilder();
         for (Explanation.Detail detail : state.details()) {
             if (detail.name().equals(Explanation.NON_VOTING)) {
-                text.append(Phrases.describeNonVotingReason(detail.value()));
+                text.append(LogPhrases.describeNonVotingReason(detail.value()));
             } else if (text.length() > 0
                     && detail.name().matches("n[0-9]+")
                     && !detail.value().equals("connected")) {
@@ -83,7 +83,7 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
                         && (!listVoters().contains(selfId()) || listVoters().size() == 1)) {
                     return fail(
                             reason.isEmpty()
-                                    ? Phrases.formatNode(selfId())
+                                    ? LogPhrases.formatNode(selfId())
                                             + " is not a voter, so there is nothing to replace. Start it"
                                             + " without 'replace'; to make it a voter, run 'regente node add'"
                                     : "no member has connected to this node: " + reason,

@@ -3,7 +3,7 @@ package dev.regente.cli;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.ElectionEvent.Kind;
 import dev.regente.election.kernel.Explanation;
-import dev.regente.election.loop.Phrases;
+import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.observe.EventJson;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -92,7 +92,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
 
     /** Describes an event as the rest of a sentence that begins with the node's name, such as "Node 1". */
     private String describe(ElectionEvent event) {
-        String node = event.node() == null ? "another node" : Phrases.formatNode(event.node());
+        String node = event.node() == null ? "another node" : LogPhrases.formatNode(event.node());
         String token = event.term() > 0 ? " (token " + event.term() + ")" : "";
         return switch (event.kind()) {
             case STARTED -> " has started.";
@@ -104,7 +104,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
                 " is no longer the leader" + token + ": "
                         + (hasStore && event.reason().equals("quorum-lost")
                                 ? STORE_IS_LATE
-                                : Phrases.describeRevokeReason(event.reason()))
+                                : LogPhrases.describeRevokeReason(event.reason()))
                         + ".";
             case AT_RISK ->
                 " is about to lose leadership: "
@@ -126,7 +126,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
         String term = event.term() > 0 ? " (term " + event.term() + ")" : "";
         return event.node().number() == self
                 ? " announces its leadership" + term + "."
-                : " follows " + Phrases.formatNode(event.node()) + term
+                : " follows " + LogPhrases.formatNode(event.node()) + term
                         + (event.hearsay() ? ", which it knows only through other nodes." : ".");
     }
 

@@ -1,7 +1,7 @@
 package dev.regente.cli;
 
 import dev.regente.election.Lead;
-import dev.regente.election.loop.Waits;
+import dev.regente.election.loop.ThreadUtils;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Runs the program of {@code regente run} while this node leads. The program gets SIGTERM early enough that SIGKILL can
  * follow before the leader's lease expires.
  *
- * <p>A {@link ProgramGuard} kills the program when this process is killed. While this process is paused, however,
+ * <p>A {@link OrphanProcessWatchdog} kills the program when this process is killed. While this process is paused, however,
  * nothing stops the program.
  */
 final class LeaderOnlyProgram {
@@ -119,13 +119,14 @@ final class LeaderOnlyProgram {
         long end = System.nanoTime() + grace.toNanos();
         // Check the lease on every iteration, because it may be shortened or renewed during the wait.
         while (!ended.isDone() && System.nanoTime() - end < 0 && leaseLeft.get().compareTo(MARGIN) > 0) {
-            Waits.await(ended, POLL_MILLIS);
+            ThreadUtils.await(ended, POLL_MILLIS);
         }
         if (!program.listKnownRunning().isEmpty()) {
             log.accept(command.get(0) + " did not end in time: killed");
         }
         program.kill();
-        if (!Waits.await(ended, KILL_MILLIS) && !program.listKnownRunning().isEmpty()) {
+        if (!ThreadUtils.await(ended, KILL_MILLIS)
+                && !program.listKnownRunning().isEmpty()) {
             log.accept("waiting for the processes " + program.listKnownRunning() + ", which SIGKILL has not stopped");
         }
         ended.join();

@@ -175,7 +175,7 @@ public final class Main {
                 return ExitCode.OK;
             }
             case "train" -> {
-                return TrainingRun.run(rest);
+                return CdsTrainingRun.run(rest);
             }
             default -> {
                 return isSimRunWithoutOptions(args)
@@ -234,7 +234,7 @@ public final class Main {
             }
         }
         err.println("regente: no command is named " + toSingleLine(name)
-                + Suggestions.suggestCommand(name).orElse("; regente --help lists them"));
+                + CommandSuggestions.suggestCommand(name).orElse("; regente --help lists them"));
         return ExitCode.USAGE;
     }
 
@@ -282,7 +282,7 @@ public final class Main {
                     failed.getErr()
                             .println(full + ": "
                                     + describeMissingOptionsFile(e, args).orElse(toSingleLine(e.getMessage()))
-                                    + Suggestions.suggestSubcommand(e).orElse("; " + full + " --help explains"));
+                                    + CommandSuggestions.suggestSubcommand(e).orElse("; " + full + " --help explains"));
                     return ExitCode.USAGE;
                 })
                 .setExecutionExceptionHandler((e, failed, parsed) -> {

@@ -1,6 +1,6 @@
 package dev.regente.cli;
 
-import dev.regente.election.loop.Waits;
+import dev.regente.election.loop.ThreadUtils;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,8 +25,10 @@ import java.util.stream.Stream;
  * seen earlier, and on Linux also by a marker: a random number that they inherit in two places, because neither place
  * is reliable alone:
  *
- * <ul> <li>the environment, which {@code env -i} clears and servers overwrite with their process title; <li>the soft
- * limit of file locks, which Linux does not enforce, and which only {@code prlimit} can set for us. </ul>
+ * <ul>
+ *   <li>the environment, which {@code env -i} clears and servers overwrite with their process title;
+ *   <li>the soft limit of file locks, which Linux does not enforce, and which only {@code prlimit} can set for us.
+ * </ul>
  */
 final class ProgramProcesses implements AutoCloseable {
     private static final String VARIABLE = "REGENTE_RUN";
@@ -45,14 +47,14 @@ final class ProgramProcesses implements AutoCloseable {
     private static final long SEARCH_MILLIS = 50;
 
     /**
-     * The helper programs that are available on this machine: a shell for the {@link ProgramGuard}, and {@code prlimit}
+     * The helper programs that are available on this machine: a shell for the {@link OrphanProcessWatchdog}, and {@code prlimit}
      * from util-linux.
      */
     record Tools(boolean shell, boolean prlimit) {
         /** Finds out which of the tools work on this machine. */
         static Tools find() throws InterruptedException {
             return new Tools(
-                    runsSuccessfully(List.of(ProgramGuard.SHELL, "-c", "exit")),
+                    runsSuccessfully(List.of(OrphanProcessWatchdog.SHELL, "-c", "exit")),
                     LINUX && runsSuccessfully(wrapWithFileLockLimit(Long.MAX_VALUE, List.of("prlimit", "--version"))));
         }
 
@@ -76,7 +78,7 @@ final class ProgramProcesses implements AutoCloseable {
     /** Completes when the program is asked to stop. */
     private final CompletableFuture<Void> stopping = new CompletableFuture<>();
 
-    private volatile ProgramGuard guard;
+    private volatile OrphanProcessWatchdog guard;
     private volatile boolean isKilled;
 
     /** Starts the program, with the input and output of this process and with more variables in its environment. */
@@ -85,7 +87,7 @@ final class ProgramProcesses implements AutoCloseable {
         builder.environment().putAll(environment);
         builder.environment().put(VARIABLE, Long.toString(marker));
         hasShell = tools.shell();
-        guard = new ProgramGuard(marker, hasShell);
+        guard = new OrphanProcessWatchdog(marker, hasShell);
         try {
             main = builder.inheritIO().start();
         } catch (IOException e) {
@@ -94,8 +96,8 @@ final class ProgramProcesses implements AutoCloseable {
         }
         known.add(main.toHandle());
         updateGuard();
-        Waits.runInBackground("regente-descendants", () -> {
-            for (long millis = SEARCH_MILLIS; !Waits.await(stopping, millis); millis = SCAN_INTERVAL.toMillis()) {
+        ThreadUtils.runInBackground("regente-descendants", () -> {
+            for (long millis = SEARCH_MILLIS; !ThreadUtils.await(stopping, millis); millis = SCAN_INTERVAL.toMillis()) {
                 recordDescendants();
                 updateGuard();
             }
@@ -122,7 +124,8 @@ final class ProgramProcesses implements AutoCloseable {
      */
     CompletableFuture<Void> terminate() {
         stopping.complete(null);
-        return CompletableFuture.runAsync(this::terminateAndAwait, task -> Waits.runInBackground("regente-stop", task));
+        return CompletableFuture.runAsync(
+                this::terminateAndAwait, task -> ThreadUtils.runInBackground("regente-stop", task));
     }
 
     /**
@@ -148,7 +151,7 @@ final class ProgramProcesses implements AutoCloseable {
             if (isKilled) {
                 running.forEach(ProcessHandle::destroyForcibly);
             }
-            Waits.await(running.get(0).onExit(), SEARCH_MILLIS);
+            ThreadUtils.await(running.get(0).onExit(), SEARCH_MILLIS);
         }
     }
 
@@ -167,7 +170,7 @@ final class ProgramProcesses implements AutoCloseable {
     }
 
     /**
-     * Sends the list of known processes to the {@link ProgramGuard}, the watchdog that kills them if this JVM dies.
+     * Sends the list of known processes to the {@link OrphanProcessWatchdog}, the watchdog that kills them if this JVM dies.
      * Restarts the watchdog if it was killed.
      */
     private void updateGuard() {
@@ -178,7 +181,7 @@ final class ProgramProcesses implements AutoCloseable {
                 .toList();
         try {
             if (!guard.setWatchedProcesses(processes) && !stopping.isDone()) {
-                guard = new ProgramGuard(marker, hasShell);
+                guard = new OrphanProcessWatchdog(marker, hasShell);
                 guard.setWatchedProcesses(processes);
             }
         } catch (IOException e) {

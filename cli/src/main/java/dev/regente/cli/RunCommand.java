@@ -140,7 +140,8 @@ public final class RunCommand implements Callable<Integer> {
             Log.of(RunCommand.class)
                     .info("Joining the cluster '{}' (--cluster), whose leader runs {}", node.cluster, program.get(0));
             if (!tools.shell()) {
-                print(ProgramGuard.SHELL + " is missing, so the program will keep running if this process is killed");
+                print(OrphanProcessWatchdog.SHELL
+                        + " is missing, so the program will keep running if this process is killed");
             }
             observation.startHttp(election, event -> print(event.explanation().toSentence()));
             election.start();

@@ -57,6 +57,6 @@ final class StoreOptions {
      * option is given.
      */
     LeaseStore open() throws IOException {
-        return kubernetes ? KubernetesLeases.fromEnvironment() : DatabaseUrl.open(database, password);
+        return kubernetes ? KubernetesLeases.fromEnvironment() : DatabaseLeaseStoreFactory.open(database, password);
     }
 }

@@ -6,7 +6,7 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.Nominator;
-import dev.regente.election.ring.ClassicSettings;
+import dev.regente.election.ring.ClassicRingSettings;
 import dev.regente.election.ring.ListRing;
 import dev.regente.election.ring.RingNominator;
 import java.util.function.Function;
@@ -40,6 +40,6 @@ public enum Algorithm {
      * the leader.
      */
     Kernel<ElectionMessage> createClassicKernel(ElectionSettings settings) {
-        return this == BULLY ? new ClassicBully(settings) : new ListRing(ClassicSettings.of(settings));
+        return this == BULLY ? new ClassicBully(settings) : new ListRing(ClassicRingSettings.of(settings));
     }
 }

@@ -1,11 +1,11 @@
 package dev.regente.election;
 
 import dev.regente.election.eligibility.EligibilityWatch;
-import dev.regente.election.eligibility.Objection;
+import dev.regente.election.eligibility.LeadershipObjection;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.SupervisedThread;
-import dev.regente.election.members.MemberRights;
+import dev.regente.election.members.MembershipPermissions;
 import dev.regente.election.protocol.ElectionAsk;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class Callbacks {
     Consumer<String> trace;
 
     /** Decides which clients may change the cluster's member list. */
-    MemberRights memberRights = MemberRights.ALL;
+    MembershipPermissions memberRights = MembershipPermissions.ALL;
     /** The requests that the election's state machine receives at each start, before any network message. */
     final List<ElectionAsk> firstRequests = new ArrayList<>();
 
@@ -107,13 +107,13 @@ final class Callbacks {
         check = new EligibilityWatch.Check(() -> toObjection(question.check()), every, atMost);
     }
 
-    private static Objection toObjection(Eligibility answer) {
+    private static LeadershipObjection toObjection(Eligibility answer) {
         if (answer == null) {
-            return new Objection("its eligibility check returned null", true);
+            return new LeadershipObjection("its eligibility check returned null", true);
         }
         return answer.verdict() == Eligibility.Verdict.ELIGIBLE
-                ? Objection.NONE
-                : new Objection(answer.reason(), answer.verdict() == Eligibility.Verdict.MUST_NOT_LEAD);
+                ? LeadershipObjection.NONE
+                : new LeadershipObjection(answer.reason(), answer.verdict() == Eligibility.Verdict.MUST_NOT_LEAD);
     }
 
     /** Adds a listener. It gets each event even if an earlier listener throws. */

@@ -5,7 +5,7 @@ import static dev.regente.election.ElectionConfig.check;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.LeaseStore;
-import dev.regente.election.members.MemberRights;
+import dev.regente.election.members.MembershipPermissions;
 import dev.regente.election.protocol.ElectionAsk;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -319,8 +319,8 @@ public final class ElectionBuilder {
             throw new IllegalArgumentException("membersChangedBy: give the number of at least one certificate");
         }
         singleElectionMethods.add("membersChangedBy");
-        callbacks.memberRights =
-                new MemberRights(Arrays.stream(numbers).mapToObj(NodeId::of).collect(Collectors.toSet()));
+        callbacks.memberRights = new MembershipPermissions(
+                Arrays.stream(numbers).mapToObj(NodeId::of).collect(Collectors.toSet()));
         return this;
     }
 
@@ -460,7 +460,7 @@ public final class ElectionBuilder {
      * @throws IllegalArgumentException with one line that contains the wrong values
      */
     public Election build() {
-        if (!callbacks.memberRights.equals(MemberRights.ALL) && !(security instanceof Security.Certificates)) {
+        if (!callbacks.memberRights.equals(MembershipPermissions.ALL) && !(security instanceof Security.Certificates)) {
             throw new IllegalArgumentException("--members-changed-by (membersChangedBy() in code) needs certificates:"
                     + " a shared key does not identify who requests a change");
         }

@@ -2,8 +2,8 @@ package dev.regente.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.eligibility.EligibilityCombiner;
 import dev.regente.election.eligibility.EligibilityWatch;
-import dev.regente.election.eligibility.Objections;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Kernel;
@@ -12,7 +12,7 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.Waits;
+import dev.regente.election.loop.ThreadUtils;
 import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
@@ -75,7 +75,7 @@ class ElectionDriver implements KernelSetup.Listener {
     // This is set once, before other threads see this object.
     private NodeLoop loop;
     private KernelHost<ElectionMessage> host;
-    private Objections objections;
+    private EligibilityCombiner objections;
     private Runnable onLeaderChanged;
 
     /**
@@ -137,7 +137,7 @@ class ElectionDriver implements KernelSetup.Listener {
         this.loop = loop;
         this.host = host;
         this.onLeaderChanged = onLeaderChanged;
-        objections = new Objections(checks, state::isLeading, this::ask);
+        objections = new EligibilityCombiner(checks, state::isLeading, this::ask);
         if (previous != null) {
             objections.inheritRequestFrom(previous.objections);
         }
@@ -237,12 +237,12 @@ class ElectionDriver implements KernelSetup.Listener {
         });
         // Use a new thread: the application may have blocked every pool, and the code that it chains to the future may
         // block too.
-        Waits.runInBackground("regente-" + config.self() + "-transfer", () -> {
-            String why = Waits.await(decision, Waits.LIMIT_MILLIS) ? "stopped" : "does-not-answer";
+        ThreadUtils.runInBackground("regente-" + config.self() + "-transfer", () -> {
+            String why = ThreadUtils.await(decision, ThreadUtils.LIMIT_MILLIS) ? "stopped" : "does-not-answer";
             decision.complete(Optional.empty());
             HandOffResult result = decision.join().orElse(new HandOffResult(false, target, why));
             if (result.done() && followsRevoked) {
-                Waits.await(answer, REVOKED_MILLIS);
+                ThreadUtils.await(answer, REVOKED_MILLIS);
             }
             answer.complete(result);
         });

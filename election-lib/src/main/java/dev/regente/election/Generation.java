@@ -1,12 +1,12 @@
 package dev.regente.election;
 
-import dev.regente.election.eligibility.CheckThreads;
+import dev.regente.election.eligibility.EligibilityCheckPool;
 import dev.regente.election.eligibility.EligibilityWatch;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.runtime.CandidateRegistration;
+import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.lease.runtime.RegistrationException;
-import dev.regente.election.lease.runtime.StoreLink;
 import dev.regente.election.lease.runtime.StoreThread;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.protocol.ElectionMessage;
@@ -59,8 +59,8 @@ final class Generation implements NodeLoop.Owner {
     /** The eligibility checks that apply to all elections of the node. */
     private final List<EligibilityWatch> sharedChecks = new ArrayList<>();
 
-    private StoreLink store = StoreLink.NONE;
-    private CheckThreads checkThreads;
+    private LeaseStoreLink store = LeaseStoreLink.NONE;
+    private EligibilityCheckPool checkThreads;
     /** The port on which the failed previous generation listened; 0 to use the configured port. */
     private int port;
 
@@ -95,7 +95,7 @@ final class Generation implements NodeLoop.Owner {
             }
             storage = NodeStorage.open(config.data(), config.cluster(), config.self());
         }
-        checkThreads = new CheckThreads("regente-" + config.self() + "-eligibility");
+        checkThreads = new EligibilityCheckPool("regente-" + config.self() + "-eligibility");
     }
 
     /**

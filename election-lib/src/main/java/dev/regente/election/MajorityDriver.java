@@ -5,8 +5,8 @@ import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.Phrases;
 import dev.regente.election.members.MemberService;
 import dev.regente.election.members.StoredMembers;
 import dev.regente.election.protocol.Configuration;
@@ -98,7 +98,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
 
     @Override
     Optional<String> nonVotingReason() {
-        return Optional.ofNullable(kernel.findNonVotingReason()).map(Phrases::describeNonVotingReason);
+        return Optional.ofNullable(kernel.findNonVotingReason()).map(LogPhrases::describeNonVotingReason);
     }
 
     @Override

@@ -30,8 +30,9 @@ import java.util.function.Consumer;
  *
  * <pre>{@code
  * Members members = election.members();
- * members.add(4, "10.0.0.4:7101", step -> log.info(step));  // start node 4 before, with itself as an observer in its
- * peers members.remove(2, step -> {}); }</pre>
+ * members.add(4, "10.0.0.4:7101", step -> log.info(step));  // start node 4 before, with itself as an observer in its peers
+ * members.remove(2, step -> {});
+ * }</pre>
  */
 public final class Members {
     private final MemberClient client;

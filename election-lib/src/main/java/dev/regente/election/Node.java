@@ -6,7 +6,7 @@ import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LogQueue;
 import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.Waits;
+import dev.regente.election.loop.ThreadUtils;
 import dev.regente.election.runtime.CallbackThread;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.tcp.MeshException;
@@ -333,8 +333,8 @@ abstract class Node implements Generation.Owner {
     }
 
     void await(Future<?> end) {
-        if (!isOnLoop() && !Waits.await(end, Waits.LIMIT_MILLIS)) {
-            LOG.alwaysQueued().error("{} did not stop within {} ms", config().self(), Waits.LIMIT_MILLIS);
+        if (!isOnLoop() && !ThreadUtils.await(end, ThreadUtils.LIMIT_MILLIS)) {
+            LOG.alwaysQueued().error("{} did not stop within {} ms", config().self(), ThreadUtils.LIMIT_MILLIS);
         }
     }
 

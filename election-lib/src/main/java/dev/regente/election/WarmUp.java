@@ -3,7 +3,7 @@ package dev.regente.election;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.Waits;
+import dev.regente.election.loop.ThreadUtils;
 import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.election.tcp.MeshConfig;
 import java.io.IOException;
@@ -44,7 +44,7 @@ final class WarmUp {
     /** Warms up in the background for as long as a node runs, unless this process has already started a warm-up. */
     static void beginOnce(Algorithm algorithm, BooleanSupplier isRunning) {
         if (!BEGUN.getAndSet(true)) {
-            Waits.runInBackground("regente-warm-up", () -> new WarmUp(AUTOMATIC, isRunning).run(algorithm));
+            ThreadUtils.runInBackground("regente-warm-up", () -> new WarmUp(AUTOMATIC, isRunning).run(algorithm));
         }
     }
 
@@ -57,11 +57,11 @@ final class WarmUp {
         CompletableFuture<Void> over = new CompletableFuture<>();
         WarmUp warmUp = new WarmUp(duration, () -> !over.isDone());
         List<Algorithm> algorithms = List.of(Algorithm.values());
-        Waits.runInBackground("regente-warm-up", () -> {
+        ThreadUtils.runInBackground("regente-warm-up", () -> {
             algorithms.forEach(warmUp::run);
             over.complete(null);
         });
-        Waits.await(over, GRACE_MILLIS + algorithms.size() * TimeUnit.NANOSECONDS.toMillis(warmUp.nanos));
+        ThreadUtils.await(over, GRACE_MILLIS + algorithms.size() * TimeUnit.NANOSECONDS.toMillis(warmUp.nanos));
         over.complete(null);
         return warmUp.leads.get();
     }

@@ -3,7 +3,7 @@ package dev.regente.election;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.eligibility.Objection;
+import dev.regente.election.eligibility.LeadershipObjection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,11 +86,11 @@ class CallbacksTest {
         Callbacks callbacks = new Callbacks();
         callbacks.setEligibilityCheck(() -> null, S, S);
         assertThat(callbacks.check.question().call())
-                .isEqualTo(new Objection("its eligibility check returned null", true));
+                .isEqualTo(new LeadershipObjection("its eligibility check returned null", true));
         callbacks.setEligibilityCheck(() -> Eligibility.notEligible("cold cache"), S, S);
-        assertThat(callbacks.check.question().call()).isEqualTo(new Objection("cold cache", false));
+        assertThat(callbacks.check.question().call()).isEqualTo(new LeadershipObjection("cold cache", false));
         callbacks.setEligibilityCheck(Eligibility::eligible, S, S);
-        assertThat(callbacks.check.question().call()).isEqualTo(Objection.NONE);
+        assertThat(callbacks.check.question().call()).isEqualTo(LeadershipObjection.NONE);
     }
 
     @Test

@@ -16,7 +16,7 @@ public final class Direction {
     private final SplittableRandom random;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final List<Pipe> pipes = new ArrayList<>();
+    private final List<ProxyPipe> pipes = new ArrayList<>();
 
     private long leastDelayNanos;
     private long mostDelayNanos;
@@ -91,7 +91,7 @@ public final class Direction {
 
     /** Ends all faults of this direction. */
     public Direction heal() {
-        List<Pipe> lossy = new ArrayList<>();
+        List<ProxyPipe> lossy = new ArrayList<>();
         updateAndSignal(() -> {
             leastDelayNanos = 0;
             mostDelayNanos = 0;
@@ -99,9 +99,9 @@ public final class Direction {
             bytesLeft = Long.MAX_VALUE;
             cut = false;
             blackHole = false;
-            pipes.stream().filter(Pipe::hasLostBytes).forEach(lossy::add);
+            pipes.stream().filter(ProxyPipe::hasLostBytes).forEach(lossy::add);
         });
-        lossy.forEach(Pipe::reset);
+        lossy.forEach(ProxyPipe::reset);
         return this;
     }
 
@@ -112,7 +112,7 @@ public final class Direction {
 
     /** Returns whether an open connection has lost data in this direction. */
     boolean hasLostBytes() {
-        return withLock(() -> pipes.stream().anyMatch(Pipe::hasLostBytes));
+        return withLock(() -> pipes.stream().anyMatch(ProxyPipe::hasLostBytes));
     }
 
     private <T> T withLock(Supplier<T> work) {
@@ -136,11 +136,11 @@ public final class Direction {
         updateAndSignal(() -> closed = true);
     }
 
-    void add(Pipe pipe) {
+    void add(ProxyPipe pipe) {
         updateAndSignal(() -> pipes.add(pipe));
     }
 
-    void remove(Pipe pipe) {
+    void remove(ProxyPipe pipe) {
         updateAndSignal(() -> pipes.remove(pipe));
     }
 
@@ -202,7 +202,7 @@ public final class Direction {
      */
     record Decision(Action action, int bytes, long pauseNanos) {}
 
-    Decision applyFaults(Pipe pipe, int offered) {
+    Decision applyFaults(ProxyPipe pipe, int offered) {
         return withLock(() -> {
             if (blackHole) {
                 // The pipe is marked while the lock is held, so that the next call of heal() is sure to reset its

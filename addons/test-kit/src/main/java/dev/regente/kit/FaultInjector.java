@@ -8,7 +8,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
-import dev.regente.sim.run.LiveFaults;
+import dev.regente.sim.run.LiveFaultInjector;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ final class FaultInjector implements Checker {
     }
 
     private final Plan plan;
-    private final LiveFaults run;
+    private final LiveFaultInjector run;
     private final Simulation simulation;
     private final Choices.Stream draw;
     private final FaultGenerator generator;
@@ -68,7 +68,7 @@ final class FaultInjector implements Checker {
     private int skips;
     private int faultsLeft;
 
-    FaultInjector(Plan plan, Scenario scenario, LiveFaults run) {
+    FaultInjector(Plan plan, Scenario scenario, LiveFaultInjector run) {
         this.plan = plan;
         this.run = run;
         this.simulation = run.simulation();

@@ -220,15 +220,15 @@ public final class FaultProxy implements AutoCloseable {
                 reset();
                 return;
             }
-            Pipe forward = new Pipe(toTarget, caller, targetSocket, this::reset);
-            Pipe backward = new Pipe(toCaller, targetSocket, caller, this::reset);
+            ProxyPipe forward = new ProxyPipe(toTarget, caller, targetSocket, this::reset);
+            ProxyPipe backward = new ProxyPipe(toCaller, targetSocket, caller, this::reset);
             startDaemon("read-there", forward::readUntilEnd);
             startDaemon("read-back", backward::readUntilEnd);
             startDaemon("write-back", () -> write(backward));
             write(forward);
         }
 
-        private void write(Pipe pipe) throws InterruptedException {
+        private void write(ProxyPipe pipe) throws InterruptedException {
             pipe.writeUntilEnd();
             boolean last;
             synchronized (this) {

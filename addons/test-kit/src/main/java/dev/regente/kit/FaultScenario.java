@@ -23,9 +23,9 @@ public final class FaultScenario {
 
     private final Scenario scenario;
     private final FaultInjector.Plan plan;
-    private final Operations.Source operations;
+    private final ClientOperations.Source operations;
 
-    FaultScenario(Scenario scenario, FaultInjector.Plan plan, Operations.Source operations) {
+    FaultScenario(Scenario scenario, FaultInjector.Plan plan, ClientOperations.Source operations) {
         this.scenario = scenario;
         this.plan = plan;
         this.operations = operations;
@@ -64,12 +64,12 @@ public final class FaultScenario {
      * Runs and checks the system that {@code withOperations} creates. If {@code -Dregente.replay} names a recorded run,
      * replays that run instead.
      */
-    Observations check(Function<Operations, SystemUnderTest> withOperations) {
-        RunFile recorded = FailedRuns.loadRequestedReplay();
+    Observations check(Function<ClientOperations, SystemUnderTest> withOperations) {
+        RunFile recorded = FailedRunReporter.loadRequestedReplay();
         if (recorded != null) {
             SystemUnderTest system = withOperations.apply(operations.generate(recorded.scenario()));
             if (recorded.scenario().system().equals(system.name())) {
-                FailedRuns.replayOnce(new ScenarioRun(system, recorded.scenario()), recorded);
+                FailedRunReporter.replayOnce(new ScenarioRun(system, recorded.scenario()), recorded);
             }
             return Observations.OF_REPLAY;
         }
@@ -121,7 +121,7 @@ public final class FaultScenario {
                     result.outcome().firstFailure() + "\nNOT DETERMINISTIC: a second run of seed " + seed()
                             + " has passed. Check that no kernel or checker keeps state between runs or reads a real clock.");
         }
-        return FailedRuns.saveAndCreateError(run, again, "seed " + seed());
+        return FailedRunReporter.saveAndCreateError(run, again, "seed " + seed());
     }
 
     @Override

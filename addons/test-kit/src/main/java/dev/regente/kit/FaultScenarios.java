@@ -35,7 +35,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     private final Set<FaultKind> kinds;
     private final Duration duration;
     private final List<ScenarioSetting> settings;
-    private final Operations.Source operations;
+    private final ClientOperations.Source operations;
 
     private FaultScenarios(
             List<Integer> sizes,
@@ -44,7 +44,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
             Set<FaultKind> kinds,
             Duration duration,
             List<ScenarioSetting> settings,
-            Operations.Source operations) {
+            ClientOperations.Source operations) {
         this.sizes = sizes;
         this.algorithms = algorithms;
         this.levels = levels;
@@ -73,7 +73,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
                 usual,
                 Duration.ofSeconds(10),
                 List.of(),
-                Operations.Source.NONE);
+                ClientOperations.Source.NONE);
     }
 
     /**
@@ -170,7 +170,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
             throw new IllegalArgumentException(
                     "the interval between operations must be at least one millisecond, not " + interval);
         }
-        Operations.Source source = new Operations.Source(
+        ClientOperations.Source source = new ClientOperations.Source(
                 interval.toNanos(),
                 random -> operation.generator(OPERATION_SIZE).next(random).value());
         return new FaultScenarios(sizes, algorithms, levels, kinds, duration, settings, source);

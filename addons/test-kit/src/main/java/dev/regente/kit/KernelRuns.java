@@ -63,7 +63,7 @@ public final class KernelRuns {
      * system property is set.
      */
     private boolean replayIfRequested() {
-        RunFile file = FailedRuns.loadRequestedReplay();
+        RunFile file = FailedRunReporter.loadRequestedReplay();
         if (file == null) {
             return false;
         }
@@ -73,7 +73,7 @@ public final class KernelRuns {
                         .algorithm()
                         .equals(scenario.cluster().algorithm())) {
             replayed = true;
-            FailedRuns.replay(new ScenarioRun(file.scenario()), file);
+            FailedRunReporter.replay(new ScenarioRun(file.scenario()), file);
         }
         return true;
     }
@@ -129,8 +129,12 @@ public final class KernelRuns {
             ScenarioRun.Outcome outcome = HandlerWatchdog.callUnchecked(run::run);
             if (!outcome.held()) {
                 String place = "run " + (seed - firstSeed + 1) + " of " + runs + ", seed " + seed;
-                throw new AssertionError(HandlerWatchdog.callUnchecked(() -> FailedRuns.saveAndDescribe(
-                        run, outcome, place, test, file -> List.of(FailedRuns.formatReplayCommand(kernel, file)))));
+                throw new AssertionError(HandlerWatchdog.callUnchecked(() -> FailedRunReporter.saveAndDescribe(
+                        run,
+                        outcome,
+                        place,
+                        test,
+                        file -> List.of(FailedRunReporter.formatReplayCommand(kernel, file)))));
             }
             each.accept(outcome);
         }

@@ -5,7 +5,7 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
-import dev.regente.sim.run.LiveFaults;
+import dev.regente.sim.run.LiveFaultInjector;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +35,7 @@ final class ObservationCollector implements Checker {
         this.timeoutNanos = timeoutNanos;
     }
 
-    void start(LiveFaults run) {
+    void start(LiveFaultInjector run) {
         leaders = run.leader();
         run.simulation().watch(this);
     }

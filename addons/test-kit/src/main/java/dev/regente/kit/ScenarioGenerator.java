@@ -1,6 +1,6 @@
 package dev.regente.kit;
 
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Latency;
@@ -89,7 +89,11 @@ final class ScenarioGenerator {
     }
 
     FaultScenario generate(
-            int nodes, String algorithm, String safety, List<ScenarioSetting> settings, Operations.Source operations) {
+            int nodes,
+            String algorithm,
+            String safety,
+            List<ScenarioSetting> settings,
+            ClientOperations.Source operations) {
         Scenario scenario = Scenario.of("generated", "election")
                 .withSeed(seed)
                 .with(generateCluster(nodes, algorithm, safety))
@@ -98,8 +102,8 @@ final class ScenarioGenerator {
             scenario = new ScenarioSource("the generated scenario", ScenarioYaml.write(scenario)).scenario(settings);
         }
         Scenario.Cluster cluster = scenario.cluster();
-        boolean isLibrary =
-                !cluster.safety().equals("classic") && Algorithms.find(cluster).isEmpty();
+        boolean isLibrary = !cluster.safety().equals("classic")
+                && AlgorithmCatalog.find(cluster).isEmpty();
         if (!isLibrary
                 || cluster.algorithm().equals("database")
                 || cluster.ids().size() < 3) {

@@ -40,7 +40,7 @@ record ServerSystem(
         Set<String> keptLast,
         List<Supplier<? extends Checker>> checks,
         Consumer<Simulation> clients,
-        Operations operations)
+        ClientOperations operations)
         implements SystemUnderTest {
     @Override
     public String name() {

@@ -247,7 +247,7 @@ public final class SimulatedCluster {
         return observations;
     }
 
-    private ServerSystem createSystem(Operations operations) {
+    private ServerSystem createSystem(ClientOperations operations) {
         if (server == null) {
             throw new IllegalStateException("no server is set: call server(MyKernel::new) before running the cluster");
         }
@@ -263,11 +263,11 @@ public final class SimulatedCluster {
     }
 
     private void runSeeds(LongStream seeds, LongFunction<String> place) {
-        ServerSystem system = createSystem(Operations.NONE);
-        RunFile recorded = FailedRuns.loadRequestedReplay();
+        ServerSystem system = createSystem(ClientOperations.NONE);
+        RunFile recorded = FailedRunReporter.loadRequestedReplay();
         if (recorded != null) {
             if (recorded.scenario().system().equals(system.name())) {
-                FailedRuns.replayOnce(new ScenarioRun(system, recorded.scenario()), recorded);
+                FailedRunReporter.replayOnce(new ScenarioRun(system, recorded.scenario()), recorded);
             }
             return;
         }
@@ -281,7 +281,7 @@ public final class SimulatedCluster {
             ScenarioRun run = new ScenarioRun(system, drawn);
             ScenarioRun.Outcome outcome = HandlerWatchdog.callUnchecked(run::run);
             if (!outcome.held()) {
-                throw FailedRuns.saveAndCreateError(run, outcome, place.apply(seed));
+                throw FailedRunReporter.saveAndCreateError(run, outcome, place.apply(seed));
             }
         });
     }

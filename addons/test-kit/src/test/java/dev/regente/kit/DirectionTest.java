@@ -12,7 +12,7 @@ class DirectionTest {
     void healResetsPipeAsSoonAsItsBytesAreDiscarded() {
         AtomicInteger resets = new AtomicInteger();
         Direction direction = new Direction(1).blackHole();
-        Pipe pipe = new Pipe(direction, new Socket(), new Socket(), resets::incrementAndGet);
+        ProxyPipe pipe = new ProxyPipe(direction, new Socket(), new Socket(), resets::incrementAndGet);
         direction.add(pipe);
 
         assertThat(direction.applyFaults(pipe, 4).action()).isEqualTo(Direction.Action.DROP);

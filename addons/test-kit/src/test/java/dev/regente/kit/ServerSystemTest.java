@@ -38,7 +38,7 @@ class ServerSystemTest {
                 Set.of(),
                 List.of(),
                 simulation -> {},
-                Operations.NONE);
+                ClientOperations.NONE);
         return system.open(Scenario.of("simulated-cluster", system.name())).program();
     }
 

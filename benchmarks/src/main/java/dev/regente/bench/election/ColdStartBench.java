@@ -1,7 +1,7 @@
 package dev.regente.bench.election;
 
 import dev.regente.bench.tool.AbstractBenchmark;
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.Timings;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,7 +27,7 @@ public final class ColdStartBench extends AbstractBenchmark {
     private int trials;
 
     @Override
-    protected boolean measure(Report report) throws IOException, InterruptedException {
+    protected boolean measure(MarkdownReport report) throws IOException, InterruptedException {
         int size = options.requireSingleSize();
         requireBetween("--trials", trials, 1, 10_000);
         NodeCommandFactory programs = NodeCommandFactory.of(options);

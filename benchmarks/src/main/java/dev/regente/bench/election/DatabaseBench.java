@@ -1,9 +1,9 @@
 package dev.regente.bench.election;
 
 import dev.regente.bench.tool.AbstractBenchmark;
-import dev.regente.bench.tool.Pause;
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.PostgresServer;
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.Sleeper;
 import dev.regente.kit.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ public final class DatabaseBench extends AbstractBenchmark {
     private long seed;
 
     @Override
-    protected boolean measure(Report report) throws IOException, InterruptedException {
+    protected boolean measure(MarkdownReport report) throws IOException, InterruptedException {
         sizes.forEach(size -> requireBetween("--instances", size, 1, 64));
         requireBetween("--minutes", minutes, 0.01, 10_000);
         report.begin(
@@ -90,7 +90,7 @@ public final class DatabaseBench extends AbstractBenchmark {
         return passed;
     }
 
-    private boolean run(Report report, int size, String level) throws IOException, InterruptedException {
+    private boolean run(MarkdownReport report, int size, String level) throws IOException, InterruptedException {
         Path directory = createTemporaryDirectory();
         LeadershipHistory history = new LeadershipHistory();
         Map<Integer, Integer> starts = new ConcurrentHashMap<>();
@@ -109,7 +109,7 @@ public final class DatabaseBench extends AbstractBenchmark {
             Random random = new Random(seed);
             long end = System.nanoTime() + (long) (minutes * 60e9);
             while (System.nanoTime() < end) {
-                Pause.sleepMillis(1_000 + random.nextInt(4_000));
+                Sleeper.sleepMillis(1_000 + random.nextInt(4_000));
                 Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
                 faults.merge(fault, 1, Integer::sum);
                 // Most faults target the leader, because a fault of a follower has little effect.
@@ -119,7 +119,7 @@ public final class DatabaseBench extends AbstractBenchmark {
                         : Integer.parseInt(leader.substring(0, leader.indexOf('.')));
                 inject(fault, victim, 500 + random.nextInt(3_500), database, instances);
             }
-            Pause.sleepMillis(3 * lease);
+            Sleeper.sleepMillis(3 * lease);
             long writes = database.queryNumber("SELECT COUNT(*) FROM " + DatabaseNode.WORK_TABLE);
             long staleWrites = database.queryNumber(COUNT_STALE_WRITES);
             List<String> violations = history.findViolations(level.equals("leased"));
@@ -145,7 +145,7 @@ public final class DatabaseBench extends AbstractBenchmark {
             if (System.nanoTime() - end > 0) {
                 throw new IOException("no instance became the leader within three minutes");
             }
-            Pause.sleepMillis(100);
+            Sleeper.sleepMillis(100);
         }
     }
 
@@ -163,17 +163,17 @@ public final class DatabaseBench extends AbstractBenchmark {
         switch (fault) {
             case KILL -> {
                 instances.kill(victim);
-                Pause.sleepMillis(millis);
+                Sleeper.sleepMillis(millis);
                 instances.start(victim);
             }
             case PAUSE -> {
                 instances.pause(victim);
-                Pause.sleepMillis(millis);
+                Sleeper.sleepMillis(millis);
                 instances.resume(victim);
             }
             case CUT -> {
                 instances.tell(victim, DatabaseNode.CUT);
-                Pause.sleepMillis(millis);
+                Sleeper.sleepMillis(millis);
                 instances.tell(victim, DatabaseNode.JOIN);
             }
             case NO_FREE_CONNECTION -> instances.tell(victim, DatabaseNode.BUSY);
@@ -183,7 +183,7 @@ public final class DatabaseBench extends AbstractBenchmark {
             case RESTART -> database.restart(millis);
         }
         if (fault == Fault.REFUSED_CONNECTIONS || fault == Fault.FULL_DISK || fault == Fault.READ_ONLY) {
-            Pause.sleepMillis(millis);
+            Sleeper.sleepMillis(millis);
             database.undoFaults();
         }
     }

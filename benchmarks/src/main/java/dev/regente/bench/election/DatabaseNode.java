@@ -2,7 +2,7 @@ package dev.regente.bench.election;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.regente.bench.tool.Pause;
+import dev.regente.bench.tool.Sleeper;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionStartException;
 import dev.regente.election.JdbcRegister;
@@ -10,7 +10,7 @@ import dev.regente.election.Lead;
 import dev.regente.election.Safety;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
-import dev.regente.election.loop.Waits;
+import dev.regente.election.loop.ThreadUtils;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -71,8 +71,8 @@ public final class DatabaseNode {
                 .onElected(lead -> System.out.println("elected " + lead.token()))
                 .build();
         startWithRetries(election);
-        Waits.runInBackground("commands", () -> executeCommands(election, database));
-        Waits.runInBackground("work", () -> writeWhileLeader(election, database));
+        ThreadUtils.runInBackground("commands", () -> executeCommands(election, database));
+        ThreadUtils.runInBackground("work", () -> writeWhileLeader(election, database));
         Runtime.getRuntime().addShutdownHook(new Thread(election::close));
         printLeadershipIntervals(election);
     }
@@ -143,7 +143,7 @@ public final class DatabaseNode {
                 return;
             } catch (ElectionStartException e) {
                 System.out.println("the election did not start; retrying: " + e.getMessage());
-                Pause.sleepMillis(200);
+                Sleeper.sleepMillis(200);
             }
         }
     }
@@ -172,7 +172,7 @@ public final class DatabaseNode {
             for (int i = 0; i < CONNECTIONS; i++) {
                 taken.add(database.getConnection());
             }
-            Pause.sleepMillis(BUSY_MILLIS);
+            Sleeper.sleepMillis(BUSY_MILLIS);
         } catch (SQLException e) {
             System.out.println("could borrow only " + taken.size() + " of the pool's connections: " + e.getMessage());
         } finally {

@@ -1,9 +1,9 @@
 package dev.regente.bench.election;
 
 import dev.regente.bench.tool.AbstractBenchmark;
-import dev.regente.bench.tool.Pause;
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.ProcessUsage;
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.Sleeper;
 import dev.regente.bench.tool.Timings;
 import dev.regente.election.picocli.DurationConverter;
 import java.io.IOException;
@@ -61,7 +61,7 @@ public final class ElectionsBench extends AbstractBenchmark {
     private record Cost(String level, int count, ProcessUsage.Mean mean) {}
 
     @Override
-    protected boolean measure(Report report) throws IOException, InterruptedException {
+    protected boolean measure(MarkdownReport report) throws IOException, InterruptedException {
         int size = options.requireSingleSize();
         requireBetween("--trials", trials, 1, 1_000);
         counts.forEach(count -> requireBetween("--count", count, 1, 10_000));
@@ -83,9 +83,9 @@ public final class ElectionsBench extends AbstractBenchmark {
                         programs.createManyElectionsCommand(options.algorithms.get(0), level, count);
                 try (NodeCluster cluster = new NodeCluster(size, createTemporaryDirectory(), command)) {
                     awaitAgreement(cluster, count, 0);
-                    Pause.sleepMillis(warm.toMillis());
+                    Sleeper.sleepMillis(warm.toMillis());
                     List<ProcessUsage> before = cluster.measureResourceUsage();
-                    Pause.sleepMillis(window.toMillis());
+                    Sleeper.sleepMillis(window.toMillis());
                     ProcessUsage.Mean cost = ProcessUsage.computeMean(before, cluster.measureResourceUsage());
                     costs.add(new Cost(level, count, cost));
                     Timings half = new Timings();
@@ -116,7 +116,7 @@ public final class ElectionsBench extends AbstractBenchmark {
         return passed;
     }
 
-    private void reportCostPerElection(Report report, List<Cost> costs) {
+    private void reportCostPerElection(MarkdownReport report, List<Cost> costs) {
         report.addLine("\nCost of each additional election for an idle node, from the smallest to the largest number:");
         report.beginTable("level | CPU µs/s | bytes/s | KiB");
         for (int i = 0; i < costs.size(); i += counts.size()) {
@@ -135,7 +135,7 @@ public final class ElectionsBench extends AbstractBenchmark {
     /** Kills the node that leads most elections. Returns false if the other nodes did not agree on new leaders. */
     private boolean runTrial(NodeCluster cluster, int count, Timings half, Timings all)
             throws InterruptedException, IOException {
-        Pause.sleepMillis(2_000);
+        Sleeper.sleepMillis(2_000);
         int victim = cluster.processes().ids().stream()
                 .max(Comparator.comparingInt(
                         node -> findElectionsLedBy(cluster, count, node).size()))

@@ -1,7 +1,7 @@
 package dev.regente.bench.election;
 
 import dev.regente.bench.tool.AbstractBenchmark;
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.kit.ProcessCluster;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -92,7 +92,7 @@ public final class FailoverBench extends AbstractBenchmark {
     private long seed;
 
     @Override
-    protected boolean measure(Report report) throws IOException, InterruptedException {
+    protected boolean measure(MarkdownReport report) throws IOException, InterruptedException {
         validateOptions();
         NodeCommandFactory programs = NodeCommandFactory.of(options);
         if (withDatabase || withKubernetes) {
@@ -124,7 +124,7 @@ public final class FailoverBench extends AbstractBenchmark {
 
     /**
      * Returns the paragraph above the first table of the report. If other libraries are compared, the paragraph
-     * mentions leadership transfers and the baseline programs ({@link BareNode}) only if these are measured.
+     * mentions leadership transfers and the baseline programs ({@link BaselineNode}) only if these are measured.
      */
     private String buildExplanation() {
         boolean handOffs = libraries.isEmpty() || modes.contains("hand-off");
@@ -223,7 +223,7 @@ public final class FailoverBench extends AbstractBenchmark {
     }
 
     /** Alternates the trials of a group, so that a temporary slowdown of the machine affects all of them alike. */
-    private void runGroup(Report report, List<FailoverTrials> group) throws IOException, InterruptedException {
+    private void runGroup(MarkdownReport report, List<FailoverTrials> group) throws IOException, InterruptedException {
         try {
             for (int i = 0; i < trials; i++) {
                 for (FailoverTrials each : group) {
@@ -243,7 +243,7 @@ public final class FailoverBench extends AbstractBenchmark {
                 each.failed));
     }
 
-    private static void reportComparison(Report report, List<List<FailoverTrials>> groups, boolean withOwn) {
+    private static void reportComparison(MarkdownReport report, List<List<FailoverTrials>> groups, boolean withOwn) {
         if (groups.stream().allMatch(group -> group.size() == 1)) {
             return;
         }
@@ -281,7 +281,7 @@ public final class FailoverBench extends AbstractBenchmark {
         return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, "%.1f", value);
     }
 
-    private static void reportPausedLeaders(Report report, List<List<FailoverTrials>> groups) {
+    private static void reportPausedLeaders(MarkdownReport report, List<List<FailoverTrials>> groups) {
         List<FailoverTrials> paused = groups.stream()
                 .flatMap(List::stream)
                 .filter(each -> each.stepDownTimes.size() > 0)

@@ -1,6 +1,6 @@
 package dev.regente.bench.election;
 
-import dev.regente.bench.tool.Pause;
+import dev.regente.bench.tool.Sleeper;
 import dev.regente.bench.tool.Timings;
 import dev.regente.kit.ProcessCluster;
 import java.io.IOException;
@@ -113,9 +113,9 @@ final class FailoverTrials implements AutoCloseable {
     double measureIdleRatePerMinute(LongSupplier counter) throws IOException, InterruptedException {
         cluster = clusterFactory.create();
         cluster.awaitLeaders(1, cluster.processes().ids(), 0, TIMEOUT);
-        Pause.sleepMillis(SETTLING_TIME.toMillis());
+        Sleeper.sleepMillis(SETTLING_TIME.toMillis());
         long before = counter.getAsLong();
-        Pause.sleepMillis(IDLE_WINDOW.toMillis());
+        Sleeper.sleepMillis(IDLE_WINDOW.toMillis());
         return (counter.getAsLong() - before) * 60.0 / IDLE_WINDOW.toSeconds();
     }
 
@@ -143,7 +143,7 @@ final class FailoverTrials implements AutoCloseable {
         if (!cluster.awaitLeaders(1, nodes.ids(), 0, TIMEOUT)) {
             return false;
         }
-        Pause.sleepMillis(600 + waits.nextInt(800));
+        Sleeper.sleepMillis(600 + waits.nextInt(800));
         if (!cluster.awaitLeaders(1, nodes.ids(), 0, TIMEOUT)) {
             return false;
         }
@@ -170,7 +170,7 @@ final class FailoverTrials implements AutoCloseable {
         long untilAll = cluster.computeNanosToAgree(0, remaining, remaining.size(), before);
         all.addNanos(untilAll);
         slow.onTrialFinished(untilAll / 1e6, cluster.formatEventsSince(before));
-        Pause.sleepMillis(500);
+        Sleeper.sleepMillis(500);
         changedAgain += remaining.stream().allMatch(node -> cluster.lastReportedLeader(0, node) == next) ? 0 : 1;
         if (kind.failure().equals("hand-off")) {
             return true;

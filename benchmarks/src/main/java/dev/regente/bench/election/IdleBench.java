@@ -1,9 +1,9 @@
 package dev.regente.bench.election;
 
 import dev.regente.bench.tool.AbstractBenchmark;
-import dev.regente.bench.tool.Pause;
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.ProcessUsage;
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.Sleeper;
 import dev.regente.election.picocli.DurationConverter;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,7 +55,7 @@ public final class IdleBench extends AbstractBenchmark {
     }
 
     @Override
-    protected boolean measure(Report report) throws IOException, InterruptedException {
+    protected boolean measure(MarkdownReport report) throws IOException, InterruptedException {
         int size = options.requireSingleSize();
         NodeCommandFactory programs = NodeCommandFactory.of(options);
         report.begin(
@@ -78,10 +78,10 @@ public final class IdleBench extends AbstractBenchmark {
             groups.put(
                     IDLE,
                     new NodeCluster(1, createTemporaryDirectory(), programs.createMainClassCommand(IdleProcess.class)));
-            Pause.sleepMillis(warm.toMillis());
+            Sleeper.sleepMillis(warm.toMillis());
             Map<String, List<ProcessUsage>> before = new LinkedHashMap<>();
             groups.forEach((name, group) -> before.put(name, group.measureResourceUsage()));
-            Pause.sleepMillis(window.toMillis());
+            Sleeper.sleepMillis(window.toMillis());
             Map<String, List<ProcessUsage>> after = new LinkedHashMap<>();
             groups.forEach((name, group) -> after.put(name, group.measureResourceUsage()));
             report.beginTable("group | nodes | CPU ms/s | leader | followers | relative to bare heartbeat | to idle JVM"

@@ -1,6 +1,6 @@
 package dev.regente.bench.election;
 
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.election.kubernetes.KubernetesLeases;
 import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.SharedKeyFile;
@@ -24,7 +24,7 @@ final class KubernetesFailoverBench {
      * Measures Regente and the selected other libraries one after the other, each on newly named Leases. Returns
      * whether all trials of Regente passed.
      */
-    static boolean measure(LeaseStoreFailoverBench failover, Report report, Path directory)
+    static boolean measure(LeaseStoreFailoverBench failover, MarkdownReport report, Path directory)
             throws IOException, InterruptedException {
         if (System.getenv().getOrDefault("KUBECONFIG", "").isEmpty()) {
             throw new IllegalArgumentException(

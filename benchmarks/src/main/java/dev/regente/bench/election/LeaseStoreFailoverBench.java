@@ -1,7 +1,7 @@
 package dev.regente.bench.election;
 
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.PostgresServer;
-import dev.regente.bench.tool.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -45,7 +45,7 @@ record LeaseStoreFailoverBench(
     }
 
     /** Starts a PostgreSQL server in {@code directory}, and measures Regente and the other libraries on it. */
-    boolean measureWithDatabase(Report report, Path directory) throws IOException, InterruptedException {
+    boolean measureWithDatabase(MarkdownReport report, Path directory) throws IOException, InterruptedException {
         try (PostgresServer database = new PostgresServer(directory);
                 OtherLibraries others = new OtherLibraries(programs, libraries, database.url())) {
             return measure(
@@ -70,7 +70,7 @@ record LeaseStoreFailoverBench(
      * @param counter returns the number of requests that the lease store has received so far
      */
     boolean measure(
-            Report report,
+            MarkdownReport report,
             String title,
             String counted,
             String meaning,
@@ -115,7 +115,7 @@ record LeaseStoreFailoverBench(
         return all;
     }
 
-    private boolean run(Report report, FailoverTrials each, LongSupplier statements)
+    private boolean run(MarkdownReport report, FailoverTrials each, LongSupplier statements)
             throws IOException, InterruptedException {
         try (each) {
             double perMinute = each.measureIdleRatePerMinute(statements);

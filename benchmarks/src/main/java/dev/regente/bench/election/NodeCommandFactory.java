@@ -1,6 +1,6 @@
 package dev.regente.bench.election;
 
-import dev.regente.bench.tool.Arguments;
+import dev.regente.bench.tool.CommandLineArguments;
 import dev.regente.election.picocli.DurationConverter;
 import dev.regente.sim.files.Resources;
 import java.io.File;
@@ -45,25 +45,26 @@ record NodeCommandFactory(ClusterOptions options, Path launcher, List<String> jv
 
     /** Returns the command that runs {@code regente node} through the launcher. */
     NodeCluster.Command createLauncherCommand(String algorithm, String level) {
-        return (id, peers, data) -> Arguments.of(
+        return (id, peers, data) -> CommandLineArguments.of(
                 launcher, "node", buildNodeOptions(algorithm, level), "--id", id, "--peers", peers, "--data", data);
     }
 
     /** Returns the command that runs {@code regente node} without the launcher. */
     NodeCluster.Command createNodeCommand(String algorithm, String level, String... more) {
-        List<String> start = Arguments.of(jvm, MAIN, "node", buildNodeOptions(algorithm, level), List.of(more));
-        return (id, peers, data) -> Arguments.of(start, "--id", id, "--peers", peers, "--data", data);
+        List<String> start =
+                CommandLineArguments.of(jvm, MAIN, "node", buildNodeOptions(algorithm, level), List.of(more));
+        return (id, peers, data) -> CommandLineArguments.of(start, "--id", id, "--peers", peers, "--data", data);
     }
 
     private List<String> buildNodeOptions(String algorithm, String level) {
-        List<String> times = Arguments.of(
+        List<String> times = CommandLineArguments.of(
                 "--heartbeat",
                 DurationConverter.format(options.timing.heartbeat()),
                 "--timeout",
                 DurationConverter.format(options.timing.timeout()),
                 "--lease",
                 DurationConverter.format(options.timing.lease()));
-        return Arguments.of("--events", "json", "--algorithm", algorithm, "--safety", level, times);
+        return CommandLineArguments.of("--events", "json", "--algorithm", algorithm, "--safety", level, times);
     }
 
     /** Returns the command that runs {@link EmbeddedNode} like a typical application, without JVM options. */
@@ -74,19 +75,20 @@ record NodeCommandFactory(ClusterOptions options, Path launcher, List<String> jv
 
     /** Returns the command that runs {@link EmbeddedNode} with the given number of named elections. */
     NodeCluster.Command createManyElectionsCommand(String algorithm, String level, int elections) {
-        return createEmbeddedCommand(Arguments.of(jvm, "-Xmx512m", "-Xmn32m"), algorithm, level, elections);
+        return createEmbeddedCommand(CommandLineArguments.of(jvm, "-Xmx512m", "-Xmn32m"), algorithm, level, elections);
     }
 
     private NodeCluster.Command createEmbeddedCommand(
             List<String> java, String algorithm, String level, int elections) {
-        List<String> settings = Arguments.of(
+        List<String> settings = CommandLineArguments.of(
                 algorithm,
                 level,
                 elections,
                 options.timing.heartbeat().toMillis(),
                 options.timing.timeout().toMillis(),
                 options.timing.lease().toMillis());
-        return (id, peers, data) -> Arguments.of(java, EmbeddedNode.class.getName(), id, peers, data, settings);
+        return (id, peers, data) ->
+                CommandLineArguments.of(java, EmbeddedNode.class.getName(), id, peers, data, settings);
     }
 
     /**
@@ -101,10 +103,10 @@ record NodeCommandFactory(ClusterOptions options, Path launcher, List<String> jv
         return (id, peers, data) -> program.buildCommandLine(id, url, name);
     }
 
-    /** Returns the command that runs {@link BareNode}, with the configured heartbeats or without any. */
+    /** Returns the command that runs {@link BaselineNode}, with the configured heartbeats or without any. */
     NodeCluster.Command createBareNodeCommand(boolean heartbeats) {
         long millis = heartbeats ? options.timing.heartbeat().toMillis() : 0;
-        return (id, peers, data) -> Arguments.of(jvm, BareNode.class.getName(), id, peers, data, millis);
+        return (id, peers, data) -> CommandLineArguments.of(jvm, BaselineNode.class.getName(), id, peers, data, millis);
     }
 
     /** Returns the user's command, in which <code>{id}</code>, <code>{peers}</code> and <code>{data}</code> are replaced for each node. */
@@ -122,6 +124,6 @@ record NodeCommandFactory(ClusterOptions options, Path launcher, List<String> jv
 
     /** Returns the command that runs any other class with a main method. */
     NodeCluster.Command createMainClassCommand(Class<?> main) {
-        return (id, peers, data) -> Arguments.of(jvm, main.getName());
+        return (id, peers, data) -> CommandLineArguments.of(jvm, main.getName());
     }
 }

@@ -1,6 +1,6 @@
 package dev.regente.bench.election;
 
-import dev.regente.bench.tool.Arguments;
+import dev.regente.bench.tool.CommandLineArguments;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -59,8 +59,8 @@ final class OtherLibraries implements AutoCloseable {
                     + " mvn -q -f benchmarks/other-libraries package (downloads 90 MB)");
         }
         String jars = target.resolve("classes") + File.pathSeparator + target.resolve("lib") + File.separator + "*";
-        java = Arguments.of(nodes.jvm().get(0), "-Xmx256m", "-cp", jars);
-        times = Arguments.of(
+        java = CommandLineArguments.of(nodes.jvm().get(0), "-Xmx256m", "-cp", jars);
+        times = CommandLineArguments.of(
                 nodes.options().timing.heartbeat().toMillis(),
                 nodes.options().timing.timeout().toMillis());
     }
@@ -81,7 +81,7 @@ final class OtherLibraries implements AutoCloseable {
     NodeCluster.Command prepareNodeCommand(String name) throws IOException {
         if (name.equals(CURATOR) && zooKeeper == null) {
             // ZooKeeper exits when its standard input closes, so it does not outlive this program
-            zooKeeper = new ProcessBuilder(Arguments.of(java, PACKAGE + "ZooKeeperServers", times.get(0)))
+            zooKeeper = new ProcessBuilder(CommandLineArguments.of(java, PACKAGE + "ZooKeeperServers", times.get(0)))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             zooKeeperAddresses = zooKeeper.inputReader(StandardCharsets.UTF_8).readLine();
@@ -91,7 +91,7 @@ final class OtherLibraries implements AutoCloseable {
         }
         List<Object> servers = name.equals(CURATOR) ? List.of(zooKeeperAddresses) : database;
         String program = PACKAGE + programs.get(name);
-        return (id, peers, data) -> Arguments.of(java, program, id, peers, data, times, servers);
+        return (id, peers, data) -> CommandLineArguments.of(java, program, id, peers, data, times, servers);
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.regente.bench.election;
 
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.Timings;
-import dev.regente.election.loop.Waits;
+import dev.regente.election.loop.ThreadUtils;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +26,7 @@ final class SlowTrialRecorder {
     private record Trial(double millis, String details) {}
 
     static {
-        Waits.runInBackground("stalls", SlowTrialRecorder::measureStalls);
+        ThreadUtils.runInBackground("stalls", SlowTrialRecorder::measureStalls);
     }
 
     private static void measureStalls() {
@@ -53,7 +53,7 @@ final class SlowTrialRecorder {
     }
 
     /** Reports the failovers that took more than five times the median. */
-    void reportOutliers(Report report, FailoverTrials.Kind kind, Timings all) {
+    void reportOutliers(MarkdownReport report, FailoverTrials.Kind kind, Timings all) {
         for (Trial trial : slowest) {
             if (trial.millis() > OUTLIER_FACTOR * all.quantile(0.5)) {
                 report.addLine(String.format(

@@ -3,7 +3,7 @@ package dev.regente.bench.engine;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.sun.management.OperatingSystemMXBean;
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
@@ -60,7 +60,7 @@ public final class EngineBench implements Callable<Integer> {
      *
      * @param perSecond events per second of elapsed time
      * @param perCpuSecond events per second of processor time of the whole process
-     * @param ratio {@code perCpuSecond} relative to a {@link BareLoop} with the same number of nodes, or 0 if no such
+     * @param ratio {@code perCpuSecond} relative to a {@link BaselineEventLoop} with the same number of nodes, or 0 if no such
      *     loop was measured
      * @param bytes the bytes of heap in use at the end, after a garbage collection
      */
@@ -74,7 +74,7 @@ public final class EngineBench implements Callable<Integer> {
     }
 
     private final List<Row> rows = new ArrayList<>();
-    private Report report;
+    private MarkdownReport report;
     private long hash;
 
     @Override
@@ -82,7 +82,7 @@ public final class EngineBench implements Callable<Integer> {
         if (!(seconds > 0 && seconds <= 600)) {
             throw new IllegalArgumentException("--seconds must be more than 0 and at most 600, not " + seconds);
         }
-        report = Report.of(spec, null);
+        report = MarkdownReport.of(spec, null);
         report.begin("The simulator: events per second and memory", """
                 An event is a timer or a message that a kernel handled, on one thread. *By CPU* uses the processor time of the whole
                 process, with the JVM's compiler and garbage collector.
@@ -165,7 +165,7 @@ public final class EngineBench implements Callable<Integer> {
     }
 
     private Rate measureBareLoop(int nodes) {
-        BareLoop loop = new BareLoop(nodes);
+        BaselineEventLoop loop = new BaselineEventLoop(nodes);
         return measureRate(
                 () -> {
                     hash += loop.run(EVENTS_PER_CHUNK);

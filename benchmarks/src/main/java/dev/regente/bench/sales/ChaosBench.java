@@ -1,8 +1,8 @@
 package dev.regente.bench.sales;
 
 import dev.regente.bench.tool.AbstractBenchmark;
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.PostgresServer;
-import dev.regente.bench.tool.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ public final class ChaosBench extends AbstractBenchmark {
     private Path historyFile;
 
     @Override
-    protected boolean measure(Report report) throws IOException, InterruptedException {
+    protected boolean measure(MarkdownReport report) throws IOException, InterruptedException {
         sizes.forEach(size -> requireBetween("--nodes", size, 3, 9));
         if (replaces && (!sizes.equals(List.of(3)) || postgres)) {
             throw new IllegalArgumentException("--replace requires --nodes 3, and cannot be combined with --postgres");

@@ -1,6 +1,6 @@
 package dev.regente.bench.sales;
 
-import dev.regente.bench.tool.Pause;
+import dev.regente.bench.tool.Sleeper;
 import dev.regente.sim.sales.history.SaleCall;
 import dev.regente.sim.sales.history.SaleCall.Answer;
 import dev.regente.sim.sales.history.SalesHistory;
@@ -79,7 +79,7 @@ final class ChaosClient implements Runnable {
                 } else {
                     recordSale(sale);
                 }
-                Pause.sleepMillis(random.nextInt(20));
+                Sleeper.sleepMillis(random.nextInt(20));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -157,7 +157,7 @@ final class ChaosClient implements Runnable {
             if (readSale(sale)) {
                 return true;
             }
-            Pause.sleepMillis(20);
+            Sleeper.sleepMillis(20);
         }
         return false;
     }
@@ -166,7 +166,7 @@ final class ChaosClient implements Runnable {
     OptionalLong fetchCountWithRetries() throws InterruptedException {
         OptionalLong count = fetchCount();
         for (int i = 0; i < TRIES && count.isEmpty(); i++) {
-            Pause.sleepMillis(20);
+            Sleeper.sleepMillis(20);
             count = fetchCount();
         }
         return count;
@@ -201,7 +201,7 @@ final class ChaosClient implements Runnable {
             return answer;
         } catch (IOException e) {
             useNextNode();
-            Pause.sleepMillis(20);
+            Sleeper.sleepMillis(20);
             return sent ? null : NOT_SENT;
         }
     }

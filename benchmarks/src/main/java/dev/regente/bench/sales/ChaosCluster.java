@@ -1,8 +1,8 @@
 package dev.regente.bench.sales;
 
-import dev.regente.bench.tool.Arguments;
-import dev.regente.bench.tool.Pause;
+import dev.regente.bench.tool.CommandLineArguments;
 import dev.regente.bench.tool.PostgresServer;
+import dev.regente.bench.tool.Sleeper;
 import dev.regente.kit.FaultProxy;
 import dev.regente.kit.FaultyNetwork;
 import dev.regente.kit.FreePorts;
@@ -51,7 +51,7 @@ final class ChaosCluster implements AutoCloseable {
     private final Set<Integer> mayExit = new TreeSet<>();
 
     private final List<MisbehavingClients> misbehaving = new ArrayList<>();
-    private final DirectoryCopies copies;
+    private final DataDirectoryBackups copies;
     /** Sets the wall clocks of individual nodes. It is empty if this machine lacks libfaketime. */
     private final Optional<FakeClocks> clocks;
 
@@ -76,7 +76,7 @@ final class ChaosCluster implements AutoCloseable {
             proxies.add(FaultProxy.to(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), servers.httpPort(id)), seed + id));
         }
-        copies = new DirectoryCopies(directory);
+        copies = new DataDirectoryBackups(directory);
         clocks = FakeClocks.find(directory);
         for (int id : servers.processes().ids()) {
             setClockAhead(id, 0);
@@ -88,8 +88,8 @@ final class ChaosCluster implements AutoCloseable {
         servers.withJvmOptions(id -> List.of("-Xmx192m"))
                 .withChaosNodes(
                         id -> clocks.map(each -> each.buildCommandPrefix(id)).orElse(List.of()))
-                .withServerOptions(
-                        id -> Arguments.of("--advertise", "http://127.0.0.1:" + proxyPort(id), "--zone", ZONE, store));
+                .withServerOptions(id -> CommandLineArguments.of(
+                        "--advertise", "http://127.0.0.1:" + proxyPort(id), "--zone", ZONE, store));
     }
 
     SalesCluster servers() {
@@ -288,7 +288,7 @@ final class ChaosCluster implements AutoCloseable {
                 mayExit.clear();
                 return true;
             }
-            Pause.sleepMillis(100);
+            Sleeper.sleepMillis(100);
         }
         return false;
     }

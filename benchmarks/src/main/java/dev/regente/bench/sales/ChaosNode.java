@@ -1,7 +1,7 @@
 package dev.regente.bench.sales;
 
-import dev.regente.bench.tool.Pause;
-import dev.regente.election.loop.Waits;
+import dev.regente.bench.tool.Sleeper;
+import dev.regente.election.loop.ThreadUtils;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,8 +24,8 @@ public final class ChaosNode {
 
     /** Starts the extra threads, and runs the {@code regente} command with the given arguments. */
     public static void main(String[] args) throws ReflectiveOperationException {
-        Waits.runInBackground("chaos-heap", ChaosNode::fillHeapOnRequest);
-        Waits.runInBackground("chaos-commands", ChaosNode::readCommands);
+        ThreadUtils.runInBackground("chaos-heap", ChaosNode::fillHeapOnRequest);
+        ThreadUtils.runInBackground("chaos-commands", ChaosNode::readCommands);
         try {
             // Use reflection, because this module does not depend on the command-line module.
             Class.forName("dev.regente.cli.Main")
@@ -60,7 +60,7 @@ public final class ChaosNode {
                 if (!fills) {
                     all = null;
                     size = 0;
-                    Pause.sleepMillis(10);
+                    Sleeper.sleepMillis(10);
                 } else {
                     // Each array refers to the previous array, so that no list has to grow.
                     Object[] more = new Object[SIZES[size] / 4];

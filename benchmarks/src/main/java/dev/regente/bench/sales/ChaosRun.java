@@ -1,7 +1,7 @@
 package dev.regente.bench.sales;
 
-import dev.regente.bench.tool.Pause;
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.MarkdownReport;
+import dev.regente.bench.tool.Sleeper;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sim.sales.history.SaleCall;
 import dev.regente.sim.sales.history.SaleCall.Answer;
@@ -62,7 +62,7 @@ final class ChaosRun {
     }
 
     /** Runs the test. Returns true if the history is linearizable, and every node has every sale exactly once. */
-    boolean run(Report report) throws IOException, InterruptedException {
+    boolean run(MarkdownReport report) throws IOException, InterruptedException {
         for (int id : cluster.memberIds()) {
             cluster.servers().processes().start(id);
         }
@@ -130,7 +130,7 @@ final class ChaosRun {
                             .get(random.nextInt(cluster.memberIds().size())));
                 }
             }
-            Pause.sleepMillis(500 + random.nextInt(2_500));
+            Sleeper.sleepMillis(500 + random.nextInt(2_500));
         }
     }
 
@@ -202,7 +202,7 @@ final class ChaosRun {
         for (Map.Entry<Integer, ChaosFault> each : faults.entrySet()) {
             each.getValue().inject(cluster, each.getKey(), random);
         }
-        Pause.sleepMillis(500 + random.nextInt(3_500));
+        Sleeper.sleepMillis(500 + random.nextInt(3_500));
         cluster.undoFaults();
         long ended = System.nanoTime();
         faults.forEach((node, fault) -> injected.add(
@@ -234,7 +234,7 @@ final class ChaosRun {
         for (int id : cluster.memberIds()) {
             OptionalLong counted = OptionalLong.empty();
             for (int i = 0; i < 100 && (counted.isEmpty() || counted.getAsLong() != expected); i++) {
-                Pause.sleepMillis(100); // the node may still be catching up
+                Sleeper.sleepMillis(100); // the node may still be catching up
                 counted = ChaosClient.fetchCountOnNode(cluster.servers().httpPort(id), manager, "");
             }
             checkCount("the database of node " + id + " has ", counted, expected);
@@ -263,7 +263,7 @@ final class ChaosRun {
         }
     }
 
-    private void printResults(Report report) {
+    private void printResults(MarkdownReport report) {
         List<SaleCall> calls = history.calls();
         report.addLine(String.format(
                 Locale.ROOT,
@@ -297,7 +297,8 @@ final class ChaosRun {
         }
     }
 
-    private void printFaultRow(Report report, ChaosFault fault, List<InjectedFault> times, List<SaleCall> calls) {
+    private void printFaultRow(
+            MarkdownReport report, ChaosFault fault, List<InjectedFault> times, List<SaleCall> calls) {
         long[] gaps = times.stream()
                 .filter(each -> each.toCoordinator() && each.alone())
                 .mapToLong(each -> findLongestOutageNanos(calls, each.began(), each.ended() + AFTER_NANOS))

@@ -2,8 +2,8 @@ package dev.regente.bench.sales;
 
 import dev.regente.bench.sales.MisbehavingClients.Kind;
 import dev.regente.bench.tool.AbstractBenchmark;
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.ProcessUsage;
-import dev.regente.bench.tool.Report;
 import dev.regente.bench.tool.Timings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ public final class CrowdBench extends AbstractBenchmark {
     private String heap;
 
     @Override
-    protected boolean measure(Report report) throws IOException, InterruptedException {
+    protected boolean measure(MarkdownReport report) throws IOException, InterruptedException {
         requireBetween("--seconds", seconds, 1, 3600);
         Path directory = createTemporaryDirectory();
         List<String> options = List.of("-Xmx" + heap, "-XX:TieredStopAtLevel=4");
@@ -86,7 +86,7 @@ public final class CrowdBench extends AbstractBenchmark {
      *
      * @param busy the number of additional clients that record sales without a pause
      */
-    private void measure(Report report, SalesCluster cluster, String name, List<Kind> kinds, int busy)
+    private void measure(MarkdownReport report, SalesCluster cluster, String name, List<Kind> kinds, int busy)
             throws IOException, InterruptedException {
         int port = cluster.httpPort(cluster.preferredLeaderId());
         List<MisbehavingClients> others = new ArrayList<>();

@@ -1,6 +1,6 @@
 package dev.regente.bench.sales;
 
-import dev.regente.bench.tool.Pause;
+import dev.regente.bench.tool.Sleeper;
 import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import java.io.File;
@@ -35,7 +35,7 @@ final class EtcdCluster implements AutoCloseable {
                 close();
                 throw new IOException("etcd did not accept writes within 20 s: " + processes.lastLines(1));
             }
-            Pause.sleepMillis(200);
+            Sleeper.sleepMillis(200);
         }
     }
 

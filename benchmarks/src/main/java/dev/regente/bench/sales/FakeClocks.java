@@ -1,6 +1,6 @@
 package dev.regente.bench.sales;
 
-import dev.regente.bench.tool.Arguments;
+import dev.regente.bench.tool.CommandLineArguments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ record FakeClocks(Path library, Path directory) {
 
     /** Returns the command prefix that gives a node its own wall clock. */
     List<String> buildCommandPrefix(int node) {
-        return Arguments.of(
+        return CommandLineArguments.of(
                 "env",
                 "LD_PRELOAD=" + library,
                 "FAKETIME_TIMESTAMP_FILE=" + offsetFile(node),

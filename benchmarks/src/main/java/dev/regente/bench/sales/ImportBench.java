@@ -1,8 +1,8 @@
 package dev.regente.bench.sales;
 
 import dev.regente.bench.tool.AbstractBenchmark;
-import dev.regente.bench.tool.Arguments;
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.CommandLineArguments;
+import dev.regente.bench.tool.MarkdownReport;
 import java.io.BufferedWriter;
 import java.io.File;
 import java.io.IOException;
@@ -58,7 +58,7 @@ public final class ImportBench extends AbstractBenchmark {
     private record Cost(double seconds, double mebibytes) {}
 
     @Override
-    protected boolean measure(Report report) throws IOException, InterruptedException {
+    protected boolean measure(MarkdownReport report) throws IOException, InterruptedException {
         requireBetween("--lines", lines, 1, 1_000_000);
         requireBetween("--rounds", rounds, 1, 20);
         report.begin(
@@ -118,7 +118,8 @@ public final class ImportBench extends AbstractBenchmark {
     }
 
     private List<String> buildSalesArguments(String... words) {
-        return Arguments.of("sales", List.of(words), "--json", "--session-file", directory.resolve("session"));
+        return CommandLineArguments.of(
+                "sales", List.of(words), "--json", "--session-file", directory.resolve("session"));
     }
 
     /**
@@ -160,9 +161,10 @@ public final class ImportBench extends AbstractBenchmark {
         Path cost = directory.resolve("cost");
         Path output = directory.resolve("output");
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        List<String> jvm =
-                Arguments.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", classPath);
-        List<String> command = Arguments.of(jvm, MeasuredProcess.class.getName(), cost, mainClass, arguments);
+        List<String> jvm = CommandLineArguments.of(
+                java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", classPath);
+        List<String> command =
+                CommandLineArguments.of(jvm, MeasuredProcess.class.getName(), cost, mainClass, arguments);
         Process process = new ProcessBuilder(command)
                 .redirectInput(Files.writeString(directory.resolve("password"), "demo\n")
                         .toFile())

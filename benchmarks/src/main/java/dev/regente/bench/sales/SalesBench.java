@@ -1,9 +1,9 @@
 package dev.regente.bench.sales;
 
 import dev.regente.bench.tool.AbstractBenchmark;
-import dev.regente.bench.tool.Arguments;
-import dev.regente.bench.tool.Pause;
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.CommandLineArguments;
+import dev.regente.bench.tool.MarkdownReport;
+import dev.regente.bench.tool.Sleeper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ public final class SalesBench extends AbstractBenchmark {
     }
 
     @Override
-    protected boolean measure(Report report) throws IOException, InterruptedException {
+    protected boolean measure(MarkdownReport report) throws IOException, InterruptedException {
         clients.forEach(count -> requireBetween("--clients", count, 1, 1000));
         requireBetween("--batch", batch, 1, 1000);
         requireBetween("--importers", importers, 1, 1000);
@@ -120,7 +120,7 @@ public final class SalesBench extends AbstractBenchmark {
         Path directory = createTemporaryDirectory();
         // These are the JVM options with which the regente script starts a server. Other JVM options are inherited from
         // this process.
-        List<String> options = Arguments.of("-Xmx" + heap, "-Xmn80m", "-XX:TieredStopAtLevel=4", jvm);
+        List<String> options = CommandLineArguments.of("-Xmx" + heap, "-Xmn80m", "-XX:TieredStopAtLevel=4", jvm);
         try (SalesCluster cluster = new SalesCluster(directory.resolve("sales"), 3).withJvmOptions(id -> options)) {
             cluster.processes().startAll();
             cluster.awaitPreferredLeader();
@@ -147,7 +147,7 @@ public final class SalesBench extends AbstractBenchmark {
         return clients.stream().mapToInt(Integer::intValue).max().orElse(1);
     }
 
-    private void measureRounds(Report report, Path disk, SalesCluster cluster, LoadGenerator.Clients etcd)
+    private void measureRounds(MarkdownReport report, Path disk, SalesCluster cluster, LoadGenerator.Clients etcd)
             throws IOException, InterruptedException {
         report.beginTable(
                 "clients | one fsync for all | sales over HTTP | median ms | p99 ms | etcd put over HTTP | median ms"
@@ -180,13 +180,13 @@ public final class SalesBench extends AbstractBenchmark {
                 Locale.ROOT, "%s | %.2f | %.2f to %.2f", puts, median, ratios[0], ratios[ratios.length - 1]);
     }
 
-    private void measureImports(Report report, SalesCluster cluster) throws IOException, InterruptedException {
+    private void measureImports(MarkdownReport report, SalesCluster cluster) throws IOException, InterruptedException {
         LoadGenerator.Clients clients = SalesLoadClients.createImporters(cluster, "import", batch);
         LoadGenerator.Result result = LoadGenerator.run(importers, clients, warmUp, importSeconds);
         long behind = fetchReplicationLag(cluster);
         long began = System.nanoTime();
         while (fetchReplicationLag(cluster) > 0 && System.nanoTime() - began < 60_000_000_000L) {
-            Pause.sleepMillis(10);
+            Sleeper.sleepMillis(10);
         }
         double caughtUp = (System.nanoTime() - began) / 1e6;
         report.beginTable("imported in batches of | clients | sales a second | a batch, median ms | p99 ms"
@@ -213,7 +213,7 @@ public final class SalesBench extends AbstractBenchmark {
         }
     }
 
-    private void measureReplica(Report report, Path directory) throws IOException, InterruptedException {
+    private void measureReplica(MarkdownReport report, Path directory) throws IOException, InterruptedException {
         report.beginTable(
                 "clients | the replicated log alone, per second | median ms | p99 ms | relative to one fsync for all");
         try (StandaloneReplica replica = new StandaloneReplica(directory)) {

@@ -1,7 +1,7 @@
 package dev.regente.bench.sales;
 
-import dev.regente.bench.tool.Arguments;
-import dev.regente.bench.tool.Pause;
+import dev.regente.bench.tool.CommandLineArguments;
+import dev.regente.bench.tool.Sleeper;
 import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import java.io.IOException;
@@ -100,8 +100,8 @@ public final class SalesCluster implements AutoCloseable {
 
     private List<String> buildCommand(int id) {
         boolean endsWithParent = !mainClass.equals(ChaosNode.class.getName()); // ChaosNode does that itself
-        List<String> options = Arguments.of("-Dregente.endWithParent=" + endsWithParent, jvm.apply(id));
-        return Arguments.of(
+        List<String> options = CommandLineArguments.of("-Dregente.endWithParent=" + endsWithParent, jvm.apply(id));
+        return CommandLineArguments.of(
                 prefix.apply(id), ProcessCluster.java(options, mainClass, buildServerArguments(directory, id)));
     }
 
@@ -109,9 +109,9 @@ public final class SalesCluster implements AutoCloseable {
     public List<String> buildServerArguments(Path directory, int id) {
         String http = "127.0.0.1:" + httpPort(id);
         Path data = directory.resolve("node-" + id);
-        List<String> words =
-                Arguments.of("server", "--id", id, "--peers", peers.apply(id), "--http", http, "--data", data);
-        return Arguments.of(words, "--demo-data", arguments.apply(id));
+        List<String> words = CommandLineArguments.of(
+                "server", "--id", id, "--peers", peers.apply(id), "--http", http, "--data", data);
+        return CommandLineArguments.of(words, "--demo-data", arguments.apply(id));
     }
 
     /**
@@ -119,9 +119,9 @@ public final class SalesCluster implements AutoCloseable {
      * with.
      */
     void replaceDisk(int id) throws IOException, InterruptedException {
-        List<String> words = Arguments.of(
-                Arguments.of("node", "replace", "--cluster", "sales", "--safety", "tokens", "--id", id),
-                Arguments.of("--peers", peers.apply(id), "--data", directory.resolve("node-" + id)));
+        List<String> words = CommandLineArguments.of(
+                CommandLineArguments.of("node", "replace", "--cluster", "sales", "--safety", "tokens", "--id", id),
+                CommandLineArguments.of("--peers", peers.apply(id), "--data", directory.resolve("node-" + id)));
         Path log = directory.resolve("replace-" + id + ".log");
         Process command = new ProcessBuilder(ProcessCluster.java(List.of(), "dev.regente.cli.Main", words))
                 .redirectErrorStream(true)
@@ -184,7 +184,7 @@ public final class SalesCluster implements AutoCloseable {
                                     + processes.lastLines(preferredLeaderId()),
                             e);
                 }
-                Pause.sleepMillis(200);
+                Sleeper.sleepMillis(200);
             }
         }
     }

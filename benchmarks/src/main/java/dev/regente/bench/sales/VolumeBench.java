@@ -1,7 +1,7 @@
 package dev.regente.bench.sales;
 
 import dev.regente.bench.tool.AbstractBenchmark;
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.Timings;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.database.SaleFilter;
@@ -54,7 +54,7 @@ public final class VolumeBench extends AbstractBenchmark {
     private long sales;
 
     @Override
-    protected boolean measure(Report report) throws IOException {
+    protected boolean measure(MarkdownReport report) throws IOException {
         requireBetween("--sales", (double) sales, BATCH, 1_000_000_000);
         report.begin("Large volumes", "One node's state in a process of its own, with the heap that this program has.");
         report.beginTable("measurement | ");
@@ -102,7 +102,7 @@ public final class VolumeBench extends AbstractBenchmark {
                 "batch-" + from, Value.of(new byte[] {1}), batch, FIRST.plusDays(4_000), ANA, 1));
     }
 
-    private static void measureQueries(Report report, SalesDatabase database) {
+    private static void measureQueries(MarkdownReport report, SalesDatabase database) {
         SaleFilter page = new SaleFilter(
                 PERIOD,
                 Optional.empty(),
@@ -136,7 +136,7 @@ public final class VolumeBench extends AbstractBenchmark {
      * Alternates between applying a sale and running a query while a snapshot is written, and reports the longest
      * delays.
      */
-    private static void measureSnapshot(Report report, SalesDatabase database, Path copy) {
+    private static void measureSnapshot(MarkdownReport report, SalesDatabase database, Path copy) {
         long began = System.nanoTime();
         CompletableFuture<Long> copied = CompletableFuture.supplyAsync(() -> {
             database.copyTo(copy);

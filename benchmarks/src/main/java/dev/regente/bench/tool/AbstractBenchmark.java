@@ -39,11 +39,11 @@ public abstract class AbstractBenchmark implements Callable<Integer> {
      * @return false if a guarantee of the measured system did not hold
      * @throws IllegalArgumentException if the options are invalid
      */
-    protected abstract boolean measure(Report report) throws IOException, InterruptedException;
+    protected abstract boolean measure(MarkdownReport report) throws IOException, InterruptedException;
 
     @Override
     public final Integer call() throws IOException, InterruptedException {
-        Report report = Report.of(spec, ensureBaseDirectory());
+        MarkdownReport report = MarkdownReport.of(spec, ensureBaseDirectory());
         try {
             boolean passed = measure(report);
             report.finish(out);

@@ -53,8 +53,8 @@ public final class PostgresServer implements AutoCloseable {
         if (initdb.waitFor() != 0) {
             throw new IOException("PostgreSQL: " + Files.readString(log).strip());
         }
-        List<String> command =
-                Arguments.of("postgres", "-D", data, "-p", port, "-h", "127.0.0.1", "-k", "", "-c", "lc_messages=C");
+        List<String> command = CommandLineArguments.of(
+                "postgres", "-D", data, "-p", port, "-h", "127.0.0.1", "-k", "", "-c", "lc_messages=C");
         server = new ProcessCluster(directory, 1, id -> command);
         server.start(1);
         try (Connection first = connect("postgres");
@@ -79,7 +79,7 @@ public final class PostgresServer implements AutoCloseable {
                 if (i == CONNECT_ATTEMPTS || !server.runs(1)) {
                     throw new SQLException(e.getMessage() + "; " + server.lastLines(1), e);
                 }
-                Pause.sleepMillis(100);
+                Sleeper.sleepMillis(100);
             }
         }
     }
@@ -152,7 +152,7 @@ public final class PostgresServer implements AutoCloseable {
     /** Kills the server, and starts it again after {@code downMillis} milliseconds. */
     public void restart(long downMillis) throws IOException, InterruptedException, SQLException {
         server.kill(1);
-        Pause.sleepMillis(downMillis);
+        Sleeper.sleepMillis(downMillis);
         server.start(1);
         administrator = connect("sales");
     }

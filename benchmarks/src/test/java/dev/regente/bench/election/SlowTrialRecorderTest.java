@@ -3,7 +3,7 @@ package dev.regente.bench.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.bench.election.FailoverTrials.Kind;
-import dev.regente.bench.tool.Report;
+import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.Timings;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -28,7 +28,7 @@ class SlowTrialRecorderTest {
         StringWriter out = new StringWriter();
         CommandLine line = new CommandLine(new Bench()).setOut(new PrintWriter(out));
         line.parseArgs();
-        slow.reportOutliers(Report.of(line.getCommandSpec(), null), new Kind("ring", "tokens", 3, "kill"), all);
+        slow.reportOutliers(MarkdownReport.of(line.getCommandSpec(), null), new Kind("ring", "tokens", 3, "kill"), all);
         assertThat(out.toString())
                 .startsWith("\n51 ms, ring of 3 nodes, kill: longest stall of the machine ")
                 .endsWith(" ms; event 51\n")

@@ -1,9 +1,9 @@
 package dev.regente.cli.demo;
 
-import dev.regente.election.loop.Waits;
+import dev.regente.election.loop.ThreadUtils;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.file.model.Place;
+import dev.regente.sales.file.model.CatalogEntry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,13 +23,13 @@ final class AutoDemo {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Demo.Settings settings;
-    private final Nodes nodes;
+    private final DemoCluster nodes;
     private final KillScript.Pace pace;
     private final Consumer<String> progress;
     private final SaleLedger ledger = new SaleLedger();
 
     /** Creates a demonstration that reports each step as a line to {@code progress}. */
-    AutoDemo(Demo.Settings settings, Nodes nodes, KillScript.Pace pace, Consumer<String> progress) {
+    AutoDemo(Demo.Settings settings, DemoCluster nodes, KillScript.Pace pace, Consumer<String> progress) {
         this.settings = settings;
         this.nodes = nodes;
         this.pace = pace;
@@ -42,7 +42,7 @@ final class AutoDemo {
      * @throws IOException if the cluster does not start, with a message for the user
      */
     DemoReport run() throws IOException, InterruptedException, SalesException {
-        ClusterWatch watch = new ClusterWatch(nodes);
+        ClusterStatusPoller watch = new ClusterStatusPoller(nodes);
         int principal = nodes.principal();
         watch.await(seen -> seen.areAllNodesInSyncWith(principal) || !nodes.areAllRunning(), TIMEOUT);
         if (!watch.areAllNodesInSyncWith(principal)) {
@@ -83,12 +83,12 @@ final class AutoDemo {
         progress.accept("checking " + ledger.acknowledged().size() + " acknowledged sales on every node");
         // Wait for the next heartbeat, which tells the followers that the last entries are committed.
         watch.await(seen -> areReplicasEqual(copies), pace.catchUpTimeout());
-        Verdict verdict = Verdict.of(ledger, before, nodes.ids(), copies);
+        SalesCheckResult verdict = SalesCheckResult.of(ledger, before, nodes.ids(), copies);
         return DemoReport.of(
                 settings, start, script.kills, script.returns, watch.observedLeaders(), ledger, verdict, problems);
     }
 
-    private void sellWhileScriptRuns(KillScript script, List<Place> stores, List<String> problems)
+    private void sellWhileScriptRuns(KillScript script, List<CatalogEntry> stores, List<String> problems)
             throws IOException, InterruptedException, SalesException {
         CountDownLatch stop = new CountDownLatch(1);
         List<Thread> threads = new ArrayList<>();
@@ -97,10 +97,11 @@ final class AutoDemo {
             String cpf = SampleUsers.SELLERS.get(i % SampleUsers.SELLERS.size());
             SalesClient client = SampleUsers.newClient(nodes);
             client.login(cpf, SampleUsers.PASSWORD);
-            Seller.Schedule schedule =
-                    new Seller.Schedule(interval.multipliedBy(i).dividedBy(settings.clients()), interval);
-            List<String> ids = stores.stream().map(Place::id).toList();
-            threads.add(Waits.createDaemon("seller-" + (i + 1), new Seller(client, cpf, ids, schedule, ledger, stop)));
+            SimulatedSeller.Schedule schedule =
+                    new SimulatedSeller.Schedule(interval.multipliedBy(i).dividedBy(settings.clients()), interval);
+            List<String> ids = stores.stream().map(CatalogEntry::id).toList();
+            threads.add(ThreadUtils.createDaemon(
+                    "seller-" + (i + 1), new SimulatedSeller(client, cpf, ids, schedule, ledger, stop)));
         }
         progress.accept(settings.clients() + " clients have logged in and are recording sales");
         threads.forEach(Thread::start);

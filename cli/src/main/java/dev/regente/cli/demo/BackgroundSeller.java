@@ -1,14 +1,14 @@
 package dev.regente.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.regente.election.loop.Waits;
-import dev.regente.sales.client.model.Outcome;
+import dev.regente.election.loop.ThreadUtils;
+import dev.regente.sales.client.model.FailureOutcome;
 import dev.regente.sales.client.model.ReportQuery;
 import dev.regente.sales.client.model.Sale;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.SalesQuery;
-import dev.regente.sales.file.model.Place;
+import dev.regente.sales.file.model.CatalogEntry;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -52,8 +52,8 @@ final class BackgroundSeller implements AutoCloseable {
     /** The time at which a request was sent during a failover, and how long its answer took. */
     record FailoverWait(long atMillis, long millis) {}
 
-    private final Nodes nodes;
-    private final Thread thread = Waits.createDaemon("steady-client", this::run);
+    private final DemoCluster nodes;
+    private final Thread thread = ThreadUtils.createDaemon("steady-client", this::run);
     private final Deque<FailoverWait> waits = new ArrayDeque<>();
     private boolean selling;
     private long acknowledged;
@@ -62,14 +62,14 @@ final class BackgroundSeller implements AutoCloseable {
     // The following fields are used only by this client's own thread.
     private SalesClient seller;
     private SalesClient manager;
-    private List<Place> stores = List.of();
+    private List<CatalogEntry> stores = List.of();
     private Sale pending;
     private long sentNanos;
     private long acknowledgedCents;
     private long checkedNanos;
     private String answeredBy = "";
 
-    BackgroundSeller(Nodes nodes) {
+    BackgroundSeller(DemoCluster nodes) {
         this.nodes = nodes;
         thread.start();
     }
@@ -122,7 +122,7 @@ final class BackgroundSeller implements AutoCloseable {
         } catch (SalesException e) {
             if (e.kind() == SalesException.Kind.SESSION_ENDED) {
                 seller = null;
-            } else if (e.kind() == SalesException.Kind.REFUSED && e.outcome() == Outcome.NOT_DONE) {
+            } else if (e.kind() == SalesException.Kind.REFUSED && e.outcome() == FailureOutcome.NOT_DONE) {
                 pending = null;
             }
             // In all other cases no coordinator is available, and the same sale is sent again with the same id.
@@ -130,7 +130,7 @@ final class BackgroundSeller implements AutoCloseable {
     }
 
     private void logIn() throws SalesException, InterruptedException {
-        manager = SampleUsers.logInManager(nodes, new ClusterWatch(nodes));
+        manager = SampleUsers.logInManager(nodes, new ClusterStatusPoller(nodes));
         stores = manager.fetchStores();
         SalesClient client = SampleUsers.newClient(nodes);
         if (manager.fetchSellers().stream().noneMatch(account -> account.id().equals(CPF))) {

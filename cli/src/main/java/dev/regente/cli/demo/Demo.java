@@ -2,8 +2,8 @@ package dev.regente.cli.demo;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.sales.client.model.SalesException;
+import dev.regente.sales.client.view.LocalizedMessages;
 import dev.regente.sales.client.view.SystemTerminal;
-import dev.regente.sales.client.view.Texts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -72,14 +72,14 @@ public final class Demo {
     /** Runs the interactive demonstration. */
     public int runInteractive() throws IOException, InterruptedException {
         return runWithServers(true, nodes -> {
-            new InteractiveDemo(nodes, new SystemTerminal(out), new Texts(language)).run();
+            new InteractiveDemo(nodes, new SystemTerminal(out), new LocalizedMessages(language)).run();
             return PASSED;
         });
     }
 
     /** A demonstration that runs on started nodes and returns the exit status. */
     private interface Demonstration {
-        int run(Nodes nodes) throws IOException, InterruptedException, SalesException;
+        int run(DemoCluster nodes) throws IOException, InterruptedException, SalesException;
     }
 
     /**
@@ -121,7 +121,7 @@ public final class Demo {
                     .forEach(id -> print(
                             "node " + id + " has exited: " + nodes.processes().lastLines(id)));
         } catch (SalesException e) {
-            print("failed: " + new Texts(language).formatReason(e));
+            print("failed: " + new LocalizedMessages(language).formatReason(e));
         } finally {
             server.ifPresent(DemoServer::close);
             nodes.processes().close();

@@ -62,9 +62,9 @@ record DemoReport(
             long startNanos,
             List<KillScript.Kill> kills,
             List<KillScript.Return> returns,
-            List<ClusterWatch.ObservedLeader> leads,
+            List<ClusterStatusPoller.ObservedLeader> leads,
             SaleLedger ledger,
-            Verdict verdict,
+            SalesCheckResult verdict,
             List<String> problems) {
         List<SaleLedger.Acknowledged> sold = ledger.acknowledged();
         OutageCalculator timing = new OutageCalculator(sold.stream()
@@ -74,7 +74,7 @@ record DemoReport(
         long[] events = Stream.of(
                         kills.stream().map(KillScript.Kill::atNanos),
                         returns.stream().map(KillScript.Return::atNanos),
-                        leads.stream().map(ClusterWatch.ObservedLeader::atNanos))
+                        leads.stream().map(ClusterStatusPoller.ObservedLeader::atNanos))
                 .flatMap(Function.identity())
                 .mapToLong(Long::longValue)
                 .toArray();
@@ -134,7 +134,7 @@ record DemoReport(
             List<KillScript.Kill> kills,
             List<KillScript.Return> returns,
             boolean noSale,
-            Verdict verdict,
+            SalesCheckResult verdict,
             List<String> problems) {
         List<String> failures = new ArrayList<>(problems);
         failures.addAll(verdict.faults());

@@ -3,7 +3,7 @@ package dev.regente.cli.demo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.regente.election.loop.Waits;
+import dev.regente.election.loop.ThreadUtils;
 import dev.regente.sim.view.LiveServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,14 +40,14 @@ final class DemoServer implements AutoCloseable {
 
     private final HttpServer server;
     private final ExecutorService threads =
-            Executors.newFixedThreadPool(THREADS, work -> Waits.createDaemon("demo-http", work));
+            Executors.newFixedThreadPool(THREADS, work -> ThreadUtils.createDaemon("demo-http", work));
     private final String basePath;
     private final List<String> pages;
-    private final Nodes nodes;
+    private final DemoCluster nodes;
     private final BackgroundSeller client;
     private final ElectionReplay replay;
 
-    DemoServer(Nodes nodes, BackgroundSeller client, ElectionReplay replay) throws IOException {
+    DemoServer(DemoCluster nodes, BackgroundSeller client, ElectionReplay replay) throws IOException {
         this.nodes = nodes;
         this.client = client;
         this.replay = replay;

@@ -3,9 +3,9 @@ package dev.regente.cli.demo;
 import dev.regente.sales.client.controller.Menu;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
+import dev.regente.sales.client.view.LocalizedMessages;
 import dev.regente.sales.client.view.ReportView;
 import dev.regente.sales.client.view.Terminal;
-import dev.regente.sales.client.view.Texts;
 import java.io.IOException;
 import java.text.MessageFormat;
 import java.time.Duration;
@@ -22,12 +22,12 @@ final class InteractiveDemo {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(15);
     private static final List<String> COMMANDS = List.of("quit", "seller", "manager", "status", "kill", "restart");
 
-    private final Nodes nodes;
+    private final DemoCluster nodes;
     private final Terminal terminal;
-    private final Texts texts;
+    private final LocalizedMessages texts;
     private final ResourceBundle bundle;
 
-    InteractiveDemo(Nodes nodes, Terminal terminal, Texts texts) {
+    InteractiveDemo(DemoCluster nodes, Terminal terminal, LocalizedMessages texts) {
         this.nodes = nodes;
         this.terminal = terminal;
         this.texts = texts;
@@ -42,7 +42,7 @@ final class InteractiveDemo {
      * get that signal too.
      */
     void run() throws IOException, InterruptedException, SalesException {
-        ClusterWatch watch = new ClusterWatch(nodes);
+        ClusterStatusPoller watch = new ClusterStatusPoller(nodes);
         watch.await(
                 seen -> (seen.findCoordinator().isPresent() && seen.canAllNodesVote()) || !nodes.areAllRunning(),
                 START_TIMEOUT);
@@ -65,7 +65,7 @@ final class InteractiveDemo {
         }
     }
 
-    private boolean execute(String typed, ClusterWatch watch) throws IOException, InterruptedException {
+    private boolean execute(String typed, ClusterStatusPoller watch) throws IOException, InterruptedException {
         String command = typed.matches("[0-5]") ? COMMANDS.get(Integer.parseInt(typed)) : typed;
         switch (command) {
             case "seller" -> openMenu(SampleUsers.SELLERS.get(0));
@@ -101,7 +101,7 @@ final class InteractiveDemo {
         }
     }
 
-    private void killCoordinator(ClusterWatch watch) throws InterruptedException {
+    private void killCoordinator(ClusterStatusPoller watch) throws InterruptedException {
         watch.pollFor(Duration.ZERO);
         OptionalInt coordinator = watch.findCoordinator();
         if (coordinator.isEmpty()) {
@@ -121,7 +121,7 @@ final class InteractiveDemo {
         }
     }
 
-    private void restartStoppedNodes(ClusterWatch watch) throws IOException, InterruptedException {
+    private void restartStoppedNodes(ClusterStatusPoller watch) throws IOException, InterruptedException {
         List<Integer> stopped =
                 nodes.ids().stream().filter(id -> !nodes.isRunning(id)).toList();
         if (stopped.isEmpty()) {
@@ -139,7 +139,7 @@ final class InteractiveDemo {
         }
     }
 
-    private String describeCoordinator(ClusterWatch watch) {
+    private String describeCoordinator(ClusterStatusPoller watch) {
         OptionalInt coordinator = watch.findCoordinator();
         if (coordinator.isEmpty()) {
             return formatMessage("no-coordinator");

@@ -46,13 +46,13 @@ final class KillScript {
     final List<Kill> kills = new ArrayList<>();
     final List<Return> returns = new ArrayList<>();
 
-    private final Nodes nodes;
-    private final ClusterWatch watch;
+    private final DemoCluster nodes;
+    private final ClusterStatusPoller watch;
     private final Pace pace;
     private final Consumer<String> progress;
     private final int principal;
 
-    KillScript(Nodes nodes, ClusterWatch watch, Pace pace, Consumer<String> progress) {
+    KillScript(DemoCluster nodes, ClusterStatusPoller watch, Pace pace, Consumer<String> progress) {
         this.nodes = nodes;
         this.watch = watch;
         this.pace = pace;
@@ -115,7 +115,7 @@ final class KillScript {
         progress.accept("restart: node " + node + " (pid " + nodes.pid(node) + ")");
     }
 
-    private void awaitState(String what, Predicate<ClusterWatch> condition)
+    private void awaitState(String what, Predicate<ClusterStatusPoller> condition)
             throws StateNotReached, InterruptedException {
         if (!watch.await(condition, TIMEOUT)) {
             throw new StateNotReached(what);

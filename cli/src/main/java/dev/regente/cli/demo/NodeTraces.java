@@ -3,7 +3,7 @@ package dev.regente.cli.demo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sim.view.TraceFile;
-import dev.regente.sim.view.TraceMerge;
+import dev.regente.sim.view.TraceMerger;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -48,7 +48,7 @@ record NodeTraces(List<Path> traces) {
                 all.add(section.processes);
             }
         }
-        return Optional.of(TraceMerge.of(all));
+        return Optional.of(TraceMerger.of(all));
     }
 
     /**

@@ -14,7 +14,7 @@ class ReplicaReader {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     private final SalesClient manager;
-    private final Nodes nodes;
+    private final DemoCluster nodes;
 
     /** The number and the total amount of one seller's sales on one node. */
     record Totals(long count, long cents) {
@@ -23,7 +23,7 @@ class ReplicaReader {
         }
     }
 
-    ReplicaReader(SalesClient manager, Nodes nodes) {
+    ReplicaReader(SalesClient manager, DemoCluster nodes) {
         this.manager = manager;
         this.nodes = nodes;
     }

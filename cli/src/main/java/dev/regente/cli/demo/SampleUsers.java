@@ -19,7 +19,7 @@ final class SampleUsers {
     private SampleUsers() {}
 
     /** Creates a client that knows all nodes. The client is not logged in yet. */
-    static SalesClient newClient(Nodes nodes) {
+    static SalesClient newClient(DemoCluster nodes) {
         NodeList all = new NodeList(nodes.ids().stream().map(nodes::address).toList());
         return new SalesClient(all, RetryPolicy.withDeadline(Duration.ofSeconds(20)), Locale.ENGLISH, false);
     }
@@ -29,7 +29,8 @@ final class SampleUsers {
      * after it starts to serve. The number of attempts is kept low, because servers reject a CPF after ten failed
      * logins.
      */
-    static SalesClient logInManager(Nodes nodes, ClusterWatch watch) throws SalesException, InterruptedException {
+    static SalesClient logInManager(DemoCluster nodes, ClusterStatusPoller watch)
+            throws SalesException, InterruptedException {
         SalesClient client = newClient(nodes);
         for (int attempt = 1; ; attempt++) {
             try {

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Runs the nodes of a demonstration as real server processes on this machine, with the sample data. */
-final class ServerNodes implements Nodes {
+final class ServerNodes implements DemoCluster {
     /** The line that a server prints when a user of its web interface asks to restart a killed node. */
     private static final Pattern RESTART = Pattern.compile("demo restart ([1-9])");
 

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 class DemoReportTest {
     private static final KillScript.Kill PRINCIPAL = new KillScript.Kill(1, 3, 30, true);
     private static final KillScript.Kill TEMPORARY = new KillScript.Kill(2, 2, 20, false);
-    private static final Verdict CORRECT = new Verdict(0, 0, List.of());
+    private static final SalesCheckResult CORRECT = new SalesCheckResult(0, 0, List.of());
 
     private static List<String> failures(
-            List<KillScript.Kill> kills, boolean returned, Verdict verdict, List<String> problems) {
+            List<KillScript.Kill> kills, boolean returned, SalesCheckResult verdict, List<String> problems) {
         SaleLedger ledger = new SaleLedger();
         ledger.addAcknowledged(new SaleLedger.Acknowledged(UUID.randomUUID(), "x", 1, 0, 1, false, "a"));
         Demo.Settings settings = new Demo.Settings(3, "ring", 30, 4, 100);
@@ -36,7 +36,7 @@ class DemoReportTest {
                 .containsExactly("no temporary coordinator was killed");
         assertThat(failures(List.of(TEMPORARY, TEMPORARY, TEMPORARY), false, CORRECT, List.of()))
                 .containsExactly("the principal was never killed", "the principal never returned");
-        Verdict lost = new Verdict(1, 0, List.of("lost: one"));
+        SalesCheckResult lost = new SalesCheckResult(1, 0, List.of("lost: one"));
         assertThat(failures(List.of(PRINCIPAL, PRINCIPAL, TEMPORARY), true, lost, List.of("no rest")))
                 .containsExactly("no rest", "lost: one");
     }

@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
  * Three fake servers in this process that share their data and elect at once. Faulty ones lose the first sale of one
  * seller and count the first of another twice, so that tests can show that the check finds this.
  */
-final class FakeCluster implements Nodes, AutoCloseable {
+final class FakeCluster implements DemoCluster, AutoCloseable {
     private static final String LOST = "12345678901";
     private static final String DOUBLED = "23456789012";
 

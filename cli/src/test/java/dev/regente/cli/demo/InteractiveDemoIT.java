@@ -2,8 +2,8 @@ package dev.regente.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sales.client.view.LocalizedMessages;
 import dev.regente.sales.client.view.Terminal;
-import dev.regente.sales.client.view.Texts;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -52,7 +52,7 @@ class InteractiveDemoIT {
     private static String runDemo(Locale language, String... lines) throws Exception {
         ScriptedTerminal terminal = new ScriptedTerminal(lines);
         try (FakeCluster cluster = new FakeCluster(false)) {
-            new InteractiveDemo(cluster, terminal, new Texts(language)).run();
+            new InteractiveDemo(cluster, terminal, new LocalizedMessages(language)).run();
         }
         assertThat(terminal.lines).isEmpty();
         return terminal.shown.toString();
@@ -69,7 +69,7 @@ class InteractiveDemoIT {
     void addressOfPagesOutlivesFirstKill() throws Exception {
         ScriptedTerminal terminal = new ScriptedTerminal("kill", "0");
         try (FakeCluster cluster = new FakeCluster(false)) {
-            new InteractiveDemo(cluster, terminal, new Texts(Locale.ENGLISH)).run();
+            new InteractiveDemo(cluster, terminal, new LocalizedMessages(Locale.ENGLISH)).run();
 
             assertThat(cluster.ids())
                     .filteredOn(id -> terminal.shown.indexOf(cluster.address(id) + "/") >= 0)

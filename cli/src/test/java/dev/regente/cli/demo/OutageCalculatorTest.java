@@ -89,7 +89,7 @@ class OutageCalculatorTest {
 
     @Test
     void clientKeepsItsRhythmDespiteSlowSales() {
-        Seller.Schedule schedule = new Seller.Schedule(Duration.ofNanos(3), Duration.ofNanos(40));
+        SimulatedSeller.Schedule schedule = new SimulatedSeller.Schedule(Duration.ofNanos(3), Duration.ofNanos(40));
         assertThat(schedule.nextDueTime(103, 110)).isEqualTo(143);
         assertThat(schedule.nextDueTime(103, 142)).isEqualTo(143);
         assertThat(schedule.nextDueTime(103, 143)).isEqualTo(183);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesQuery;
-import dev.regente.sales.client.model.Trust;
+import dev.regente.sales.client.model.TrustedAuthorities;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,7 +34,9 @@ class PagesFailoverIT extends PagesFixture {
         // so that the coordinator does not change because the machine is busy: the page shows the latest change
         options.addAll(List.of("--demo-controls", "--timeout", "900ms", "--lease", "2s"));
         cluster = RealCluster.https(
-                directory.resolve("cluster"), Trust.ofFile(certificate.certificate()), options.toArray(String[]::new));
+                directory.resolve("cluster"),
+                TrustedAuthorities.ofFile(certificate.certificate()),
+                options.toArray(String[]::new));
         cluster.processes().listener(PagesFailoverIT::restartOnRequest);
     }
 

@@ -10,7 +10,7 @@ import dev.regente.sales.client.model.NodeStatus;
 import dev.regente.sales.client.model.RetryPolicy;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesQuery;
-import dev.regente.sales.client.model.Trust;
+import dev.regente.sales.client.model.TrustedAuthorities;
 import dev.regente.support.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,9 +33,9 @@ public final class RealCluster implements AutoCloseable {
 
     private final SalesCluster servers;
     private final String scheme;
-    private final Trust trust;
+    private final TrustedAuthorities trust;
 
-    private RealCluster(Path directory, String scheme, Trust trust, String... more) throws IOException {
+    private RealCluster(Path directory, String scheme, TrustedAuthorities trust, String... more) throws IOException {
         this.scheme = scheme;
         this.trust = trust;
         List<String> arguments = new ArrayList<>(List.of(more));
@@ -57,11 +57,11 @@ public final class RealCluster implements AutoCloseable {
 
     /** @param build the class path of a node, asked for at each of its starts */
     static RealCluster start(Path directory, IntFunction<String> build, String... more) throws Exception {
-        return new RealCluster(directory, "http", Trust.ofDefaultTrustStore(), more).startProcesses(build);
+        return new RealCluster(directory, "http", TrustedAuthorities.ofDefaultTrustStore(), more).startProcesses(build);
     }
 
     /** Starts servers with HTTPS. The options name their certificates, which {@code trust} accepts. */
-    static RealCluster https(Path directory, Trust trust, String... options) throws Exception {
+    static RealCluster https(Path directory, TrustedAuthorities trust, String... options) throws Exception {
         return new RealCluster(directory, "https", trust, options)
                 .startProcesses(id -> System.getProperty("java.class.path"));
     }
@@ -73,7 +73,7 @@ public final class RealCluster implements AutoCloseable {
     static RealCluster inThisProcess(String... more) throws Exception {
         Path parent = Files.createDirectories(Path.of("target", "servers"));
         Path directory = Files.createTempDirectory(parent, "");
-        RealCluster cluster = new RealCluster(directory, "http", Trust.ofDefaultTrustStore(), more);
+        RealCluster cluster = new RealCluster(directory, "http", TrustedAuthorities.ofDefaultTrustStore(), more);
         for (int id = 3; id > 0; id--) {
             String[] words = cluster.servers.buildServerArguments(directory, id).toArray(String[]::new);
             Thread server = new Thread(() -> Main.main(words), "server-" + id);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesQuery;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.AmountParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -132,7 +132,7 @@ class SellerPageIT extends PagesFixture {
             written.add(text.toString());
         }
         List<String> expected = written.stream()
-                .map(text -> Money.normalizeUserInput(text)
+                .map(text -> AmountParser.normalizeUserInput(text)
                         .map(amount -> amount.replace(',', '.'))
                         .orElse("?"))
                 .toList();

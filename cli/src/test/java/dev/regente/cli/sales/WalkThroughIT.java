@@ -9,7 +9,7 @@ import dev.regente.sales.client.SalesCommand;
 import dev.regente.sales.client.model.ReportQuery;
 import dev.regente.sales.client.model.Sale;
 import dev.regente.sales.client.model.SalesClient;
-import dev.regente.sales.client.model.Trust;
+import dev.regente.sales.client.model.TrustedAuthorities;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
@@ -49,7 +49,8 @@ class WalkThroughIT {
     @BeforeAll
     static void start() throws Exception {
         right = Keytool.certificate(directory, "right", "ip:127.0.0.1");
-        cluster = RealCluster.https(directory.resolve("cluster"), Trust.ofFile(right.certificate()), right.options());
+        cluster = RealCluster.https(
+                directory.resolve("cluster"), TrustedAuthorities.ofFile(right.certificate()), right.options());
     }
 
     @AfterAll

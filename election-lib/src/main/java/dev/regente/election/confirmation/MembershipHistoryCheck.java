@@ -10,8 +10,8 @@ import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
 import dev.regente.election.protocol.ElectionNotice.Reason;
-import dev.regente.election.protocol.Fork;
 import dev.regente.election.protocol.LocalNode;
+import dev.regente.election.protocol.MembershipFork;
 import dev.regente.election.protocol.Rule;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -190,7 +190,8 @@ final class MembershipHistoryCheck {
         Configuration.Id own = roles.members.id();
         boolean isAlone = hasVote() && node.hasVote() && node.otherVoters().isEmpty();
         boolean isUnknownThere = knowAnotherDisk.contains(from);
-        Optional<Fork> fork = mine == null || theirs == null ? Optional.empty() : Fork.detect(mine, theirs);
+        Optional<MembershipFork> fork =
+                mine == null || theirs == null ? Optional.empty() : MembershipFork.detect(mine, theirs);
         if (fork.isPresent()) {
             boolean forgot =
                     isUnknownThere ? isAlone : node.self().equals(fork.get().soleVoter());
@@ -275,7 +276,7 @@ final class MembershipHistoryCheck {
     private void stopAsStale(NodeId shownBy) {
         roles.resign(Reason.SUPERSEDED);
         voter.storeConflicts(
-                new Conflicts(shownBy, voter.termRecord().conflicts().earlierDisks()));
+                new MembershipConflicts(shownBy, voter.termRecord().conflicts().earlierDisks()));
         roles.follower.suspectLeader("stale-disk");
         explainIfStale();
     }

@@ -33,7 +33,7 @@ public record TermRecord(
         long leaseNanos,
         Disk disk,
         @Nullable Configuration configuration,
-        Conflicts conflicts) {
+        MembershipConflicts conflicts) {
 
     /** The name of the store for these records; it keeps only the last one. */
     public static final String STORE = "term";
@@ -109,7 +109,7 @@ public record TermRecord(
                 0,
                 new Disk(self, identity, 0, KnownDisks.NONE, false, false, 0, false),
                 null,
-                Conflicts.NONE);
+                MembershipConflicts.NONE);
     }
 
     /** Returns how many times the node has started. */
@@ -170,7 +170,7 @@ public record TermRecord(
      */
     TermRecord asReplacementOfLostDisk(long term, long barrierNanos) {
         // A replacement disk belongs to the cluster that has accepted it, so earlier conflicts no longer apply.
-        Conflicts kept = disk.returned ? conflicts : Conflicts.NONE;
+        MembershipConflicts kept = disk.returned ? conflicts : MembershipConflicts.NONE;
         return new TermRecord(term, null, 0, null, barrierNanos, disk.asAdmitted(), configuration, kept);
     }
 
@@ -179,7 +179,7 @@ public record TermRecord(
         return new TermRecord(promisedTerm, promisedTo, ackedTerm, ackedLeader, leaseNanos, disk, newer, conflicts);
     }
 
-    TermRecord with(Conflicts found) {
+    TermRecord with(MembershipConflicts found) {
         return new TermRecord(promisedTerm, promisedTo, ackedTerm, ackedLeader, leaseNanos, disk, configuration, found);
     }
 
@@ -200,7 +200,7 @@ public record TermRecord(
         rec = disk.replacing ? rec.with("replacing", true) : rec;
         rec = disk.copy != 0 ? rec.with("copy", disk.copy) : rec;
         rec = disk.returned ? rec.with("returned", true) : rec;
-        rec = conflicts.equals(Conflicts.NONE) ? rec : rec.with("conflicts", conflicts.toValue());
+        rec = conflicts.equals(MembershipConflicts.NONE) ? rec : rec.with("conflicts", conflicts.toValue());
         return configuration == null ? rec : rec.with("configuration", configuration.toValue());
     }
 
@@ -234,6 +234,6 @@ public record TermRecord(
                         rec.has("copy") ? rec.num("copy") : 0,
                         rec.has("returned") && rec.flag("returned")),
                 rec.has("configuration") ? Configuration.fromValue((Value.Rec) rec.get("configuration")) : null,
-                rec.has("conflicts") ? Conflicts.fromValue(rec.rec("conflicts")) : Conflicts.NONE);
+                rec.has("conflicts") ? MembershipConflicts.fromValue(rec.rec("conflicts")) : MembershipConflicts.NONE);
     }
 }

@@ -370,7 +370,7 @@ final class Voter {
     }
 
     /** Stores the conflicts with other nodes' membership histories (rule R15). */
-    void storeConflicts(Conflicts conflicts) {
+    void storeConflicts(MembershipConflicts conflicts) {
         record = record.with(conflicts);
         outbox.write(record, Next.NOTHING);
     }

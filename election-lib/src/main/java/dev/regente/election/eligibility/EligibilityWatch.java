@@ -19,12 +19,13 @@ import java.util.concurrent.Executor;
  */
 public final class EligibilityWatch {
     private static final Log LOG = Log.of(EligibilityWatch.class).alwaysQueued();
-    private static final Objection NOT_YET = new Objection("its eligibility check has not answered yet", false);
+    private static final LeadershipObjection NOT_YET =
+            new LeadershipObjection("its eligibility check has not answered yet", false);
 
     /**
      * The result that is used if the check throws and its exception cannot be formatted, usually for lack of memory.
      */
-    private static final Objection FAILED = new Objection("its eligibility check failed", true);
+    private static final LeadershipObjection FAILED = new LeadershipObjection("its eligibility check failed", true);
 
     private final String name;
     private final Check check;
@@ -33,8 +34,8 @@ public final class EligibilityWatch {
     private final LoopTimer nextCall;
     private final LoopTimer timeout;
     private final Set<Runnable> listeners = new LinkedHashSet<>();
-    private Objection answer = NOT_YET;
-    private Objection logged = Objection.NONE;
+    private LeadershipObjection answer = NOT_YET;
+    private LeadershipObjection logged = LeadershipObjection.NONE;
 
     private boolean hasAnswered;
     /** Whether the check was called and has not answered. */
@@ -49,7 +50,7 @@ public final class EligibilityWatch {
      * @param every the time from an answer to the next call
      * @param atMost the longest time for an answer
      */
-    public record Check(Callable<Objection> question, Duration every, Duration atMost) {
+    public record Check(Callable<LeadershipObjection> question, Duration every, Duration atMost) {
         /** Refuses durations that are out of range. */
         public Check {
             Durations.check(every, "time between two eligibility checks");
@@ -74,7 +75,7 @@ public final class EligibilityWatch {
     }
 
     /** Returns the last answer of the check. */
-    Objection lastResult() {
+    LeadershipObjection lastResult() {
         return answer;
     }
 
@@ -104,7 +105,7 @@ public final class EligibilityWatch {
             hasCallStarted = false;
             threads.execute(() -> {
                 hasCallStarted = true;
-                Objection found = runCheckAndCatch();
+                LeadershipObjection found = runCheckAndCatch();
                 // Without an answer, the check would never be called again.
                 SupervisedThread.retryOnOutOfMemory(Long.MAX_VALUE, () -> loop.execute(() -> handleAnswer(found)));
             });
@@ -112,7 +113,7 @@ public final class EligibilityWatch {
     }
 
     /** Calls the check, and converts an exception to an objection. Runs outside the event loop. */
-    private Objection runCheckAndCatch() {
+    private LeadershipObjection runCheckAndCatch() {
         try {
             return check.question().call();
         } catch (Throwable e) {
@@ -120,10 +121,10 @@ public final class EligibilityWatch {
         }
     }
 
-    private Objection toObjection(Throwable failure) {
+    private LeadershipObjection toObjection(Throwable failure) {
         try {
             LOG.debug("{}: the eligibility check failed", name, failure);
-            return new Objection(
+            return new LeadershipObjection(
                     "its eligibility check failed: "
                             + failure.toString().lines().findFirst().orElse(""),
                     true);
@@ -132,7 +133,7 @@ public final class EligibilityWatch {
         }
     }
 
-    private void handleAnswer(Objection found) {
+    private void handleAnswer(LeadershipObjection found) {
         isCallPending = false;
         if (!listeners.isEmpty()) {
             timeout.stop();
@@ -143,14 +144,14 @@ public final class EligibilityWatch {
 
     private void onTimeout() {
         String time = Durations.format(check.atMost());
-        publish(new Objection(
+        publish(new LeadershipObjection(
                 hasCallStarted
                         ? "its eligibility check has not answered within " + time
                         : "its eligibility check got no thread within " + time + ": too many other checks are blocked",
                 true));
     }
 
-    private void publish(Objection found) {
+    private void publish(LeadershipObjection found) {
         logIfVerdictChanged(found);
         if (!found.equals(answer)) {
             answer = found;
@@ -159,9 +160,9 @@ public final class EligibilityWatch {
     }
 
     /** Logs only changes of the verdict: a reason with a changing number would fill the log. */
-    private void logIfVerdictChanged(Objection found) {
-        boolean none = found.equals(Objection.NONE);
-        if (none != logged.equals(Objection.NONE) || found.endsLead() != logged.endsLead()) {
+    private void logIfVerdictChanged(LeadershipObjection found) {
+        boolean none = found.equals(LeadershipObjection.NONE);
+        if (none != logged.equals(LeadershipObjection.NONE) || found.endsLead() != logged.endsLead()) {
             if (none) {
                 LOG.info("{} may lead", name);
             } else if (found.endsLead()) {

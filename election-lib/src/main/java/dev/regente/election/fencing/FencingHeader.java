@@ -33,7 +33,7 @@ public final class FencingHeader {
      * @throws IllegalArgumentException if {@code token} is less than 1
      */
     public static String format(long token) {
-        Tokens.check(token);
+        TokenValidation.check(token);
         return Long.toString(token);
     }
 

@@ -90,7 +90,7 @@ public final class FileGuard implements FencingGuard {
     }
 
     private void create() throws IOException {
-        GuardLock lock = GuardLock.acquire(jvm, lockFile, new GuardWait(file, longestWaitNanos, LOG::warn));
+        GuardLock lock = GuardLock.acquire(jvm, lockFile, new GuardLockWaiter(file, longestWaitNanos, LOG::warn));
         try {
             if (Files.exists(file)) {
                 return; // another process was faster
@@ -109,7 +109,7 @@ public final class FileGuard implements FencingGuard {
 
     @Override
     public <T extends @Nullable Object, X extends Exception> T call(long token, Work<T, X> work) throws X {
-        Tokens.check(token);
+        TokenValidation.check(token);
         if (jvm.isHeldByCurrentThread()) {
             return callNested(token, work);
         }
@@ -126,7 +126,7 @@ public final class FileGuard implements FencingGuard {
         if (token < outerToken) {
             throw new StaleTokenException(file.toString(), token, outerToken);
         } else if (token > outerToken) {
-            throw Tokens.createNestedCallError(outerToken, token);
+            throw TokenValidation.createNestedCallError(outerToken, token);
         }
         return work.run();
     }
@@ -136,7 +136,7 @@ public final class FileGuard implements FencingGuard {
         GuardLock lock = null;
         boolean admitted = false;
         try {
-            GuardWait wait = new GuardWait(file, longestWaitNanos, LOG::warn);
+            GuardLockWaiter wait = new GuardLockWaiter(file, longestWaitNanos, LOG::warn);
             lock = GuardLock.acquire(jvm, lockFile, wait);
             while (!lock.admit(file, token)) {
                 // Another process still locks the token file, although its lock file was deleted. Wait for that

@@ -34,10 +34,10 @@ final class GuardLock {
      * Acquires the first two locks, the {@link JvmLock} and the lock on {@code lockFile}, and waits for them if
      * necessary.
      */
-    static GuardLock acquire(JvmLock jvm, Path lockFile, GuardWait wait) throws IOException {
-        GuardWait.throwIfInterrupted();
+    static GuardLock acquire(JvmLock jvm, Path lockFile, GuardLockWaiter wait) throws IOException {
+        GuardLockWaiter.throwIfInterrupted();
         try {
-            while (!jvm.tryLock(GuardWait.PAUSE_MILLIS)) {
+            while (!jvm.tryLock(GuardLockWaiter.PAUSE_MILLIS)) {
                 wait.warnOrTimeOut("another thread of this process");
             }
         } catch (InterruptedException e) {

@@ -207,7 +207,7 @@ public final class JdbcGuard {
     }
 
     private static void checkTransaction(Connection connection, long token) throws SQLException {
-        Tokens.check(token);
+        TokenValidation.check(token);
         if (connection.getAutoCommit()) {
             throw new IllegalStateException(
                     "the connection is in auto-commit mode, so the token check would protect nothing: call"
@@ -241,7 +241,7 @@ public final class JdbcGuard {
         private TokenRow row;
 
         TokenClaim(DataSource database, long token, @Nullable Duration limit) {
-            Tokens.check(token);
+            TokenValidation.check(token);
             this.database = database;
             this.token = token;
             this.limit = limit;

@@ -39,9 +39,9 @@ public final class MemoryGuard implements FencingGuard {
 
     @Override
     public <T extends @Nullable Object, X extends Exception> T call(long token, Work<T, X> work) throws X {
-        Tokens.check(token);
+        TokenValidation.check(token);
         if (lock.getReadHoldCount() > 0 && token > highest) {
-            throw Tokens.createNestedCallError(highest, token);
+            throw TokenValidation.createNestedCallError(highest, token);
         }
         raiseHighest(token);
         lock.readLock().lock();

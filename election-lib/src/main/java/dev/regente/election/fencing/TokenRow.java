@@ -3,8 +3,8 @@ package dev.regente.election.fencing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.regente.election.jdbc.Dialect;
-import dev.regente.election.jdbc.Sql;
 import dev.regente.election.jdbc.Table;
+import dev.regente.election.jdbc.TimeLimitedSql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -125,7 +125,7 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     private String chooseLatestRowPrefix(Connection connection) throws SQLException {
         String sql = "SHOW SESSION VARIABLES LIKE 'innodb_snapshot_isolation'";
         boolean isOn = Dialect.isMariaDb(connection)
-                && Sql.runWithTimeout(connection, waitSeconds, sql, new Object[0], show -> {
+                && TimeLimitedSql.runWithTimeout(connection, waitSeconds, sql, new Object[0], show -> {
                     try (ResultSet row = show.executeQuery()) {
                         return row.next() && "ON".equals(row.getString(2));
                     }
@@ -164,7 +164,7 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     }
 
     private OptionalLong queryFirstLong(Connection connection, String sql, Object... values) throws SQLException {
-        return Sql.runWithTimeout(connection, waitSeconds, sql, values, select -> {
+        return TimeLimitedSql.runWithTimeout(connection, waitSeconds, sql, values, select -> {
             try (ResultSet row = select.executeQuery()) {
                 return row.next() ? OptionalLong.of(row.getLong(1)) : OptionalLong.empty();
             }
@@ -172,6 +172,7 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     }
 
     private boolean update(Connection connection, String sql, Object... values) throws SQLException {
-        return Sql.runWithTimeout(connection, waitSeconds, sql, values, update -> update.executeUpdate() == 1);
+        return TimeLimitedSql.runWithTimeout(
+                connection, waitSeconds, sql, values, update -> update.executeUpdate() == 1);
     }
 }

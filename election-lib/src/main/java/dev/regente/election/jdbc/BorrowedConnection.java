@@ -18,7 +18,7 @@ public final class BorrowedConnection implements AutoCloseable {
      * The socket timeout. It is longer than the statement timeout, so that the server cancels a statement before the
      * socket is given up.
      */
-    private static final int SOCKET_MILLIS = (Sql.LIMIT_SECONDS + 2) * 1_000;
+    private static final int SOCKET_MILLIS = (TimeLimitedSql.LIMIT_SECONDS + 2) * 1_000;
 
     private static final int MAX_CAUSES = 20;
     private static final int MAX_BORROWS = 3;

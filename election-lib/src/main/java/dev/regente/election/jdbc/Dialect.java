@@ -62,7 +62,7 @@ public enum Dialect {
      */
     List<String> querySearchPath(Connection connection) throws SQLException {
         if (this == POSTGRESQL) {
-            return Sql.query(connection, "SELECT unnest(current_schemas(false))", row -> row.getString(1));
+            return TimeLimitedSql.query(connection, "SELECT unnest(current_schemas(false))", row -> row.getString(1));
         }
         String schema = connection.getSchema();
         // MySQL's drivers report the schema as the catalog.
@@ -76,7 +76,7 @@ public enum Dialect {
                 ? "SELECT schemaname FROM pg_catalog.pg_tables WHERE tablename = LOWER(?)"
                 : "SELECT table_schema FROM information_schema.tables WHERE LOWER(table_name) = LOWER(?)";
         try {
-            return Sql.query(connection, sql, row -> row.getString(1), table);
+            return TimeLimitedSql.query(connection, sql, row -> row.getString(1), table);
         } catch (SQLException e) {
             // This database has no catalog of tables that can be queried.
             return List.of();

@@ -37,7 +37,7 @@ public final class IdleLimit {
             String sql =
                     "SELECT set_config(%1$s, ?, true) WHERE EXTRACT(EPOCH FROM CAST(current_setting(%1$s) AS interval))"
                             + " NOT BETWEEN 0.001 AND ?";
-            Sql.query(connection, sql.formatted(POSTGRESQL_SETTING), row -> true, seconds + "s", seconds);
+            TimeLimitedSql.query(connection, sql.formatted(POSTGRESQL_SETTING), row -> true, seconds + "s", seconds);
         } else if (dialect == Dialect.MYSQL) {
             return setInSession(connection, seconds);
         }
@@ -53,7 +53,7 @@ public final class IdleLimit {
     private static Runnable setInSession(Connection connection, long seconds) throws SQLException {
         List<String> settings = Dialect.isMariaDb(connection) ? MARIADB_SETTINGS : MYSQL_SETTINGS;
         Connection physical = connection.unwrap(Connection.class);
-        Sql.update(
+        TimeLimitedSql.update(
                 connection,
                 formatAssignments(
                         settings,
@@ -61,7 +61,7 @@ public final class IdleLimit {
                                 + " SESSION %1$s = CAST(LEAST(@@SESSION.%1$s, " + seconds + ") AS UNSIGNED)"));
         return () -> {
             try {
-                Sql.update(
+                TimeLimitedSql.update(
                         connection.isClosed() ? physical : connection,
                         formatAssignments(
                                 settings,
@@ -71,7 +71,7 @@ public final class IdleLimit {
                 LOG.warn(
                         "cannot restore the wait_timeout of a pooled connection, so the database may close it "
                                 + "early: {}",
-                        Sql.extractFirstLine(e));
+                        TimeLimitedSql.extractFirstLine(e));
             }
         };
     }

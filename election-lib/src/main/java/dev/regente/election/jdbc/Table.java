@@ -6,17 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the library's tables, known to exist. Its statements have the time limits of {@link Sql}, and {@code %s} in
+ * One of the library's tables, known to exist. Its statements have the time limits of {@link TimeLimitedSql}, and {@code %s} in
  * them stands for the table's name.
  *
  * @param name the table's name, qualified with its schema if the database has schemas
  */
 public record Table(String name) {
     /** Returns the rows of a query. */
-    public <T> List<T> query(Connection connection, String sql, Sql.Row<T> reader, @Nullable Object... values)
+    public <T> List<T> query(
+            Connection connection, String sql, TimeLimitedSql.Row<T> reader, @Nullable Object... values)
             throws SQLException {
         try {
-            return Sql.query(connection, withTableName(sql), reader, values);
+            return TimeLimitedSql.query(connection, withTableName(sql), reader, values);
         } catch (SQLException e) {
             throw explainIfMissing(e);
         }
@@ -27,13 +28,14 @@ public record Table(String name) {
      * for the standby was cancelled is visible without being replicated; this method therefore locks the rows, because
      * committing that lock waits for the standby again.
      */
-    public <T> List<T> queryReplicated(Connection connection, String sql, Sql.Row<T> reader, @Nullable Object... values)
+    public <T> List<T> queryReplicated(
+            Connection connection, String sql, TimeLimitedSql.Row<T> reader, @Nullable Object... values)
             throws SQLException {
         if (Dialect.of(connection) != Dialect.POSTGRESQL) {
             return query(connection, sql, reader, values);
         }
         try {
-            return Sql.queryWithLock(connection, withTableName(sql) + " FOR UPDATE", reader, values);
+            return TimeLimitedSql.queryWithLock(connection, withTableName(sql) + " FOR UPDATE", reader, values);
         } catch (SQLException e) {
             throw explainIfMissing(e);
         }
@@ -46,7 +48,7 @@ public record Table(String name) {
      */
     public int update(Connection connection, String sql, @Nullable Object... values) throws SQLException {
         try {
-            return Sql.update(connection, withTableName(sql), values);
+            return TimeLimitedSql.update(connection, withTableName(sql), values);
         } catch (SQLException e) {
             throw explainIfMissing(e);
         }

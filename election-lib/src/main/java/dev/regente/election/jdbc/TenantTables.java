@@ -107,7 +107,7 @@ public final class TenantTables {
     private static @Nullable SQLException findMissingTableError(Connection connection, String table)
             throws SQLException {
         try {
-            Sql.query(connection, "SELECT 1 FROM " + table + " WHERE 1 = 0", row -> true);
+            TimeLimitedSql.query(connection, "SELECT 1 FROM " + table + " WHERE 1 = 0", row -> true);
             return null;
         } catch (SQLException e) {
             if (Dialect.isMissingTable(e)) {
@@ -121,14 +121,14 @@ public final class TenantTables {
             Connection connection, String table, String definition, String hint, SQLException missing)
             throws SQLException {
         try {
-            Sql.update(connection, definition);
+            TimeLimitedSql.update(connection, definition);
         } catch (SQLException e) {
             if (findMissingTableError(connection, table) == null) {
                 return; // Another process has created the table first.
             }
             throw createFailure(
-                    Sql.extractFirstLine(missing) + " (creating the table failed too: " + Sql.extractFirstLine(e) + ")"
-                            + hint,
+                    TimeLimitedSql.extractFirstLine(missing) + " (creating the table failed too: "
+                            + TimeLimitedSql.extractFirstLine(e) + ")" + hint,
                     e);
         }
         if (hint.isEmpty()) {

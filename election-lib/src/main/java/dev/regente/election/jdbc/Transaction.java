@@ -108,7 +108,8 @@ public final class Transaction {
     /** Marks the transaction with a local setting, which ends with it and, unlike a query, takes no snapshot. */
     private static BorrowedConnection.Work<Boolean> markWithSetting(Connection connection) throws SQLException {
         execute(connection, "SET LOCAL " + SETTING + " = 'open'");
-        return later -> Sql.query(later, "SELECT current_setting(?)", row -> "open".equals(row.getString(1)), SETTING)
+        return later -> TimeLimitedSql.query(
+                        later, "SELECT current_setting(?)", row -> "open".equals(row.getString(1)), SETTING)
                 .get(0);
     }
 
@@ -158,7 +159,7 @@ public final class Transaction {
                         + " aborts a transaction (a deadlock or, on PostgreSQL, any error), nothing was written:"
                         + " rethrow such errors, or use a savepoint. If your code committed, rolled back or ran DDL,"
                         + " whatever it committed stays in the database"
-                        + (cause == null ? "" : " (" + Sql.extractFirstLine(cause) + ")"),
+                        + (cause == null ? "" : " (" + TimeLimitedSql.extractFirstLine(cause) + ")"),
                 ENDED,
                 cause);
     }

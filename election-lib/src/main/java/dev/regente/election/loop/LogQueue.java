@@ -73,7 +73,7 @@ public final class LogQueue {
         Runnable register = () -> Runtime.getRuntime().addShutdownHook(atExit);
         Runnable unregister = () -> Runtime.getRuntime().removeShutdownHook(atExit);
         lineBeganNanos = NanoClock.nanos();
-        hasWriter = tryRun(0, () -> Waits.runInBackground("regente-log", () -> writeAll(unregister)));
+        hasWriter = tryRun(0, () -> ThreadUtils.runInBackground("regente-log", () -> writeAll(unregister)));
         if (hasWriter) {
             tryRun(0, register);
         }
@@ -126,7 +126,7 @@ public final class LogQueue {
             blockedMillis = TimeUnit.NANOSECONDS.toMillis(NanoClock.nanos() - lineBeganNanos);
         }
         if (last != null && !SupervisedThread.isAnyCurrent()) {
-            Waits.await(last.written, FLUSH_MILLIS - blockedMillis);
+            ThreadUtils.await(last.written, FLUSH_MILLIS - blockedMillis);
         }
     }
 }

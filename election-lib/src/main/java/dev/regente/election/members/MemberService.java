@@ -78,7 +78,7 @@ public final class MemberService {
     private final NodeId self;
     private final ElectionKernel kernel;
     private final NodeLoop loop;
-    private final MemberRights rights;
+    private final MembershipPermissions rights;
     private final Host host;
     /** Why the kernel refused the last change; empty if it was begun. */
     private String refused = "";
@@ -87,7 +87,7 @@ public final class MemberService {
     private String lastLogged = "";
 
     /** Creates the service for one election. */
-    public MemberService(NodeId self, ElectionKernel kernel, NodeLoop loop, MemberRights rights, Host host) {
+    public MemberService(NodeId self, ElectionKernel kernel, NodeLoop loop, MembershipPermissions rights, Host host) {
         this.self = self;
         this.kernel = kernel;
         this.loop = loop;

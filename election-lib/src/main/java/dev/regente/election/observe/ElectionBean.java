@@ -39,7 +39,7 @@ record ElectionBean(Election election) implements ElectionMXBean {
 
     @Override
     public long getToken() {
-        return election.lead().map(Status::tokenOrZero).orElse(0L);
+        return election.lead().map(ElectionStatusFormatter::tokenOrZero).orElse(0L);
     }
 
     @Override

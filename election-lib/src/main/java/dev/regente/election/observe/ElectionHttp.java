@@ -62,7 +62,7 @@ public final class ElectionHttp implements AutoCloseable {
     private final Source source;
     private final Counters counters;
     private final HttpServer server;
-    private final RequestThreads threads;
+    private final HttpRequestExecutor threads;
 
     private record Answer(int status, String type, String body) {}
 
@@ -70,7 +70,7 @@ public final class ElectionHttp implements AutoCloseable {
         this.source = source;
         this.counters = counters;
         this.server = server;
-        this.threads = new RequestThreads("regente-" + source.config().self() + "-http");
+        this.threads = new HttpRequestExecutor("regente-" + source.config().self() + "-http");
     }
 
     /**
@@ -158,12 +158,12 @@ public final class ElectionHttp implements AutoCloseable {
         return switch (uri.getPath()) {
             case "/live" -> answerLive(all, one);
             case "/ready" -> answerReady(all);
-            case "/leader" -> new Answer(200, JSON, formatJson(all, one, Status::formatLeaderJson));
+            case "/leader" -> new Answer(200, JSON, formatJson(all, one, ElectionStatusFormatter::formatLeaderJson));
             case "/token" ->
                 one
                         ? answerToken(all.get(0))
                         : new Answer(400, TEXT, "this node has many elections: add ?election=NAME\n");
-            case "/explain" -> new Answer(200, JSON, formatJson(all, one, Status::formatExplainJson));
+            case "/explain" -> new Answer(200, JSON, formatJson(all, one, ElectionStatusFormatter::formatExplainJson));
             case "/metrics" -> new Answer(200, PROMETHEUS, formatMetrics(all));
             default -> new Answer(404, TEXT, "/live /ready /leader /token /explain /metrics\n");
         };
@@ -207,7 +207,7 @@ public final class ElectionHttp implements AutoCloseable {
 
     private static Answer answerToken(Election election) {
         return election.lead()
-                .map(lead -> new Answer(200, TEXT, Status.tokenOrZero(lead) + "\n"))
+                .map(lead -> new Answer(200, TEXT, ElectionStatusFormatter.tokenOrZero(lead) + "\n"))
                 .orElse(new Answer(503, TEXT, "this node does not lead\n"));
     }
 
@@ -222,7 +222,7 @@ public final class ElectionHttp implements AutoCloseable {
         labels.put("cluster", source.config().cluster());
         labels.put("node", Integer.toString(source.config().self().number()));
         PrometheusText gauges = new PrometheusText(labels);
-        Status.writeGauges(all, gauges);
+        ElectionStatusFormatter.writeGauges(all, gauges);
         return gauges + counters.toPrometheus(labels);
     }
 

@@ -57,7 +57,7 @@ record NodeBean(ElectionNode node) implements ElectionNodeMXBean {
     public long token(String election) {
         return node.find(election)
                 .flatMap(Election::lead)
-                .map(Status::tokenOrZero)
+                .map(ElectionStatusFormatter::tokenOrZero)
                 .orElse(0L);
     }
 

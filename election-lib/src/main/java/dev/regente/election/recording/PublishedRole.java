@@ -23,7 +23,7 @@ public final class PublishedRole {
     private NodeId leader;
 
     /**
-     * Restores the role that was published before recording began, as far as the {@linkplain FlatState saved state}
+     * Restores the role that was published before recording began, as far as the {@linkplain StateFlattener saved state}
      * contains it.
      */
     public void restore(NodeId self, Map<String, String> state) {

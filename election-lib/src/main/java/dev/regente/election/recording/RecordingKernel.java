@@ -92,7 +92,7 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
         leadUntilNanos = NO_END;
         line.with("event", events).with("at", realHost.now() - startNanos).with("node", subject.node());
         line.with("kind", KINDS.get(event.getClass())).with("part", subject.part());
-        String what = EventFields.describeSubject(event, "");
+        String what = TraceEventFields.describeSubject(event, "");
         if (!what.isEmpty()) {
             line.with("what", what);
         }
@@ -137,7 +137,7 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
             effects.with("leadUntil", leadUntilNanos - startNanos);
         }
         Value after = kernel.save();
-        EventFields.addState(effects, events % EVENTS_PER_WHOLE_STATE == 0 ? null : state, after);
+        TraceEventFields.addState(effects, events % EVENTS_PER_WHOLE_STATE == 0 ? null : state, after);
         state = after;
         events++;
         lines.accept(line.withAll(effects).toString());
@@ -183,7 +183,7 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
     @Override
     public long persist(String store, Value record) {
         long ticket = host.persist(store, record);
-        EventFields.addWrite(effects, store, ticket, record);
+        TraceEventFields.addWrite(effects, store, ticket, record);
         return ticket;
     }
 
@@ -204,7 +204,7 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
 
     @Override
     public void explain(Explanation explanation) {
-        EventFields.addExplanation(effects, explanation);
+        TraceEventFields.addExplanation(effects, explanation);
         host.explain(explanation);
     }
 }

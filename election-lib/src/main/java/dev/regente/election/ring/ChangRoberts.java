@@ -28,12 +28,12 @@ public final class ChangRoberts extends ClassicRing {
     private boolean participant;
 
     /** Creates a node of the ring. */
-    public ChangRoberts(ClassicSettings settings, Variant variant) {
+    public ChangRoberts(ClassicRingSettings settings, Variant variant) {
         this(settings, variant, null);
     }
 
     /** Creates a node that starts with {@code initial} as the leader; null for none. */
-    public ChangRoberts(ClassicSettings settings, Variant variant, NodeId initial) {
+    public ChangRoberts(ClassicRingSettings settings, Variant variant, NodeId initial) {
         super("chang-roberts", settings, initial, RingMessage.MOST_IDS);
         this.variant = variant;
     }

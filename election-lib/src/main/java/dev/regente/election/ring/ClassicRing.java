@@ -54,7 +54,7 @@ public abstract class ClassicRing extends ClassicKernel {
         }
     }
 
-    private final ClassicSettings settings;
+    private final ClassicRingSettings settings;
     private final NodeId initial;
     private final int maxIds;
     private final List<NodeId> successors = new ArrayList<>();
@@ -66,7 +66,7 @@ public abstract class ClassicRing extends ClassicKernel {
      */
     private final TreeSet<NodeId> disconnected = new TreeSet<>();
 
-    ClassicRing(String name, ClassicSettings settings, NodeId initial, int maxIds) {
+    ClassicRing(String name, ClassicRingSettings settings, NodeId initial, int maxIds) {
         super(name, settings.self());
         this.settings = settings;
         this.initial = initial;

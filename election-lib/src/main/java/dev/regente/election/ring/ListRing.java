@@ -19,17 +19,17 @@ import java.util.List;
 public final class ListRing extends ClassicRing {
 
     /** Creates a node of the ring. */
-    public ListRing(ClassicSettings settings) {
+    public ListRing(ClassicRingSettings settings) {
         this(settings, null);
     }
 
     /** Creates a node that starts with {@code initial} as the leader; null for none. */
-    public ListRing(ClassicSettings settings, NodeId initial) {
+    public ListRing(ClassicRingSettings settings, NodeId initial) {
         this(settings, initial, RingMessage.MOST_IDS);
     }
 
     /** Creates a node of a simulated ring, which drops a list of more than {@code maxIds} nodes. */
-    public ListRing(ClassicSettings settings, NodeId initial, int maxIds) {
+    public ListRing(ClassicRingSettings settings, NodeId initial, int maxIds) {
         super("list-ring", settings, initial, maxIds);
     }
 

@@ -6,7 +6,7 @@ import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.PolledTimers;
 import dev.regente.election.loop.SupervisedThread;
-import dev.regente.election.loop.Waits;
+import dev.regente.election.loop.ThreadUtils;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -165,7 +165,7 @@ public final class CallbackThread {
                 && Arrays.stream(stackTrace())
                         .anyMatch(frame -> frame.getMethodName().equals("exit")
                                 && frame.getClassName().equals(Runtime.class.getName()));
-        if (!exits && !Waits.await(done, Waits.LIMIT_MILLIS)) {
+        if (!exits && !ThreadUtils.await(done, ThreadUtils.LIMIT_MILLIS)) {
             LOG.error(
                     "{} stopped waiting for the application's callbacks to finish: {}",
                     self,
@@ -181,7 +181,9 @@ public final class CallbackThread {
 
     /** Describes a callback that has run for too long; empty if there is none. */
     public Optional<String> describeIfStuck() {
-        return currentCallbackMillis() > Waits.LIMIT_MILLIS ? Optional.of(describeRunningCallback()) : Optional.empty();
+        return currentCallbackMillis() > ThreadUtils.LIMIT_MILLIS
+                ? Optional.of(describeRunningCallback())
+                : Optional.empty();
     }
 
     /** Logs a callback that has run for too long, once. */

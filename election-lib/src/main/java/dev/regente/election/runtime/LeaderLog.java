@@ -2,8 +2,8 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.loop.ClockRate;
-import dev.regente.election.loop.Phrases;
+import dev.regente.election.loop.ClockDriftDetector;
+import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.tcp.Mesh;
 import java.util.ArrayList;
@@ -87,16 +87,16 @@ final class LeaderLog {
     /** The time since which no leader is known, by election. */
     private final Map<String, Long> leaderlessSince = new TreeMap<>();
 
-    private final Reminder leaderReminder = new Reminder(0, MINUTE, 10 * MINUTE, 60 * MINUTE);
-    private final Reminder voteReminder = new Reminder(WARN_AFTER_NANOS, DAY);
-    private final Map<NodeId, Reminder> peerReminders = new TreeMap<>();
-    private final Map<NodeId, ClockRate> clockRates = new TreeMap<>();
+    private final WarningSchedule leaderReminder = new WarningSchedule(0, MINUTE, 10 * MINUTE, 60 * MINUTE);
+    private final WarningSchedule voteReminder = new WarningSchedule(WARN_AFTER_NANOS, DAY);
+    private final Map<NodeId, WarningSchedule> peerReminders = new TreeMap<>();
+    private final Map<NodeId, ClockDriftDetector> clockRates = new TreeMap<>();
     /** Warns only after a second measurement, because a single slow answer or write may have been caused by a pause. */
-    private final Reminder slownessReminder = new Reminder(12 * SECOND, 60 * MINUTE);
+    private final WarningSchedule slownessReminder = new WarningSchedule(12 * SECOND, 60 * MINUTE);
 
-    private final Reminder clockReminder = new Reminder(0, 60 * MINUTE);
-    private final Reminder wallClockReminder = new Reminder(0, 60 * MINUTE);
-    private final Reminder storeReminder = new Reminder(SECOND, MINUTE);
+    private final WarningSchedule clockReminder = new WarningSchedule(0, 60 * MINUTE);
+    private final WarningSchedule wallClockReminder = new WarningSchedule(0, 60 * MINUTE);
+    private final WarningSchedule storeReminder = new WarningSchedule(SECOND, MINUTE);
 
     private record QueuedNotice(String election, ElectionNotice notice, long nanos) {}
 
@@ -140,7 +140,7 @@ final class LeaderLog {
         peerReminders.keySet().retainAll(roster.voters());
         for (NodeId voter : roster.voters()) {
             if (!voter.equals(self)) {
-                peerReminders.computeIfAbsent(voter, any -> new Reminder(MINUTE, DAY));
+                peerReminders.computeIfAbsent(voter, any -> new WarningSchedule(MINUTE, DAY));
             }
         }
     }
@@ -149,10 +149,10 @@ final class LeaderLog {
     void changeMembers(Roster members, boolean isMember) {
         isOutside = !isMember;
         if (isOutside) {
-            warn.accept(" is not a member of the cluster, whose voters are " + Phrases.formatNodes(members.voters())
+            warn.accept(" is not a member of the cluster, whose voters are " + LogPhrases.formatNodes(members.voters())
                     + ". Add it with 'regente node add', or stop it.");
         } else if (!members.voters().equals(roster.voters())) {
-            info.accept(": the voters are now " + Phrases.formatNodes(members.voters()) + ".");
+            info.accept(": the voters are now " + LogPhrases.formatNodes(members.voters()) + ".");
         }
         roster = members;
         updatePeerReminders();
@@ -167,11 +167,11 @@ final class LeaderLog {
         }
         String peers;
         if (needed == others.size()) {
-            peers = Phrases.formatNodes(others);
+            peers = LogPhrases.formatNodes(others);
         } else {
             peers = needed == 1
-                    ? "node " + Phrases.formatNumbers(others, "or")
-                    : needed + " of " + Phrases.formatNodes(others);
+                    ? "node " + LogPhrases.formatNumbers(others, "or")
+                    : needed + " of " + LogPhrases.formatNodes(others);
         }
         info.accept(" has started, and is waiting for " + peers + ". An election needs " + roster.quorum() + " of "
                 + roster.voters().size() + " voters.");
@@ -208,10 +208,10 @@ final class LeaderLog {
             return;
         }
         long slower = clockRates
-                .computeIfAbsent(leader, any -> new ClockRate(2 * driftPpm))
+                .computeIfAbsent(leader, any -> new ClockDriftDetector(2 * driftPpm))
                 .recordAndMeasureDriftPpm(sentNanos, now);
         if (slower != 0 && clockReminder.updateAndCheckDue(true, now)) {
-            warn.accept(": the clock of " + Phrases.formatNode(leader) + " has been running "
+            warn.accept(": the clock of " + LogPhrases.formatNode(leader) + " has been running "
                     + formatPercent(Math.abs(slower))
                     + " % "
                     + (slower > 0 ? "slower" : "faster") + " than this node's clock. A difference above "
@@ -234,7 +234,7 @@ final class LeaderLog {
                     election,
                     "token " + it.token());
         } else if (notice instanceof ElectionNotice.DiskReturned it) {
-            warn.accept(": the data directory of " + Phrases.formatNode(it.peer())
+            warn.accept(": the data directory of " + LogPhrases.formatNode(it.peer())
                     + " may have been restored from an older copy."
                     + " That node cannot vote" + formatElectionNames(List.of(election))
                     + " until it has heard from all other"
@@ -246,19 +246,19 @@ final class LeaderLog {
             hasKnownLeader = true;
             String leader = it.leader() + " " + it.term();
             if (!leader.equals(leaders.put(election, leader)) && !it.leader().equals(self)) {
-                addEvent(" follows " + Phrases.formatNode(it.leader()), "", election, "term " + it.term());
+                addEvent(" follows " + LogPhrases.formatNode(it.leader()), "", election, "term " + it.term());
             }
         }
     }
 
     private String describeRevocation(String election, ElectionNotice.Revoked revoked) {
-        String general = Phrases.describeRevokeReason(
+        String general = LogPhrases.describeRevokeReason(
                 revoked.reason().name().toLowerCase(Locale.ROOT).replace('_', '-'));
         return switch (revoked.reason()) {
             case QUORUM_LOST -> view.describeRenewalFailure().orElse(general);
             case HANDED_OFF ->
                 findTransferTarget(election)
-                        .map(target -> "it transferred leadership to " + Phrases.formatNode(target))
+                        .map(target -> "it transferred leadership to " + LogPhrases.formatNode(target))
                         .orElse(general);
             case CLOSED -> election.isEmpty() ? general : "it has left that election";
             default -> general;
@@ -354,10 +354,10 @@ final class LeaderLog {
             String link = links.getOrDefault(peer, Mesh.CONNECTED);
             boolean connected = link.equals(Mesh.CONNECTED);
             if (connected && reminder.hasWarned()) {
-                info.accept(" is connected to " + Phrases.formatNode(peer) + " again.");
+                info.accept(" is connected to " + LogPhrases.formatNode(peer) + " again.");
             }
             if (reminder.updateAndCheckDue(hasLeaders && !connected, now)) {
-                warn.accept(": " + Phrases.formatNode(peer) + " has been unavailable for "
+                warn.accept(": " + LogPhrases.formatNode(peer) + " has been unavailable for "
                         + formatDuration(now - reminder.sinceNanos()) + " (" + link
                         + "). The cluster tolerates one failure fewer until that node is back.");
             }

@@ -4,18 +4,18 @@ import dev.regente.election.clocks.ClockComparison;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.lease.runtime.StoreLink;
+import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.Log;
+import dev.regente.election.loop.ThreadUtils;
 import dev.regente.election.loop.Timers;
-import dev.regente.election.loop.Waits;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.tcp.Address;
+import dev.regente.election.tcp.AdvertisedAddressFinder;
 import dev.regente.election.tcp.Mesh;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
-import dev.regente.election.tcp.OwnAddress;
 import dev.regente.election.wire.MessageParts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -120,7 +120,7 @@ public final class NodeLoop {
             MeshConfig config,
             List<KernelSetup<?>> kernels,
             Sharing sharing,
-            StoreLink store,
+            LeaseStoreLink store,
             Owner owner,
             CallbackThread callbacks)
             throws MeshException {
@@ -180,7 +180,7 @@ public final class NodeLoop {
      */
     public void start(Runnable first) {
         node.disk.start();
-        node.store.start(loop, () -> OwnAddress.find(config.bind(), port()), node.mesh::changePeers);
+        node.store.start(loop, () -> AdvertisedAddressFinder.find(config.bind(), port()), node.mesh::changePeers);
         loop.execute(() -> {
             first.run();
             node.start();
@@ -321,7 +321,7 @@ public final class NodeLoop {
             return Optional.of(state.get());
         }
         CompletableFuture<Optional<T>> answer = submit(state);
-        Waits.await(answer, QUERY_MILLIS);
+        ThreadUtils.await(answer, QUERY_MILLIS);
         answer.complete(Optional.empty());
         return answer.join();
     }

@@ -2,7 +2,7 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.SupervisedThread;
-import dev.regente.election.loop.Waits;
+import dev.regente.election.loop.ThreadUtils;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -139,7 +139,7 @@ final class NodeShutdown {
     private boolean awaitDisk() {
         while (true) {
             try {
-                if (node.disk.awaitStop(Waits.LIMIT_MILLIS)) {
+                if (node.disk.awaitStop(ThreadUtils.LIMIT_MILLIS)) {
                     return true;
                 }
                 if (!hasWarnedOfDisk) {
@@ -148,7 +148,7 @@ final class NodeShutdown {
                             "{}: a disk write has not finished within {} ms. The data directory stays locked until "
                                     + "the write" + " finishes or this process exits",
                             logName,
-                            Waits.LIMIT_MILLIS);
+                            ThreadUtils.LIMIT_MILLIS);
                 }
                 if (failure == null) {
                     return false;

@@ -8,9 +8,9 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.loop.ClockStopDetector;
 import dev.regente.election.loop.Log;
+import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.Phrases;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.tcp.MeshConfig;
@@ -215,7 +215,7 @@ final class NodeWatch implements LeaderLog.View {
         for (KernelHost<?> host : node.hosts()) {
             ElectionKernel election = host.setup().election();
             if (election != null && election.findNonVotingReason() != null) {
-                return Phrases.describeNonVotingReason(election.findNonVotingReason());
+                return LogPhrases.describeNonVotingReason(election.findNonVotingReason());
             }
         }
         return null;

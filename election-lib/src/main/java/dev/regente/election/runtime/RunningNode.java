@@ -2,7 +2,7 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.lease.runtime.StoreLink;
+import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.tcp.Mesh;
@@ -30,8 +30,8 @@ final class RunningNode implements Mesh.Listener {
     final EventLoop loop;
     final Mesh mesh;
     final DiskThread disk;
-    final DiskWatch diskWatch;
-    final StoreLink store;
+    final DiskHealthMonitor diskWatch;
+    final LeaseStoreLink store;
 
     final SplittableRandom random = new SplittableRandom();
     final KernelEventQueue events;
@@ -64,7 +64,7 @@ final class RunningNode implements Mesh.Listener {
             EventLoop loop,
             List<KernelSetup<?>> kernels,
             NodeLoop.Sharing sharing,
-            StoreLink store,
+            LeaseStoreLink store,
             CallbackThread callbacks,
             Supplier<Optional<Path>> deletedFile,
             Consumer<String> onBroken) {
@@ -75,7 +75,7 @@ final class RunningNode implements Mesh.Listener {
         this.onBroken = onBroken;
         this.mesh = new Mesh(loop, config, random.split(), this);
         this.disk = new DiskThread("regente-" + self + "-disk", loop, deletedFile);
-        this.diskWatch = new DiskWatch(config, disk, this::reportDiskProblem);
+        this.diskWatch = new DiskHealthMonitor(config, disk, this::reportDiskProblem);
         this.store = store;
         this.watch = new NodeWatch(this, config);
         this.events = new KernelEventQueue(loop, watch::checkClocks);

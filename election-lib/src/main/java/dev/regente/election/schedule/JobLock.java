@@ -26,13 +26,13 @@ public final class JobLock {
     private static final long POLL_INTERVAL_MILLIS = 500;
 
     private final String name;
-    private final LockHost storedLock;
+    private final RunLockDriver storedLock;
     private final ReentrantLock localLock = new ReentrantLock();
     private final Condition callEnded = localLock.newCondition();
 
     private JobLock(String name, SlotStore slots) {
         this.name = name;
-        this.storedLock = new LockHost(new JobRows(name, slots), new JobReports(name, after -> null), () -> {});
+        this.storedLock = new RunLockDriver(new JobRows(name, slots), new JobReporter(name, after -> null), () -> {});
     }
 
     /**

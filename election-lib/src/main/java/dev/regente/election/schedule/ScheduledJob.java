@@ -28,9 +28,11 @@ import org.jspecify.annotations.Nullable;
  * A job that runs on the leader, once for each time at which its schedule is due. Such a scheduled run is called a
  * <em>slot</em>. Every node creates the same job, and calls {@link #runDue} about once a second:
  *
- * <pre>{@code ScheduledJob report = ScheduledJob.of( "nightly-report", Schedule.every(Duration.ofDays(1)),
- * SlotStore.inDatabase(database), (slot, token) -> report(slot)); executor.scheduleWithFixedDelay(() ->
- * report.runDue(election), 0, 1, TimeUnit.SECONDS); }</pre>
+ * <pre>{@code
+ * ScheduledJob report = ScheduledJob.of(
+ *         "nightly-report", Schedule.every(Duration.ofDays(1)), SlotStore.inDatabase(database), (slot, token) -> report(slot));
+ * executor.scheduleWithFixedDelay(() -> report.runDue(election), 0, 1, TimeUnit.SECONDS);
+ * }</pre>
  *
  * <p>The leader claims each slot in a shared store before it runs it, so no slot is claimed twice, even if clocks are
  * wrong or leaders change. A slot that passed while there was no leader is run by the next leader. If a node whose
@@ -57,18 +59,18 @@ public final class ScheduledJob {
     private final String name;
     private final Schedule schedule;
     private final JobRows rows;
-    private final JobReports reports;
-    private final LockHost lock;
-    private final SlotWork work;
+    private final JobReporter reports;
+    private final RunLockDriver lock;
+    private final SlotWorkRunner work;
     private final SlotKernel kernel;
-    private final OverdueSlots overdue;
+    private final OverdueSlotCounter overdue;
     private final SlotClock clock;
     /**
      * Held during a poll (one call of {@link #runDue}). It guards the state machines of the slots and of the run lock.
      */
     private final ReentrantLock polling = new ReentrantLock();
 
-    private final FailureStreak failures = new FailureStreak();
+    private final TransactionRetryDelay failures = new TransactionRetryDelay();
 
     /** Why this process has stopped the job permanently, or null. */
     private volatile @Nullable String stoppedBecause;
@@ -83,7 +85,7 @@ public final class ScheduledJob {
 
     private record Running(Instant slot, long beganMillis) {
         long elapsedMillis() {
-            return LockHost.monotonicMillis() - beganMillis;
+            return RunLockDriver.monotonicMillis() - beganMillis;
         }
     }
 
@@ -119,20 +121,20 @@ public final class ScheduledJob {
         void run(OpenSlot slot) throws Exception;
     }
 
-    ScheduledJob(String name, Schedule schedule, SlotStore slots, SlotWork work, Clock clock) {
+    ScheduledJob(String name, Schedule schedule, SlotStore slots, SlotWorkRunner work, Clock clock) {
         this.name = name;
         this.schedule = Objects.requireNonNull(schedule, "schedule");
         this.rows = new JobRows(name, Objects.requireNonNull(slots, "slots"));
         this.rows.registerLocally();
-        this.reports = new JobReports(name, schedule);
-        this.lock = new LockHost(rows, reports, this::warnOfOverrun);
+        this.reports = new JobReporter(name, schedule);
+        this.lock = new RunLockDriver(rows, reports, this::warnOfOverrun);
         this.work = work;
         this.clock = new SlotClock(name, clock);
         this.maxCatchUp = isExactlyOnce() ? DueSlots.MAX_COUNTED : 1;
         DueSlots due = new DueSlots(schedule::next);
         Instant createdAt = this.clock.now();
         this.kernel = new SlotKernel(due, createdAt, lock.kernel(), reports, Set.of());
-        this.overdue = new OverdueSlots(due, createdAt, rows, lock, reports, isExactlyOnce());
+        this.overdue = new OverdueSlotCounter(due, createdAt, rows, lock, reports, isExactlyOnce());
     }
 
     /**
@@ -141,7 +143,7 @@ public final class ScheduledJob {
      * @param name the name of the job, of 1 to 100 characters; it must be the same on all nodes and unique in the store
      */
     public static ScheduledJob of(String name, Schedule schedule, SlotStore slots, Work work) {
-        return new ScheduledJob(name, schedule, slots, SlotWork.createPlain(work), Clock.systemUTC());
+        return new ScheduledJob(name, schedule, slots, SlotWorkRunner.createPlain(work), Clock.systemUTC());
     }
 
     /**
@@ -149,7 +151,8 @@ public final class ScheduledJob {
      * claims its slot, so its writes are committed exactly once.
      */
     public static ScheduledJob inTransaction(String name, Schedule schedule, JdbcSlots slots, TransactionWork work) {
-        return new ScheduledJob(name, schedule, slots, SlotWork.createInTransaction(slots, work), Clock.systemUTC());
+        return new ScheduledJob(
+                name, schedule, slots, SlotWorkRunner.createInTransaction(slots, work), Clock.systemUTC());
     }
 
     /**
@@ -162,7 +165,8 @@ public final class ScheduledJob {
      * object runs no further slot, and {@link #whyNotRunning} says why.
      */
     public static ScheduledJob exactlyOnce(String name, Schedule schedule, JdbcSlots slots, CommittingWork work) {
-        return new ScheduledJob(name, schedule, slots, SlotWork.createExactlyOnce(slots, work), Clock.systemUTC());
+        return new ScheduledJob(
+                name, schedule, slots, SlotWorkRunner.createExactlyOnce(slots, work), Clock.systemUTC());
     }
 
     /**
@@ -333,7 +337,7 @@ public final class ScheduledJob {
     /** One call of {@link #runDue}, which carries out the steps that the {@link SlotKernel} requests. */
     private final class Poll {
         private final LeaderElection election;
-        private final long beganMillis = LockHost.monotonicMillis();
+        private final long beganMillis = RunLockDriver.monotonicMillis();
         private int ran;
         private boolean wasInterrupted;
         /** Why a slot could not run in this poll, or null. */
@@ -360,7 +364,8 @@ public final class ScheduledJob {
                     waitsUntilLate);
             kernel.beginPoll(settings, now);
             reports.setElection(election);
-            for (Step step; (step = kernel.nextStep(findTokenForNextStep(now), LockHost.monotonicMillis())) != null; ) {
+            for (Step step;
+                    (step = kernel.nextStep(findTokenForNextStep(now), RunLockDriver.monotonicMillis())) != null; ) {
                 lock.startOrStopHeartbeats();
                 if (step instanceof Step.Work slot) {
                     doWork(slot);
@@ -385,8 +390,9 @@ public final class ScheduledJob {
             // Clear the interrupt until the poll ends. A pool or a file would refuse an interrupted thread, and this
             // node must still release its claim and its lock.
             wasInterrupted |= Thread.interrupted();
-            boolean mustYield =
-                    isExactlyOnce() && ran > 0 && LockHost.monotonicMillis() - beganMillis > LONGEST_CATCH_UP_MILLIS;
+            boolean mustYield = isExactlyOnce()
+                    && ran > 0
+                    && RunLockDriver.monotonicMillis() - beganMillis > LONGEST_CATCH_UP_MILLIS;
             if (wasInterrupted
                     || mustYield
                     || stoppedBecause != null
@@ -403,8 +409,8 @@ public final class ScheduledJob {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
-            running = new Running(slot.run().slot(), LockHost.monotonicMillis());
-            SlotWork.Result result = work.run(rows.toRowName(slot.key()), slot, lock.limit(), repeatInterrupted);
+            running = new Running(slot.run().slot(), RunLockDriver.monotonicMillis());
+            SlotWorkRunner.Result result = work.run(rows.toRowName(slot.key()), slot, lock.limit(), repeatInterrupted);
             running = null;
             kernel.onWorkEnded(result.outcome(), result.time());
             if (result.outcome() == Outcome.ENDED || result.outcome() == Outcome.COMMITTED) {
@@ -415,7 +421,7 @@ public final class ScheduledJob {
             if (result.thrown() instanceof PartialCommitException partial) {
                 stoppedBecause = partial.getMessage();
             } else if (work.mode() == Mode.IN_TRANSACTION && result.thrown() != null) {
-                failures.recordFailure(slot.run().slot(), LockHost.monotonicMillis());
+                failures.recordFailure(slot.run().slot(), RunLockDriver.monotonicMillis());
                 trouble = "its transaction failed and will be retried: " + result.thrown();
                 isTroubleLogged = true;
             }

@@ -125,7 +125,7 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
             store.load(new ByteArrayInputStream(bytes), passwordChars);
             for (String alias : Collections.list(store.aliases())) {
                 if (store.isKeyEntry(alias) && store.getCertificate(alias) != null) {
-                    EllipticCurves.requireFor(store.getCertificate(alias).getPublicKey(), file.toString());
+                    EllipticCurveSupport.requireFor(store.getCertificate(alias).getPublicKey(), file.toString());
                 }
                 if (store.getKey(alias, passwordChars) instanceof PrivateKey found) {
                     List<X509Certificate> chain = Arrays.stream(store.getCertificateChain(alias))

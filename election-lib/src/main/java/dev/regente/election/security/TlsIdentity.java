@@ -36,7 +36,7 @@ public final class TlsIdentity implements Credentials {
     static TlsIdentity of(String cluster, NodeId self, OwnCertificate certificate, List<X509Certificate> authorities)
             throws CredentialException {
         X509Certificate own = certificate.chain().get(0);
-        Set<NodeId> nodes = NodeName.findNodesIn(own, cluster);
+        Set<NodeId> nodes = CertificateNodeName.findNodesIn(own, cluster);
         if (!nodes.contains(self)) {
             throw new CredentialException("the certificate in " + certificate.name() + " is "
                     + (nodes.isEmpty()
@@ -46,7 +46,7 @@ public final class TlsIdentity implements Credentials {
                                             ", ",
                                             nodes.stream().map(NodeId::toString).toList()))
                     + ", and this is " + self + ": it needs the subject alternative name URI:"
-                    + NodeName.of(cluster, self));
+                    + CertificateNodeName.of(cluster, self));
         }
         try {
             TrustManager[] trust = OwnCertificate.createTrustManagers(authorities);
@@ -61,7 +61,7 @@ public final class TlsIdentity implements Credentials {
         } catch (SSLException e) {
             throw new CredentialException(
                     "the certificate in " + certificate.name() + " would be refused by the other nodes: "
-                            + TlsFailure.describe(e),
+                            + TlsFailureMessages.describe(e),
                     e);
         } catch (IOException | GeneralSecurityException e) {
             throw new CredentialException(
@@ -96,10 +96,11 @@ public final class TlsIdentity implements Credentials {
      */
     public Set<NodeId> extractPeerNodes(SSLEngine engine) throws HandshakeRefusedException {
         try {
-            Set<NodeId> nodes = NodeName.findNodesIn(getPeerChain(engine)[0], cluster);
+            Set<NodeId> nodes = CertificateNodeName.findNodesIn(getPeerChain(engine)[0], cluster);
             if (nodes.isEmpty()) {
                 throw new HandshakeRefusedException("its certificate names no node of the cluster '" + cluster
-                        + "': it needs a subject alternative name like URI:" + NodeName.of(cluster, NodeId.of(1)));
+                        + "': it needs a subject alternative name like URI:"
+                        + CertificateNodeName.of(cluster, NodeId.of(1)));
             }
             return nodes;
         } catch (SSLPeerUnverifiedException e) {

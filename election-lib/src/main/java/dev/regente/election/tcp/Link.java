@@ -5,11 +5,11 @@ import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.LoopTimer;
-import dev.regente.election.security.TlsFailure;
+import dev.regente.election.security.TlsFailureMessages;
 import dev.regente.election.wire.ByteReader;
 import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.FrameAuthenticator;
-import dev.regente.election.wire.Frames;
+import dev.regente.election.wire.FrameFormat;
 import dev.regente.election.wire.Hello;
 import dev.regente.election.wire.MessageParts;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class Link implements EventLoop.Selected {
     private static final int MAX_READS = 4;
     private static final int DISCARD_BYTES = 4096;
     /** The capacity of each of the two send queues in bytes; messages that do not fit are dropped. */
-    private static final int MAX_QUEUED = 8 * Frames.MAX_FRAME;
+    private static final int MAX_QUEUED = 8 * FrameFormat.MAX_FRAME;
 
     /** The states of a connection, in order. It can be closed in any of them. */
     enum State {
@@ -52,8 +52,8 @@ final class Link implements EventLoop.Selected {
     private final Mesh mesh;
     private final SocketChannel channel;
     private final SelectionKey key;
-    private final Frames.Reader in = new Frames.Reader(Frames.MAX_HELLO_FRAME);
-    private final Frames.Queue out;
+    private final FrameFormat.Reader in = new FrameFormat.Reader(FrameFormat.MAX_HELLO_FRAME);
+    private final FrameFormat.Queue out;
     private final PacedQueue paced;
     private final MessageParts parts = new MessageParts();
     private final LoopTimer deadline;
@@ -94,7 +94,7 @@ final class Link implements EventLoop.Selected {
         this.channel = channel;
         this.peer = dialledPeer;
         this.dialled = dialledPeer != null;
-        this.out = new Frames.Queue(MAX_QUEUED);
+        this.out = new FrameFormat.Queue(MAX_QUEUED);
         this.paced = new PacedQueue(out, MAX_QUEUED, mesh.loop::now);
         this.caller = dialled ? null : channel.socket().getInetAddress();
         this.authentication = PeerAuthentication.of(mesh, this, channel);
@@ -185,7 +185,7 @@ final class Link implements EventLoop.Selected {
 
     void handleIoFailure(IOException e) {
         if (e instanceof SSLException broken) {
-            String reason = TlsFailure.describe(broken);
+            String reason = TlsFailureMessages.describe(broken);
             mesh.warnings.warn(peer, "closing the connection with " + describePeer() + ": " + reason);
             mesh.closeLink(this, reason);
         } else {
@@ -229,7 +229,7 @@ final class Link implements EventLoop.Selected {
     private void sendHello() {
         String question = mesh.listener.adminRequest();
         send(
-                Frames.CONTROL,
+                FrameFormat.CONTROL,
                 question == null
                         ? ControlFrames.encodeHello(mesh.greeting.create(peer))
                         : ControlFrames.encodeAdminRequest(mesh.config.cluster(), question));
@@ -316,7 +316,7 @@ final class Link implements EventLoop.Selected {
     }
 
     private void handleFrame(int number, byte[] payload) throws MalformedMessage {
-        if (number == Frames.CONTROL) {
+        if (number == FrameFormat.CONTROL) {
             handleControl(payload);
         } else if (state != State.UP) {
             throw new MalformedMessage("a message before its greeting");
@@ -373,7 +373,7 @@ final class Link implements EventLoop.Selected {
                 if (state != State.UP) {
                     throw new MalformedMessage("a probe before its greeting");
                 }
-                send(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER));
+                send(FrameFormat.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER));
             }
             case ControlFrames.PROBE_ANSWER -> {
                 reader.expectEnd();
@@ -405,7 +405,7 @@ final class Link implements EventLoop.Selected {
         state = State.UP;
         peer = hello.from();
         deadline.stop();
-        in.setMaxFrame(Frames.MAX_FRAME + 1 + FrameAuthenticator.TAG_BYTES);
+        in.setMaxFrame(FrameFormat.MAX_FRAME + 1 + FrameAuthenticator.TAG_BYTES);
         receivers = hello.channels().stream().map(mesh::findReceiver).toList();
         peerPartsChannel = hello.channels().indexOf(MessageParts.CHANNEL) + 1;
         if (peerPartsChannel > 0) {
@@ -450,7 +450,7 @@ final class Link implements EventLoop.Selected {
             return false;
         }
         // Control frames expect no answer. Otherwise two idle sides would probe each other forever.
-        unanswered |= number != Frames.CONTROL;
+        unanswered |= number != FrameFormat.CONTROL;
         flushAfterEvent();
         return true;
     }

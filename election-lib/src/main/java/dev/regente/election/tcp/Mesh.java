@@ -7,7 +7,7 @@ import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.security.CertificateExpiry;
 import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.Credentials;
-import dev.regente.election.wire.Frames;
+import dev.regente.election.wire.FrameFormat;
 import dev.regente.election.wire.Hello;
 import java.net.InetAddress;
 import java.time.Instant;
@@ -103,12 +103,12 @@ public final class Mesh {
     final EventLoop loop;
     final MeshConfig config;
     final Listener listener;
-    final Greeting greeting;
-    final Warnings warnings;
-    final Keyring keyring;
-    final Handshakes handshakes;
-    private final Dialler dialler;
-    private final Acceptor acceptor;
+    final GreetingPolicy greeting;
+    final NetworkWarningLog warnings;
+    final CredentialReloader keyring;
+    final HandshakeHandler handshakes;
+    private final PeerDialler dialler;
+    private final ConnectionAcceptor acceptor;
     private final PeerList peers;
     private final Map<String, Receiver> receivers = new HashMap<>();
     /** All connections, in the order of their creation. */
@@ -123,18 +123,18 @@ public final class Mesh {
         this(loop, config, random, listener, InetAddress::getAllByName);
     }
 
-    Mesh(EventLoop loop, MeshConfig config, RandomGenerator random, Listener listener, Dialler.Resolver resolver) {
+    Mesh(EventLoop loop, MeshConfig config, RandomGenerator random, Listener listener, PeerDialler.Resolver resolver) {
         this.loop = loop;
         this.config = config;
         this.listener = listener;
-        this.greeting = new Greeting(config);
-        this.warnings = new Warnings(config.logName());
-        this.keyring = new Keyring(this);
-        this.dialler = new Dialler(this, random, resolver);
-        this.acceptor = new Acceptor(this);
+        this.greeting = new GreetingPolicy(config);
+        this.warnings = new NetworkWarningLog(config.logName());
+        this.keyring = new CredentialReloader(this);
+        this.dialler = new PeerDialler(this, random, resolver);
+        this.acceptor = new ConnectionAcceptor(this);
         this.ticker = loop.createTimer(this::tick);
         this.peers = new PeerList(this);
-        this.handshakes = new Handshakes(this, peers);
+        this.handshakes = new HandshakeHandler(this, peers);
     }
 
     /**
@@ -169,7 +169,7 @@ public final class Mesh {
         } catch (CredentialException e) {
             throw new MeshException(e.getMessage(), e);
         }
-        Acceptor.checkPort(config);
+        ConnectionAcceptor.checkPort(config);
     }
 
     /**
@@ -291,11 +291,11 @@ public final class Mesh {
     /** Returns the connection that can carry this message, or null. */
     private Link findLinkFor(NodeId to, byte[] payload) {
         Peer peer = peers.find(to);
-        if (payload.length >= Frames.MAX_FRAME) {
+        if (payload.length >= FrameFormat.MAX_FRAME) {
             warnings.warn(
                     to,
                     "a message of " + payload.length + " bytes for " + to + " was dropped: the limit is "
-                            + Frames.MAX_FRAME);
+                            + FrameFormat.MAX_FRAME);
             return null;
         }
         return peer == null ? null : peer.link;
@@ -410,7 +410,7 @@ public final class Mesh {
         return closing;
     }
 
-    Dialler dialler() {
+    PeerDialler dialler() {
         return dialler;
     }
 

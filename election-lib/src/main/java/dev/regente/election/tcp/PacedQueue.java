@@ -1,7 +1,7 @@
 package dev.regente.election.tcp;
 
 import dev.regente.election.wire.ControlFrames;
-import dev.regente.election.wire.Frames;
+import dev.regente.election.wire.FrameFormat;
 import dev.regente.election.wire.MessageParts;
 import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
@@ -22,7 +22,7 @@ final class PacedQueue {
         }
     }
 
-    private final Frames.Queue out;
+    private final FrameFormat.Queue out;
     private final int maxBytes;
     private final LongSupplier clock;
     private final SendWindow window = new SendWindow();
@@ -39,7 +39,7 @@ final class PacedQueue {
     private int waitingBytes;
 
     /** Creates a queue that holds at most {@code maxBytes} bytes, and releases its messages into {@code out}. */
-    PacedQueue(Frames.Queue out, int maxBytes, LongSupplier clock) {
+    PacedQueue(FrameFormat.Queue out, int maxBytes, LongSupplier clock) {
         this.out = out;
         this.maxBytes = maxBytes;
         this.clock = clock;
@@ -62,7 +62,7 @@ final class PacedQueue {
     }
 
     private static int frameBytes(byte[] payload) {
-        return Frames.PREFIX + 1 + payload.length;
+        return FrameFormat.PREFIX + 1 + payload.length;
     }
 
     boolean isEmpty() {
@@ -74,7 +74,7 @@ final class PacedQueue {
      * sent here, because their answers are told apart only by their order.
      */
     void sendProbe() {
-        if (out.add(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE))) {
+        if (out.add(FrameFormat.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE))) {
             window.onProbeSent(clock.getAsLong());
         }
     }

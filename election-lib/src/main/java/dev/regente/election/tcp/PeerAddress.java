@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One address of a peer, with the results of resolving its host name. Each resolved socket address is called a target.
- * The {@link Dialler} performs the look-ups. Used on the event loop only.
+ * The {@link PeerDialler} performs the look-ups. Used on the event loop only.
  */
 final class PeerAddress {
     static final long LOOKUP_INTERVAL_NANOS = 500_000_000;

@@ -6,9 +6,9 @@ import dev.regente.election.security.Credentials;
 import dev.regente.election.security.HandshakeRefusedException;
 import dev.regente.election.security.KeyHandshake;
 import dev.regente.election.security.SharedKeys;
-import dev.regente.election.security.TlsFailure;
+import dev.regente.election.security.TlsFailureMessages;
 import dev.regente.election.security.TlsIdentity;
-import dev.regente.election.wire.Frames;
+import dev.regente.election.wire.FrameFormat;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -108,7 +108,7 @@ final class PeerAuthentication {
         if (tls != null) {
             continueTls();
         } else {
-            link.send(Frames.CONTROL, handshake.createOpenMessage());
+            link.send(FrameFormat.CONTROL, handshake.createOpenMessage());
         }
     }
 
@@ -146,7 +146,7 @@ final class PeerAuthentication {
             TlsChannel.Progress progress = channel.continueHandshake();
             mesh.loop.execute(() -> onTlsProgress(progress));
         } catch (IOException e) {
-            if (!(e instanceof SSLException broken && TlsFailure.isNotTls(broken))) {
+            if (!(e instanceof SSLException broken && TlsFailureMessages.isNotTls(broken))) {
                 channel.sendAlert();
             }
             mesh.loop.execute(() -> onTlsFailure(e));
@@ -200,7 +200,7 @@ final class PeerAuthentication {
         }
         tls = null;
         link.setInterest(SelectionKey.OP_READ);
-        if (TlsFailure.isNotTls(broken)) {
+        if (TlsFailureMessages.isNotTls(broken)) {
             // The other side does not use TLS, but may understand a refusal in plaintext.
             mesh.handshakes.refuse(
                     link, null, self() + " uses TLS, but the other side does not: give certificates to all nodes");
@@ -208,8 +208,9 @@ final class PeerAuthentication {
         }
         // Close gracefully, because unread input would reset the connection and the TLS alert would be lost.
         mesh.warnings.warn(
-                Warnings.UNKNOWN_CALLERS,
-                "refused a TLS connection from " + link.describeRemoteAddress() + ": " + TlsFailure.describe(broken));
+                NetworkWarningLog.UNKNOWN_CALLERS,
+                "refused a TLS connection from " + link.describeRemoteAddress() + ": "
+                        + TlsFailureMessages.describe(broken));
         link.closeGracefully();
     }
 
@@ -231,7 +232,7 @@ final class PeerAuthentication {
         try {
             byte[] answer = handshake.handle(payload);
             if (answer != null) {
-                link.send(Frames.CONTROL, answer);
+                link.send(FrameFormat.CONTROL, answer);
             }
         } catch (HandshakeRefusedException e) {
             mesh.handshakes.refuse(link, handshake.peer(), e.getMessage());

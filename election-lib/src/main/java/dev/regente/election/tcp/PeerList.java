@@ -137,7 +137,7 @@ final class PeerList {
         if (peer == null || peer.redial == null) {
             return false;
         }
-        if (dialsAll && !isChanging && !Greeting.hasChangedMembers(caller)) {
+        if (dialsAll && !isChanging && !GreetingPolicy.hasChangedMembers(caller)) {
             // The peer dials only to find out whether the cluster's member list has changed.
             return true;
         }

@@ -4,7 +4,7 @@ import dev.regente.election.security.CertificateExpiry;
 import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.HandshakeInMemory;
 import dev.regente.election.security.OwnCertificate;
-import dev.regente.election.security.TlsFailure;
+import dev.regente.election.security.TlsFailureMessages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -150,7 +150,7 @@ public final class ServerTls {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage());
             if (cause instanceof CertPathBuilderException) {
-                return describeUntrusted(authority) + TlsFailure.formatRuntimeHint();
+                return describeUntrusted(authority) + TlsFailureMessages.formatRuntimeHint();
             }
             boolean isWrongName =
                     message.startsWith("No subject alternative") || message.startsWith("No name matching");
@@ -159,7 +159,7 @@ public final class ServerTls {
                         + (host.matches("[0-9.]+|.*:.*") ? "IP:" : "DNS:") + host;
             }
         }
-        return TlsFailure.describe(failure);
+        return TlsFailureMessages.describe(failure);
     }
 
     private static String describeUntrusted(Path authority) {

@@ -19,8 +19,8 @@ import java.util.Map;
  * OPEN         number name profile          the sender has opened this election, and now identifies it by this number
  * CLOSE        number                       the sender has closed it; the number can be used again
  * MESSAGE      numbered                         numbered: number length message, in the form of {@link ElectionCodec}
- * ROUND        acks version stamp count numbered...   acks: 0 for heartbeats, 1 for acknowledgements; the stamps in it
- * are 0 ROUND_AGAIN  acks version stamp           the messages of the round with this version, with another stamp
+ * ROUND        acks version stamp count numbered...   acks: 0 for heartbeats, 1 for acknowledgements; the stamps in it are 0
+ * ROUND_AGAIN  acks version stamp           the messages of the round with this version, with another stamp
  * </pre>
  */
 public final class BundleWriter {

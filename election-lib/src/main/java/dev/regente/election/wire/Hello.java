@@ -68,7 +68,7 @@ public record Hello(
             throw new MalformedMessage("data that is not a Regente greeting");
         }
         int version = in.readIntUpTo(Integer.MAX_VALUE);
-        if (version != Frames.PROTOCOL_VERSION) {
+        if (version != FrameFormat.PROTOCOL_VERSION) {
             return new Hello(version, "", null, null, 0, 0, Map.of(), "", List.of());
         }
         String cluster = in.readText(MAX_TEXT);

@@ -41,7 +41,7 @@ public final class MessageParts {
      * @throws MalformedMessage if this is not a part of the present message, or the message becomes larger than a frame
      */
     public Optional<byte[]> addPart(byte[] part) throws MalformedMessage {
-        if (part.length <= HEADER || part[0] == Frames.CONTROL || (part[1] != 0 && part[1] != 1)) {
+        if (part.length <= HEADER || part[0] == FrameFormat.CONTROL || (part[1] != 0 && part[1] != 1)) {
             throw new MalformedMessage("a malformed part of a message");
         }
         if (joined == null) {
@@ -50,8 +50,8 @@ public final class MessageParts {
         } else if (channel != (part[0] & 0xFF)) {
             throw new MalformedMessage("a part of a new message before the previous message was complete");
         }
-        if (joined.size() + part.length - HEADER >= Frames.MAX_FRAME) {
-            throw new MalformedMessage("parts of a message of " + Frames.MAX_FRAME + " bytes or more");
+        if (joined.size() + part.length - HEADER >= FrameFormat.MAX_FRAME) {
+            throw new MalformedMessage("parts of a message of " + FrameFormat.MAX_FRAME + " bytes or more");
         }
         joined.write(part, HEADER, part.length - HEADER);
         if (part[1] == 0) {

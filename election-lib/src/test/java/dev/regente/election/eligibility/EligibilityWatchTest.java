@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 
 class EligibilityWatchTest {
     private static final long S = 1_000_000_000L;
-    private static final Objection NOT_YET = new Objection("its eligibility check has not answered yet", false);
-    private static final Objection COLD = new Objection("cold cache", false);
+    private static final LeadershipObjection NOT_YET =
+            new LeadershipObjection("its eligibility check has not answered yet", false);
+    private static final LeadershipObjection COLD = new LeadershipObjection("cold cache", false);
 
     private final ManualTimers timers = new ManualTimers();
     /** Calls of the check that no thread has started yet. */
@@ -23,9 +24,9 @@ class EligibilityWatchTest {
     /** Results of the calls that the event loop has not handled yet. */
     private final ArrayDeque<Runnable> loop = new ArrayDeque<>();
 
-    private final List<Objection> answers = new ArrayList<>();
+    private final List<LeadershipObjection> answers = new ArrayList<>();
     private final Runnable recorder = this::recordAnswer;
-    private Callable<Objection> check = () -> Objection.NONE;
+    private Callable<LeadershipObjection> check = () -> LeadershipObjection.NONE;
     private final EligibilityWatch watch = new EligibilityWatch(
             "n1",
             new EligibilityWatch.Check(() -> check.call(), Duration.ofSeconds(1), Duration.ofSeconds(5)),
@@ -43,7 +44,7 @@ class EligibilityWatchTest {
         follower.run();
     }
 
-    private void answer(Callable<Objection> now) {
+    private void answer(Callable<LeadershipObjection> now) {
         check = now;
         threads.remove().run();
         loop.remove().run();
@@ -60,40 +61,40 @@ class EligibilityWatchTest {
         follow(recorder);
         assertThat(answers).containsExactly(NOT_YET);
         assertThat(threads).hasSize(1);
-        answer(() -> Objection.NONE);
-        assertThat(answers).containsExactly(NOT_YET, Objection.NONE);
+        answer(() -> LeadershipObjection.NONE);
+        assertThat(answers).containsExactly(NOT_YET, LeadershipObjection.NONE);
     }
 
     @Test
     void checkIsRepeatedAndOnlyChangesAreReported() {
         follow(recorder);
-        answer(() -> Objection.NONE);
+        answer(() -> LeadershipObjection.NONE);
         for (int i = 0; i < 3; i++) {
             timers.advance(S - 1);
             assertThat(threads).isEmpty();
             timers.advance(1);
-            answer(() -> Objection.NONE);
+            answer(() -> LeadershipObjection.NONE);
         }
         timers.advance(S);
         answer(() -> COLD);
-        assertThat(answers).containsExactly(NOT_YET, Objection.NONE, COLD);
+        assertThat(answers).containsExactly(NOT_YET, LeadershipObjection.NONE, COLD);
     }
 
     @Test
     void hangingCheckIsAnObjectionAndIsNotStartedAgain() {
         follow(recorder);
-        answer(() -> Objection.NONE);
+        answer(() -> LeadershipObjection.NONE);
         timers.advance(S);
         threads.remove().run(); // its answer does not reach the loop yet
         timers.advance(5 * S - 1);
         assertThat(answers).hasSize(2);
         timers.advance(1);
         assertThat(answers.get(2))
-                .isEqualTo(new Objection("its eligibility check has not answered within 5000 ms", true));
+                .isEqualTo(new LeadershipObjection("its eligibility check has not answered within 5000 ms", true));
         timers.advance(100 * S);
         assertThat(threads).isEmpty();
         loop.remove().run();
-        assertThat(answers).last().isEqualTo(Objection.NONE);
+        assertThat(answers).last().isEqualTo(LeadershipObjection.NONE);
         timers.advance(S);
         assertThat(threads).as("asked again").hasSize(1);
     }
@@ -104,7 +105,7 @@ class EligibilityWatchTest {
         timers.advance(5 * S);
         assertThat(answers)
                 .last()
-                .isEqualTo(new Objection(
+                .isEqualTo(new LeadershipObjection(
                         "its eligibility check got no thread within 5000 ms: too many other checks are blocked", true));
     }
 
@@ -116,27 +117,31 @@ class EligibilityWatchTest {
         });
         assertThat(answers)
                 .last()
-                .isEqualTo(
-                        new Objection("its eligibility check failed: java.sql.SQLException: connection refused", true));
+                .isEqualTo(new LeadershipObjection(
+                        "its eligibility check failed: java.sql.SQLException: connection refused", true));
         timers.advance(S);
         answer(() -> {
             throw new NoClassDefFoundError("Driver");
         });
-        assertThat(answers).last().extracting(Objection::reason).asString().endsWith("NoClassDefFoundError: Driver");
+        assertThat(answers)
+                .last()
+                .extracting(LeadershipObjection::reason)
+                .asString()
+                .endsWith("NoClassDefFoundError: Driver");
         timers.advance(S);
-        answer(() -> Objection.NONE);
-        assertThat(answers).last().isEqualTo(Objection.NONE);
+        answer(() -> LeadershipObjection.NONE);
+        assertThat(answers).last().isEqualTo(LeadershipObjection.NONE);
     }
 
     @Test
     void followersShareOneCheck() {
-        List<Objection> second = new ArrayList<>();
+        List<LeadershipObjection> second = new ArrayList<>();
         Runnable other = () -> second.add(watch.lastResult());
         follow(recorder);
-        answer(() -> Objection.NONE);
+        answer(() -> LeadershipObjection.NONE);
         follow(other);
         assertThat(threads).isEmpty();
-        assertThat(second).containsExactly(Objection.NONE);
+        assertThat(second).containsExactly(LeadershipObjection.NONE);
         watch.removeListener(recorder);
         timers.advance(S);
         answer(() -> COLD);
@@ -147,7 +152,7 @@ class EligibilityWatchTest {
     @Test
     void checkStopsWithLastFollower() {
         follow(recorder);
-        answer(() -> Objection.NONE);
+        answer(() -> LeadershipObjection.NONE);
         watch.removeListener(recorder);
         timers.advance(10 * S);
         assertThat(threads).isEmpty();
@@ -163,13 +168,14 @@ class EligibilityWatchTest {
         assertThat(threads).hasSize(1);
         timers.advance(5 * S);
         assertThat(answers).hasSize(2).first().isEqualTo(NOT_YET);
-        answer(() -> Objection.NONE);
-        assertThat(answers).last().isEqualTo(Objection.NONE);
+        answer(() -> LeadershipObjection.NONE);
+        assertThat(answers).last().isEqualTo(LeadershipObjection.NONE);
     }
 
     @Test
     void invalidTimesAreRejected() {
-        assertThatThrownBy(() -> new EligibilityWatch.Check(() -> Objection.NONE, Duration.ZERO, Duration.ofSeconds(5)))
+        assertThatThrownBy(() -> new EligibilityWatch.Check(
+                        () -> LeadershipObjection.NONE, Duration.ZERO, Duration.ofSeconds(5)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("time between two eligibility checks");
     }

@@ -170,7 +170,7 @@ class FileGuardTest {
     @Test
     void waitOfOneSecondIsReportedOnce() throws IOException {
         List<String> warnings = new ArrayList<>();
-        GuardWait wait = new GuardWait(file, Long.MAX_VALUE, warnings::add);
+        GuardLockWaiter wait = new GuardLockWaiter(file, Long.MAX_VALUE, warnings::add);
         while (warnings.isEmpty()) {
             wait.pauseBeforeRetry("another process");
         }

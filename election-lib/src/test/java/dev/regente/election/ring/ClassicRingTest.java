@@ -180,7 +180,7 @@ class ClassicRingTest {
         RingRun run = new RingRun(
                 order,
                 id -> new ChangRoberts(
-                        new ClassicSettings(id, order, List.of(), id.number() == 3, true, 1, 2, 24, 0, 0),
+                        new ClassicRingSettings(id, order, List.of(), id.number() == 3, true, 1, 2, 24, 0, 0),
                         Variant.ALL_COMPETE));
         run.start();
         run.step();

@@ -32,10 +32,10 @@ final class RingRun {
     private final Deque<Flight> inFlight = new ArrayDeque<>();
 
     /** The settings of the papers, without failure detector and limits, but with optional acknowledgement of hops. */
-    static ClassicSettings settings(
+    static ClassicRingSettings settings(
             NodeId id, List<NodeId> order, List<NodeId> starters, long hopNanos, int successors) {
         boolean starts = starters.contains(id);
-        return new ClassicSettings(id, order, List.of(), starts, true, hopNanos, Math.max(1, successors), 0, 0, 0);
+        return new ClassicRingSettings(id, order, List.of(), starts, true, hopNanos, Math.max(1, successors), 0, 0, 0);
     }
 
     /** One node. A restored copy replaces the kernel after each event, to check that the saved state is complete. */

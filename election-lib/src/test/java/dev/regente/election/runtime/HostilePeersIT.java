@@ -6,7 +6,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.wire.ControlFrames;
-import dev.regente.election.wire.Frames;
+import dev.regente.election.wire.FrameFormat;
 import dev.regente.election.wire.Hello;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,7 +34,7 @@ class HostilePeersIT {
     /** The bytes that a real peer would send: its greeting and a message. */
     private static byte[] conversation() throws IOException {
         Hello hello = new Hello(
-                Frames.PROTOCOL_VERSION,
+                FrameFormat.PROTOCOL_VERSION,
                 "toys",
                 NodeId.of(3),
                 NodeId.of(1),
@@ -43,8 +43,8 @@ class HostilePeersIT {
                 Map.of("lease", "500ms"),
                 "hello",
                 List.of("toy"));
-        Frames.Queue queue = new Frames.Queue(1 << 20);
-        queue.add(Frames.CONTROL, ControlFrames.encodeHello(hello));
+        FrameFormat.Queue queue = new FrameFormat.Queue(1 << 20);
+        queue.add(FrameFormat.CONTROL, ControlFrames.encodeHello(hello));
         queue.add(1, "believe me".getBytes(StandardCharsets.UTF_8));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         queue.drainTo(Channels.newChannel(out));

@@ -12,7 +12,7 @@ import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshException;
 import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.FrameAuthenticator;
-import dev.regente.election.wire.Frames;
+import dev.regente.election.wire.FrameFormat;
 import dev.regente.election.wire.Hello;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -153,10 +153,13 @@ class SharedKeyIT {
                         addresses.get(NodeId.of(1)).port()))) {
             KeyHandshake handshake = KeyHandshake.forDialler(
                     "toys", NodeId.of(2), NodeId.of(1), keys, new byte[KeyHandshake.NONCE_BYTES]);
-            sendFrame(channel, Frames.CONTROL, handshake.createOpenMessage());
-            sendFrame(channel, Frames.CONTROL, handshake.handle(receiveFrame(channel)));
+            sendFrame(channel, FrameFormat.CONTROL, handshake.createOpenMessage());
+            sendFrame(channel, FrameFormat.CONTROL, handshake.handle(receiveFrame(channel)));
             FrameAuthenticator authenticator = handshake.outgoing();
-            sendFrame(channel, Frames.CONTROL, authenticator.sign(Frames.CONTROL, ControlFrames.encodeHello(hello(2))));
+            sendFrame(
+                    channel,
+                    FrameFormat.CONTROL,
+                    authenticator.sign(FrameFormat.CONTROL, ControlFrames.encodeHello(hello(2))));
             n1.awaitEvent("up n2");
             sendFrame(channel, 1, authenticator.sign(1, "true".getBytes(StandardCharsets.UTF_8)));
             n1.awaitEvent("received true from n2");
@@ -188,9 +191,9 @@ class SharedKeyIT {
                 new SharedKeyFile(fresh).create();
                 Files.writeString(file, Files.readString(fresh));
                 n1.awaitEvent("down n2");
-                sendFrame(channel, Frames.CONTROL, handshake.createOpenMessage());
-                sendFrame(channel, Frames.CONTROL, handshake.handle(receiveFrame(channel)));
-                byte[] hello = handshake.outgoing().sign(Frames.CONTROL, ControlFrames.encodeHello(hello(3)));
+                sendFrame(channel, FrameFormat.CONTROL, handshake.createOpenMessage());
+                sendFrame(channel, FrameFormat.CONTROL, handshake.handle(receiveFrame(channel)));
+                byte[] hello = handshake.outgoing().sign(FrameFormat.CONTROL, ControlFrames.encodeHello(hello(3)));
                 assertThat(isAnswered(channel, hello)).isFalse();
             }
         }
@@ -198,7 +201,7 @@ class SharedKeyIT {
 
     private static boolean isAnswered(SocketChannel channel, byte[] payload) {
         try {
-            sendFrame(channel, Frames.CONTROL, payload);
+            sendFrame(channel, FrameFormat.CONTROL, payload);
             return channel.read(ByteBuffer.allocate(1)) > 0;
         } catch (IOException e) {
             // the node closed the connection before it had read everything
@@ -208,7 +211,7 @@ class SharedKeyIT {
 
     private static Hello hello(int from) {
         return new Hello(
-                Frames.PROTOCOL_VERSION,
+                FrameFormat.PROTOCOL_VERSION,
                 "toys",
                 NodeId.of(from),
                 NodeId.of(1),
@@ -220,7 +223,7 @@ class SharedKeyIT {
     }
 
     private static byte[] receiveFrame(SocketChannel channel) throws Exception {
-        Frames.Reader in = new Frames.Reader(Frames.MAX_HELLO_FRAME);
+        FrameFormat.Reader in = new FrameFormat.Reader(FrameFormat.MAX_HELLO_FRAME);
         byte[] answer = in.nextPayload();
         while (answer == null) {
             assertThat(in.readFrom(channel)).isPositive();
@@ -230,7 +233,7 @@ class SharedKeyIT {
     }
 
     private static void sendFrame(SocketChannel channel, int number, byte[] payload) throws IOException {
-        Frames.Queue queue = new Frames.Queue(1 << 16);
+        FrameFormat.Queue queue = new FrameFormat.Queue(1 << 16);
         assertThat(queue.add(number, payload)).isTrue();
         assertThat(queue.drainTo(channel)).isTrue();
     }

@@ -6,7 +6,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.wire.ControlFrames;
-import dev.regente.election.wire.Frames;
+import dev.regente.election.wire.FrameFormat;
 import dev.regente.election.wire.Hello;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -33,8 +33,8 @@ class SilentPeerIT {
 
     private ToyNode n1;
     private SocketChannel peer;
-    private final Frames.Queue out = new Frames.Queue(1 << 20);
-    private final Frames.Reader in = new Frames.Reader(1 << 21);
+    private final FrameFormat.Queue out = new FrameFormat.Queue(1 << 20);
+    private final FrameFormat.Reader in = new FrameFormat.Reader(1 << 21);
 
     /** Connects as n2 to a node that waits this long for the answer of a silent peer. */
     private void connectPeer(long answerNanos) throws Exception {
@@ -59,7 +59,7 @@ class SilentPeerIT {
         Address address = n1.addresses.get(NodeId.of(1));
         SocketChannel channel = SocketChannel.open(new InetSocketAddress(address.host(), address.port()));
         Hello hello = new Hello(
-                Frames.PROTOCOL_VERSION,
+                FrameFormat.PROTOCOL_VERSION,
                 "toys",
                 NodeId.of(id),
                 NodeId.of(1),
@@ -68,8 +68,9 @@ class SilentPeerIT {
                 Map.of("lease", "500ms"),
                 "hello",
                 List.of("other", "toy"));
-        Frames.Queue first = new Frames.Queue(1 << 20);
-        assertThat(first.add(Frames.CONTROL, ControlFrames.encodeHello(hello))).isTrue();
+        FrameFormat.Queue first = new FrameFormat.Queue(1 << 20);
+        assertThat(first.add(FrameFormat.CONTROL, ControlFrames.encodeHello(hello)))
+                .isTrue();
         assertThat(first.drainTo(channel)).isTrue();
         return channel;
     }
@@ -118,11 +119,11 @@ class SilentPeerIT {
 
         sendFrame(2, "more".getBytes(StandardCharsets.UTF_8));
         n1.awaitEvent("received more from n2");
-        sendFrame(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE));
+        sendFrame(FrameFormat.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE));
         assertThat(receiveBesideProbes())
                 .as("overtakes the toy")
                 .isEqualTo(ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER));
-        sendFrame(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER));
+        sendFrame(FrameFormat.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER));
         assertThat(new String(receiveBesideProbes(), StandardCharsets.UTF_8)).isEqualTo("behind the window");
     }
 
@@ -149,7 +150,7 @@ class SilentPeerIT {
         connectPeer(LONG_TIMEOUT);
         receiveFrame();
         assertThat(receiveFrame()).isEqualTo(ControlFrames.encodeKindOnly(ControlFrames.PROBE));
-        assertThat(out.add(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER)))
+        assertThat(out.add(FrameFormat.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER)))
                 .isTrue();
         sendFrame(2, "next".getBytes(StandardCharsets.UTF_8));
         receiveFrame();
@@ -173,7 +174,7 @@ class SilentPeerIT {
     @Test
     void unknownControlFrameEndsConnection() throws Exception {
         connectPeer(LONG_TIMEOUT);
-        sendFrame(Frames.CONTROL, ControlFrames.encodeKindOnly(99));
+        sendFrame(FrameFormat.CONTROL, ControlFrames.encodeKindOnly(99));
         n1.awaitEvent("down n2");
         // n1 may have asked for the time, and probed, before it closed the connection
         assertThat(peer.socket().getInputStream().readNBytes(1_000)).hasSizeLessThan(1_000);
@@ -203,7 +204,7 @@ class SilentPeerIT {
         n1.awaitEvent("received pass it on from n2").awaitEvent("down n3");
         n1.ask(Toy.send(2, "still here"));
         byte[] frame = receiveFrame();
-        while (in.channel() == Frames.CONTROL) {
+        while (in.channel() == FrameFormat.CONTROL) {
             frame = receiveFrame(); // n1 probes its silent peer
         }
         assertThat(new String(frame, StandardCharsets.UTF_8)).isEqualTo("still here");

@@ -7,7 +7,7 @@ import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
-import dev.regente.election.lease.runtime.StoreLink;
+import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.security.CredentialSource;
 import dev.regente.election.storage.Store;
 import dev.regente.election.tcp.Address;
@@ -100,7 +100,7 @@ final class ToyNode implements AutoCloseable {
         });
         List<KernelSetup<?>> kernels = new ArrayList<>(List.of(toy));
         kernels.addAll(moreKernels);
-        node = new NodeLoop(config, kernels, null, StoreLink.NONE, new Owner(), callbacks);
+        node = new NodeLoop(config, kernels, null, LeaseStoreLink.NONE, new Owner(), callbacks);
         host = node.findHost(toy);
         try {
             node.listen();

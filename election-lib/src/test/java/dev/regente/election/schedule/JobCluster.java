@@ -53,7 +53,7 @@ final class JobCluster {
         jobs.put(
                 node,
                 new ScheduledJob(
-                        "job", schedule, slots, SlotWork.createPlain((slot, with) -> work(node, slot)), clock()));
+                        "job", schedule, slots, SlotWorkRunner.createPlain((slot, with) -> work(node, slot)), clock()));
         return this;
     }
 

@@ -350,7 +350,7 @@ class ScheduledJobTest {
                         name,
                         schedule,
                         nodes.store,
-                        SlotWork.createPlain((slot, token) -> ran.add(slot)),
+                        SlotWorkRunner.createPlain((slot, token) -> ran.add(slot)),
                         nodes.clock())
                 .renamedFrom(formerName);
         for (int second : seconds) {

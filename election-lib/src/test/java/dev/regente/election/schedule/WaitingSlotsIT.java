@@ -34,7 +34,7 @@ class WaitingSlotsIT implements JobListener {
 
     private ScheduledJob job(int period, Work work) {
         SlotStore store = SlotStore.inFiles(directory);
-        SlotWork committing = new SlotWork(Mode.EXACTLY_ONCE, (row, slot, limit) -> {
+        SlotWorkRunner committing = new SlotWorkRunner(Mode.EXACTLY_ONCE, (row, slot, limit) -> {
             work.run(slot.run().slot());
             store.replace(
                     row, JobRows.encode(slot.run()), JobRows.encode(slot.run().asDone()));

@@ -162,15 +162,16 @@ class TlsFilesTest {
 
     @Test
     void clusterNameIsEscapedInUri() throws Exception {
-        assertThat(NodeName.of("orders", N1)).isEqualTo("regente://orders/1");
-        assertThat(NodeName.of("a b/ç", NodeId.of(12))).isEqualTo("regente://a%20b%2F%C3%A7/12");
+        assertThat(CertificateNodeName.of("orders", N1)).isEqualTo("regente://orders/1");
+        assertThat(CertificateNodeName.of("a b/ç", NodeId.of(12))).isEqualTo("regente://a%20b%2F%C3%A7/12");
         KeyPair keys = Authority.newKeys();
-        assertThat(NodeName.findNodesIn(authority.issue(NodeName.of("a b/ç", N1), keys, DAY), "a b/ç"))
+        assertThat(CertificateNodeName.findNodesIn(
+                        authority.issue(CertificateNodeName.of("a b/ç", N1), keys, DAY), "a b/ç"))
                 .containsExactly(N1);
         for (String other : new String[] {
             "regente://toys/0", "regente://toys/01", "regente://toys/1/2", "regente://toy/1", "http://toys/1"
         }) {
-            assertThat(NodeName.findNodesIn(authority.issue(other, keys, DAY), "toys"))
+            assertThat(CertificateNodeName.findNodesIn(authority.issue(other, keys, DAY), "toys"))
                     .as(other)
                     .isEmpty();
         }

@@ -61,7 +61,7 @@ class NameLookupIT {
         throw new UnknownHostException();
     }
 
-    private void dial(Dialler.Resolver ofSecond) {
+    private void dial(PeerDialler.Resolver ofSecond) {
         Map<NodeId, Address> peers = Map.of(
                 NodeId.of(1),
                 new Address("first.test", 1),

@@ -3,7 +3,7 @@ package dev.regente.election.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.MalformedMessage;
-import dev.regente.election.wire.Frames;
+import dev.regente.election.wire.FrameFormat;
 import dev.regente.election.wire.MessageParts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -23,10 +23,10 @@ class PacedQueueTest {
     private static final long MILLI = 1_000_000;
     private static final int DATA = 2;
     private static final int PARTS = 5;
-    private static final int CAPACITY = 8 * Frames.MAX_FRAME;
+    private static final int CAPACITY = 8 * FrameFormat.MAX_FRAME;
 
-    private final Frames.Queue out = new Frames.Queue(CAPACITY);
-    private final Frames.Reader in = new Frames.Reader(Frames.MAX_FRAME);
+    private final FrameFormat.Queue out = new FrameFormat.Queue(CAPACITY);
+    private final FrameFormat.Reader in = new FrameFormat.Reader(FrameFormat.MAX_FRAME);
     private final MessageParts parts = new MessageParts();
     private final List<byte[]> received = new ArrayList<>();
     /** When the answers to the probes arrive. */
@@ -63,7 +63,7 @@ class PacedQueueTest {
     }
 
     private void carry(int channel, byte[] payload) throws MalformedMessage {
-        int bytes = Frames.PREFIX + 1 + payload.length;
+        int bytes = FrameFormat.PREFIX + 1 + payload.length;
         carriedBytes += bytes;
         freeAtNanos = Math.max(freeAtNanos, now) + (long) (bytes * 8_000 / megabits);
         if (channel == PARTS) {
@@ -80,7 +80,7 @@ class PacedQueueTest {
         long start = now;
         long bytesBefore = carriedBytes;
         longestWaitNanos = 0;
-        byte[] message = new byte[Frames.MAX_FRAME - 1];
+        byte[] message = new byte[FrameFormat.MAX_FRAME - 1];
         while (now - start < millis * MILLI) {
             if (queue.isEmpty()) {
                 queue.add(DATA, message);
@@ -134,7 +134,13 @@ class PacedQueueTest {
         SplittableRandom random = new SplittableRandom(1);
         List<byte[]> sent = new ArrayList<>();
         for (int size : List.of(
-                0, 1, MessageParts.BYTES, MessageParts.BYTES + 1, 3 * MessageParts.BYTES, Frames.MAX_FRAME - 1, 7)) {
+                0,
+                1,
+                MessageParts.BYTES,
+                MessageParts.BYTES + 1,
+                3 * MessageParts.BYTES,
+                FrameFormat.MAX_FRAME - 1,
+                7)) {
             byte[] message = new byte[size];
             random.nextBytes(message);
             sent.add(message);

@@ -28,7 +28,7 @@ class FrameFuzzTest {
     private static final int INPUTS =
             Boolean.parseBoolean(System.getProperty("regente.long", "false")) ? 2_000_000 : 15_000;
     private static final int MAX_FRAME = 4096;
-    private static final int MAX_BUFFERED = Math.max(8 * 1024, Frames.PREFIX + MAX_FRAME);
+    private static final int MAX_BUFFERED = Math.max(8 * 1024, FrameFormat.PREFIX + MAX_FRAME);
     private static final ElectionCodec CODEC = new ElectionCodec();
 
     /** A frame that one node sends to another: its channel and payload. */
@@ -37,7 +37,7 @@ class FrameFuzzTest {
     static List<Real> conversation() {
         List<Real> all = new ArrayList<>();
         Hello hello = new Hello(
-                Frames.PROTOCOL_VERSION,
+                FrameFormat.PROTOCOL_VERSION,
                 "toys",
                 NodeId.of(2),
                 NodeId.of(1),
@@ -46,10 +46,10 @@ class FrameFuzzTest {
                 Map.of("lease", "500ms"),
                 "VOTER 0",
                 List.of("election"));
-        all.add(real(Frames.CONTROL, ControlFrames.encodeHello(hello)));
-        all.add(real(Frames.CONTROL, ControlFrames.encodeRefusal("no")));
-        all.add(real(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE)));
-        all.add(real(Frames.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER)));
+        all.add(real(FrameFormat.CONTROL, ControlFrames.encodeHello(hello)));
+        all.add(real(FrameFormat.CONTROL, ControlFrames.encodeRefusal("no")));
+        all.add(real(FrameFormat.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE)));
+        all.add(real(FrameFormat.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER)));
         for (Body body : ElectionCodecTest.samples().keySet()) {
             all.add(real(1, CODEC.encode(ElectionCodecTest.message(body))));
         }
@@ -73,7 +73,7 @@ class FrameFuzzTest {
     }
 
     static byte[] stream(List<Real> frames) throws IOException {
-        Frames.Queue queue = new Frames.Queue(1 << 20);
+        FrameFormat.Queue queue = new FrameFormat.Queue(1 << 20);
         frames.forEach(frame -> queue.add(frame.channel(), bytes(frame.payload())));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         assertThat(queue.drainTo(Channels.newChannel(out))).isTrue();
@@ -83,7 +83,7 @@ class FrameFuzzTest {
     /** The frames that are accepted before the stream ends or the connection would be closed. */
     static List<Real> readFrames(byte[] stream) {
         List<Real> frames = new ArrayList<>();
-        Frames.Reader reader = new Frames.Reader(MAX_FRAME);
+        FrameFormat.Reader reader = new FrameFormat.Reader(MAX_FRAME);
         try (ReadableByteChannel in = Channels.newChannel(new ByteArrayInputStream(stream))) {
             while (reader.readFrom(in) >= 0) {
                 for (byte[] payload = reader.nextPayload(); payload != null; payload = reader.nextPayload()) {
@@ -176,7 +176,7 @@ class FrameFuzzTest {
             }
             List<Real> accepted = readFrames(stream(List.of(real(frame.channel(), payload))));
             assertThat(accepted).as("input %d", i).hasSize(1);
-            if (frame.channel() == Frames.CONTROL) {
+            if (frame.channel() == FrameFormat.CONTROL) {
                 decodeControl(payload);
             } else {
                 ElectionMessage message = decode(payload);
@@ -195,7 +195,7 @@ class FrameFuzzTest {
         for (int i = 0; i < INPUTS; i++) {
             byte[] noise = new byte[random.nextInt(200)];
             random.nextBytes(noise);
-            if (noise.length >= Frames.PREFIX && random.nextBoolean()) {
+            if (noise.length >= FrameFormat.PREFIX && random.nextBoolean()) {
                 // a valid length, so that the checksum must reject the frame
                 noise[0] = 0;
                 noise[1] = 0;
@@ -210,7 +210,7 @@ class FrameFuzzTest {
 
     @Test
     void invalidLengthIsRejectedBeforeBuffering() {
-        byte[] huge = new byte[Frames.PREFIX];
+        byte[] huge = new byte[FrameFormat.PREFIX];
         huge[0] = 0x7f;
         assertThat(readFrames(huge)).isEmpty();
         byte[] tls = {0x16, 3, 1, 2, 0, 1, 0, 1, 0xf};

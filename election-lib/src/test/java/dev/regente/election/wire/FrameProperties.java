@@ -54,7 +54,7 @@ class FrameProperties {
     void framesAreCompleteAndInOrderForAnyChunks(
             @ForAll @Size(max = 30) List<@IntRange(max = 20_000) Integer> sizes, @ForAll long seed) throws Exception {
         Random random = new Random(seed);
-        Frames.Queue queue = new Frames.Queue(1 << 20);
+        FrameFormat.Queue queue = new FrameFormat.Queue(1 << 20);
         List<String> expected = new ArrayList<>();
         for (int size : sizes) {
             byte[] payload = payload(size, random);
@@ -64,7 +64,7 @@ class FrameProperties {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         assertThat(queue.drainTo(Channels.newChannel(out))).isTrue();
         ReadableByteChannel stream = inPieces(out.toByteArray(), random);
-        Frames.Reader reader = new Frames.Reader(20_001);
+        FrameFormat.Reader reader = new FrameFormat.Reader(20_001);
         List<String> read = new ArrayList<>();
         while (reader.readFrom(stream) >= 0) {
             for (byte[] payload = reader.nextPayload(); payload != null; payload = reader.nextPayload()) {
@@ -79,7 +79,7 @@ class FrameProperties {
 
     @Property(tries = 500)
     void randomBytesAreRejectedWithReason(@ForAll @Size(max = 200) byte[] noise) throws IOException {
-        Frames.Reader reader = new Frames.Reader(1000);
+        FrameFormat.Reader reader = new FrameFormat.Reader(1000);
         ReadableByteChannel stream = Channels.newChannel(new ByteArrayInputStream(noise));
         int frames = 0;
         try {

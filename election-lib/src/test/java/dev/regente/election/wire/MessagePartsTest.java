@@ -32,7 +32,7 @@ class MessagePartsTest {
     @Test
     void messageIsNoLargerThanFrame() throws MalformedMessage {
         byte[] part = MessageParts.createPart(3, new byte[2 * MessageParts.BYTES], 0);
-        for (int i = 1; i < Frames.MAX_FRAME / MessageParts.BYTES; i++) {
+        for (int i = 1; i < FrameFormat.MAX_FRAME / MessageParts.BYTES; i++) {
             assertThat(parts.addPart(part)).isEmpty();
         }
         assertThatThrownBy(() -> parts.addPart(part)).hasMessageContaining("1048576 bytes");

@@ -1,6 +1,6 @@
 package dev.regente.examples.atm;
 
-import dev.regente.examples.kit.demo.LessonCommand;
+import dev.regente.examples.kit.demo.ScriptedDemoCommand;
 import picocli.CommandLine.Command;
 
 /** {@code regente atm}: the commands of the cash machine example. */
@@ -8,5 +8,5 @@ import picocli.CommandLine.Command;
         name = "atm",
         mixinStandardHelpOptions = true,
         description = "A cash machine on several nodes; demonstrates fencing.",
-        subcommands = {AtmServerCommand.class, AtmClientCommand.class, LessonCommand.class})
+        subcommands = {AtmServerCommand.class, AtmClientCommand.class, ScriptedDemoCommand.class})
 public final class AtmCommand {}

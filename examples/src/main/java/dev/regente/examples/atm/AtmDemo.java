@@ -3,8 +3,8 @@ package dev.regente.examples.atm;
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.client.LineConnection;
-import dev.regente.examples.kit.demo.Lesson;
 import dev.regente.examples.kit.demo.LocalCluster;
+import dev.regente.examples.kit.demo.ScriptedDemo;
 import dev.regente.kit.ProcessCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,7 +21,7 @@ final class AtmDemo {
 
     private AtmDemo() {}
 
-    static void run(Lesson lesson) throws IOException, InterruptedException {
+    static void run(ScriptedDemo lesson) throws IOException, InterruptedException {
         LocalCluster cluster = lesson.cluster();
         lesson.showStep("demo.start");
         int old = cluster.awaitCoordinator();

@@ -2,7 +2,7 @@ package dev.regente.examples.atm;
 
 import dev.regente.examples.kit.Refusal;
 import dev.regente.examples.kit.demo.CommandRunner;
-import dev.regente.examples.kit.demo.Lesson;
+import dev.regente.examples.kit.demo.ScriptedDemo;
 import dev.regente.examples.kit.demo.ServerCommand;
 import dev.regente.examples.kit.server.ClusterNode;
 import dev.regente.examples.kit.server.Service;
@@ -60,7 +60,7 @@ public final class AtmServerCommand extends ServerCommand {
     }
 
     @Override
-    protected void runLesson(Lesson lesson) throws IOException, InterruptedException {
+    protected void runLesson(ScriptedDemo lesson) throws IOException, InterruptedException {
         AtmDemo.run(lesson);
     }
 }

@@ -29,12 +29,12 @@ final class Agenda {
 
     final ClinicDatabase data;
 
-    private final Rules rules;
+    private final BookingRules rules;
     private final BookingAccess access;
     private final LocalDateTime now;
     private final LocalDate today;
 
-    Agenda(Sql db, Rules rules, Credentials credentials) {
+    Agenda(Sql db, BookingRules rules, Credentials credentials) {
         this.data = new ClinicDatabase(db);
         this.rules = rules;
         this.access = new BookingAccess(data, rules.open(), credentials);
@@ -157,7 +157,7 @@ final class Agenda {
 
     /**
      * Cancels a booking and gives its place to the first patient on the waiting list. Other bookings move to earlier
-     * times only if {@link Rules#shiftTimes} is set.
+     * times only if {@link BookingRules#shiftTimes} is set.
      */
     private Booking cancelBooking(String cpf, String specialty) {
         Booking cancelled = find(cpf, specialty).stream().findFirst().orElseThrow(() -> new Refusal("ERRO-113"));
@@ -233,7 +233,7 @@ final class Agenda {
     /** Returns the bookings and the waiting lists of a day, or of all future days if {@code date} is empty. */
     List<List<String>> listBookings(String date) {
         access.requireStaff();
-        LocalDate from = date.isEmpty() ? today : TypedDate.parse(date, today);
+        LocalDate from = date.isEmpty() ? today : DateInputParser.parse(date, today);
         return data.findBetween(from, date.isEmpty() ? today.plusDays(DAYS_AHEAD) : from).stream()
                 .map(each -> withPosition(each).toElements())
                 .toList();
@@ -255,7 +255,7 @@ final class Agenda {
      */
     int setClosed(String date, boolean closed) {
         access.requireStaff();
-        LocalDate day = TypedDate.parse(date, today);
+        LocalDate day = DateInputParser.parse(date, today);
         data.setClosed(day, closed);
         List<Booking> affected = closed ? data.findBetween(day, day) : List.of();
         affected.forEach(each -> addToHistory(each, "fecha nesse dia; remarque "));

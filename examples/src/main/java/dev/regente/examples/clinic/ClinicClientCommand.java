@@ -2,8 +2,8 @@ package dev.regente.examples.clinic;
 
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.demo.ClientCommand;
-import dev.regente.examples.kit.demo.Dialog;
 import dev.regente.examples.kit.demo.Menu;
+import dev.regente.examples.kit.demo.TerminalDialog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,7 +172,7 @@ public final class ClinicClientCommand extends ClientCommand {
         showReply(found);
         List<Line> all = parseBookings(found);
         if (all.isEmpty()) {
-            throw new Dialog.Cancelled();
+            throw new TerminalDialog.Cancelled();
         }
         return all.get(dialog.askNumber(all.size(), question) - 1);
     }

@@ -1,6 +1,6 @@
 package dev.regente.examples.clinic;
 
-import dev.regente.examples.kit.demo.LessonCommand;
+import dev.regente.examples.kit.demo.ScriptedDemoCommand;
 import picocli.CommandLine.Command;
 
 /** {@code regente clinic}: the commands of the clinic example. */
@@ -8,5 +8,5 @@ import picocli.CommandLine.Command;
         name = "clinic",
         mixinStandardHelpOptions = true,
         description = "A clinic's appointments on several nodes; demonstrates degraded mode.",
-        subcommands = {ClinicServerCommand.class, ClinicClientCommand.class, LessonCommand.class})
+        subcommands = {ClinicServerCommand.class, ClinicClientCommand.class, ScriptedDemoCommand.class})
 public final class ClinicCommand {}

@@ -3,8 +3,8 @@ package dev.regente.examples.clinic;
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.client.LineConnection;
-import dev.regente.examples.kit.demo.Lesson;
 import dev.regente.examples.kit.demo.LocalCluster;
+import dev.regente.examples.kit.demo.ScriptedDemo;
 import java.io.IOException;
 
 /**
@@ -17,7 +17,7 @@ final class ClinicDemo {
 
     private ClinicDemo() {}
 
-    static void run(Lesson lesson) throws IOException, InterruptedException {
+    static void run(ScriptedDemo lesson) throws IOException, InterruptedException {
         lesson.showStep("demo.start");
         LocalCluster cluster = lesson.cluster();
         try (ClusterClient client = lesson.createClient()) {
@@ -68,7 +68,7 @@ final class ClinicDemo {
     }
 
     /** Prints a sentence with the date and time of the appointment in a reply. */
-    private static void showAppointment(Lesson lesson, Line reply, String expectedVerb, String sentence) {
+    private static void showAppointment(ScriptedDemo lesson, Line reply, String expectedVerb, String sentence) {
         lesson.showReply(reply, reply.verb().equals(expectedVerb), sentence, reply.text(5, ""), reply.text(7, ""));
     }
 }

@@ -1,7 +1,7 @@
 package dev.regente.examples.clinic;
 
 import dev.regente.examples.kit.demo.CommandRunner;
-import dev.regente.examples.kit.demo.Lesson;
+import dev.regente.examples.kit.demo.ScriptedDemo;
 import dev.regente.examples.kit.demo.ServerCommand;
 import dev.regente.examples.kit.server.ClusterNode;
 import dev.regente.examples.kit.server.Service;
@@ -75,12 +75,12 @@ public final class ClinicServerCommand extends ServerCommand {
                 : specialties.stream().map(Specialty::parse).toList();
         Optional<String> staffPassword = Optional.ofNullable(System.getenv("REGENTE_STAFF_PASSWORD"))
                 .or(() -> usesDemoData() ? Optional.of(SAMPLE_STAFF_PASSWORD) : Optional.empty());
-        Rules rules = new Rules(clock(), all, capacity, vacancyFirst, shiftTimes, open);
+        BookingRules rules = new BookingRules(clock(), all, capacity, vacancyFirst, shiftTimes, open);
         return new ClinicService(node, rules, createPasswords(), staffPassword);
     }
 
     @Override
-    protected void runLesson(Lesson lesson) throws IOException, InterruptedException {
+    protected void runLesson(ScriptedDemo lesson) throws IOException, InterruptedException {
         ClinicDemo.run(lesson);
     }
 }

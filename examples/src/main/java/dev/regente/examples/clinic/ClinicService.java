@@ -36,12 +36,12 @@ final class ClinicService implements Service {
                     + " AUDITORIA, FECHAR, REABRIR";
 
     private final ClusterNode cluster;
-    private final Rules rules;
+    private final BookingRules rules;
     private final Passwords passwords;
     private final Optional<String> staffHash;
 
     /** Creates the service of a node. If {@code staffPassword} is empty, nobody can log in as staff. */
-    ClinicService(ClusterNode cluster, Rules rules, Passwords passwords, Optional<String> staffPassword) {
+    ClinicService(ClusterNode cluster, BookingRules rules, Passwords passwords, Optional<String> staffPassword) {
         this.cluster = cluster;
         this.rules = rules;
         this.passwords = passwords;

@@ -78,12 +78,12 @@ record Specialty(String name, DayOfWeek day) {
     }
 
     /**
-     * Parses a date as {@link TypedDate} does.
+     * Parses a date as {@link DateInputParser} does.
      *
      * @throws Refusal with code 400 if there is no such date, or the specialist does not work on that day of the week
      */
     LocalDate parseDate(String text, LocalDate today) {
-        LocalDate date = TypedDate.parse(text, today);
+        LocalDate date = DateInputParser.parse(text, today);
         Refusal.unless(date.getDayOfWeek() == day, "400", "date.other-weekday", name, dayName(), formatDate(date));
         return date;
     }

@@ -1,6 +1,6 @@
 package dev.regente.examples.mail;
 
-import dev.regente.examples.kit.demo.LessonCommand;
+import dev.regente.examples.kit.demo.ScriptedDemoCommand;
 import picocli.CommandLine.Command;
 
 /** {@code regente mail}: the commands of the mail server example. */
@@ -8,5 +8,5 @@ import picocli.CommandLine.Command;
         name = "mail",
         mixinStandardHelpOptions = true,
         description = "E-mail on several nodes; demonstrates a single active worker with redelivery.",
-        subcommands = {MailServerCommand.class, MailClientCommand.class, LessonCommand.class})
+        subcommands = {MailServerCommand.class, MailClientCommand.class, ScriptedDemoCommand.class})
 public final class MailCommand {}

@@ -2,7 +2,7 @@ package dev.regente.examples.mail;
 
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.client.ClusterClient;
-import dev.regente.examples.kit.demo.Lesson;
+import dev.regente.examples.kit.demo.ScriptedDemo;
 import java.io.IOException;
 import java.util.List;
 
@@ -15,7 +15,7 @@ final class MailDemo {
 
     private MailDemo() {}
 
-    static void run(Lesson lesson) throws IOException, InterruptedException {
+    static void run(ScriptedDemo lesson) throws IOException, InterruptedException {
         try (ClusterClient client = lesson.createClient()) {
             lesson.showStep("demo.start");
             client.call("CADASTRO", "Ana Primeira", "ana", PASSWORD);
@@ -52,13 +52,14 @@ final class MailDemo {
         }
     }
 
-    private static void send(Lesson lesson, ClusterClient client, int number, String sentence) throws IOException {
+    private static void send(ScriptedDemo lesson, ClusterClient client, int number, String sentence)
+            throws IOException {
         String subject = lesson.format(number == 1 ? "demo.subject.1" : "demo.subject.2");
         Line reply = client.call("ENVIAR", "m" + number, "bia", subject, lesson.format("demo.body"));
         lesson.showReply(reply, reply.isOk(), sentence, subject);
     }
 
-    private static void showMails(Lesson lesson, Line reply) {
+    private static void showMails(ScriptedDemo lesson, Line reply) {
         List<Line> mails = reply.isOk() ? reply.nestedLinesFrom(2) : List.of();
         List<String> subjects =
                 mails.stream().map(mail -> '"' + mail.text(2) + '"').toList();

@@ -1,7 +1,7 @@
 package dev.regente.examples.mail;
 
 import dev.regente.examples.kit.demo.CommandRunner;
-import dev.regente.examples.kit.demo.Lesson;
+import dev.regente.examples.kit.demo.ScriptedDemo;
 import dev.regente.examples.kit.demo.ServerCommand;
 import dev.regente.examples.kit.server.ClusterNode;
 import dev.regente.examples.kit.server.Service;
@@ -51,7 +51,7 @@ public final class MailServerCommand extends ServerCommand {
     }
 
     @Override
-    protected void runLesson(Lesson lesson) throws IOException, InterruptedException {
+    protected void runLesson(ScriptedDemo lesson) throws IOException, InterruptedException {
         MailDemo.run(lesson);
     }
 }

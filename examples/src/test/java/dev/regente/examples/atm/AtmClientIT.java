@@ -9,9 +9,9 @@ import dev.regente.examples.kit.client.ClientCallbacks;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.client.NoActiveNodeException;
 import dev.regente.examples.kit.demo.CommandRunner;
-import dev.regente.examples.kit.demo.Dialog;
 import dev.regente.examples.kit.demo.Script;
 import dev.regente.examples.kit.demo.Terminal;
+import dev.regente.examples.kit.demo.TerminalDialog;
 import dev.regente.examples.kit.server.Passwords;
 import dev.regente.examples.kit.server.TestCluster;
 import dev.regente.kit.FaultProxy;
@@ -162,8 +162,8 @@ class AtmClientIT {
     void customerWhoGivesUpIsToldThatTheMoneyMayBeGone() throws IOException {
         try (TestCluster cluster = cluster(Clock.systemUTC(), 100_000)) {
             Messages texts = new Messages("pt", AtmClientCommand.class);
-            Dialog dialog =
-                    new Dialog(texts, Terminal.of(InputStream.nullInputStream(), StandardCharsets.UTF_8, System.out));
+            TerminalDialog dialog = new TerminalDialog(
+                    texts, Terminal.of(InputStream.nullInputStream(), StandardCharsets.UTF_8, System.out));
             try (FaultProxy proxy = FaultProxy.to(cluster.address(1).resolve(), 1);
                     ClusterClient atm = new ClusterClient(
                             List.of(new HostPort("127.0.0.1", proxy.port())),

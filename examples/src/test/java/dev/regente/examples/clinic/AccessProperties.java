@@ -44,7 +44,7 @@ import net.jqwik.api.statistics.Statistics;
 class AccessProperties {
     private static final String CPF = "99900000001";
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2023-12-17T12:00:00Z"), ZoneOffset.UTC);
-    private static final Rules RULES = new Rules(CLOCK, Specialty.DEFAULTS, 1, false, false, false);
+    private static final BookingRules RULES = new BookingRules(CLOCK, Specialty.DEFAULTS, 1, false, false, false);
     /** The first of two weeks whose days are full: there one can only wait. */
     private static final int FULL_WEEK = 4;
 

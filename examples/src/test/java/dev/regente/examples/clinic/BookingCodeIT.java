@@ -39,7 +39,7 @@ class BookingCodeIT {
 
     @BeforeAll
     static void start() throws IOException {
-        Rules rules = new Rules(CLOCK, Specialty.DEFAULTS, 5, false, false, false);
+        BookingRules rules = new BookingRules(CLOCK, Specialty.DEFAULTS, 5, false, false, false);
         Passwords passwords = new Passwords(4, System::nanoTime);
         cluster =
                 new TestCluster("clinic", dir, 1, node -> new ClinicService(node, rules, passwords, Optional.empty()));

@@ -38,7 +38,7 @@ class ClinicFailoverIT {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try (TestCluster cluster = new TestCluster("clinic", dir, 3, node -> {
             Passwords passwords = new Passwords(4, System::nanoTime);
-            Rules rules = new Rules(Clock.systemUTC(), Specialty.DEFAULTS, 5, false, false, false);
+            BookingRules rules = new BookingRules(Clock.systemUTC(), Specialty.DEFAULTS, 5, false, false, false);
             return new ClinicService(node, rules, passwords, Optional.of("equipe1"));
         })) {
             List<Future<List<Line>>> patients = new ArrayList<>();

@@ -65,11 +65,11 @@ class ClinicServerIT {
     private static int patients;
     private static int weeks;
 
-    private static Rules defaultRules(Clock clock) {
-        return new Rules(clock, Specialty.DEFAULTS, 5, false, false, false);
+    private static BookingRules defaultRules(Clock clock) {
+        return new BookingRules(clock, Specialty.DEFAULTS, 5, false, false, false);
     }
 
-    private static TestCluster start(Path directory, int nodes, Rules rules) throws IOException {
+    private static TestCluster start(Path directory, int nodes, BookingRules rules) throws IOException {
         Passwords passwords = new Passwords(4, System::nanoTime);
         return new TestCluster(
                 "clinic",
@@ -177,8 +177,8 @@ class ClinicServerIT {
 
     @Test
     void rulesOfOriginalCanBeConfigured() throws IOException {
-        try (TestCluster original =
-                        start(dir.resolve("original"), 1, new Rules(CLOCK, Specialty.DEFAULTS, 6, true, true, true));
+        try (TestCluster original = start(
+                        dir.resolve("original"), 1, new BookingRules(CLOCK, Specialty.DEFAULTS, 6, true, true, true));
                 LineConnection clinic = original.connect()) {
             LocalDate monday = LocalDate.of(2023, 12, 18);
             List<String> patients = new ArrayList<>();
@@ -332,7 +332,7 @@ class ClinicServerIT {
     void passwordsCanBeDisabled() throws IOException {
         String cpf = cpf();
         try (TestCluster open =
-                start(dir.resolve("open"), 1, new Rules(CLOCK, Specialty.DEFAULTS, 5, false, false, true))) {
+                start(dir.resolve("open"), 1, new BookingRules(CLOCK, Specialty.DEFAULTS, 5, false, false, true))) {
             assertThat(runClient(open, "1", "1", cpf, "Ana", "", "", "2", cpf, "3", cpf, "1", "4"))
                     .containsSubsequence(
                             "Consulta marcada:",
@@ -382,7 +382,7 @@ class ClinicServerIT {
     void specialtiesOnSameDayHaveSeparatePlaces() throws IOException {
         List<Specialty> both =
                 List.of(new Specialty(GENERAL, DayOfWeek.MONDAY), Specialty.parse("pediatra=segunda-feira"));
-        try (TestCluster clinics = start(dir.resolve("both"), 1, new Rules(CLOCK, both, 1, false, false, true));
+        try (TestCluster clinics = start(dir.resolve("both"), 1, new BookingRules(CLOCK, both, 1, false, false, true));
                 LineConnection clinic = clinics.connect()) {
             String cpf = cpf();
             for (String specialty : List.of(GENERAL, "PEDIATRA")) {
@@ -641,8 +641,8 @@ class ClinicServerIT {
     @Test
     void bookingIsKeptIfPatientAsksToWaitForOtherDay() throws IOException {
         String cpf = cpf();
-        try (TestCluster own =
-                        start(dir.resolve("vacancy"), 1, new Rules(CLOCK, Specialty.DEFAULTS, 1, true, false, true));
+        try (TestCluster own = start(
+                        dir.resolve("vacancy"), 1, new BookingRules(CLOCK, Specialty.DEFAULTS, 1, true, false, true));
                 LineConnection clinic = own.connect()) {
             assertThat(book(clinic, cpf, GENERAL, LocalDate.of(2023, 12, 18))).is(OK);
             LocalDate full = LocalDate.of(2023, 12, 25);

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.sales.client.view.ImportView;
-import dev.regente.sales.client.view.Texts;
+import dev.regente.sales.client.view.LocalizedMessages;
 import dev.regente.sales.file.SalesFile;
-import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.CatalogEntry;
 import dev.regente.sales.file.model.ImportOptions;
-import dev.regente.sales.file.model.Place;
 import dev.regente.sales.file.model.SaleVisitor;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
+import dev.regente.sales.table.UnusableFileException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The messages about files that cannot be read. */
 class ImportViewTest {
-    private static final Catalog KNOWN = Catalog.of(
-            List.of(new Place("sul", "Praça Sul"), new Place("norte", "Praça Norte")),
-            List.of(new Place("01234567890", "Zé")));
+    private static final StoreAndSellerCatalog KNOWN = StoreAndSellerCatalog.of(
+            List.of(new CatalogEntry("sul", "Praça Sul"), new CatalogEntry("norte", "Praça Norte")),
+            List.of(new CatalogEntry("01234567890", "Zé")));
 
     @TempDir
     private Path directory;
@@ -50,11 +50,11 @@ class ImportViewTest {
             })
     void refusalNamesItsCause(String text, String message) throws Exception {
         Path file = Files.writeString(directory.resolve("sales.csv"), text.replace('/', '\n'));
-        ImportView view = new ImportView(new Texts(Locale.ENGLISH));
+        ImportView view = new ImportView(new LocalizedMessages(Locale.ENGLISH));
 
         assertThatThrownBy(() -> SalesFile.open(file, ImportOptions.NONE, KNOWN)
                         .<SaleVisitor<RuntimeException>>check(() -> row -> {}))
-                .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(view.formatUnusableFile(e))
+                .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(view.formatUnusableFile(e))
                         .contains(message));
     }
 }

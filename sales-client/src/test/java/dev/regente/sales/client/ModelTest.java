@@ -8,7 +8,7 @@ import dev.regente.sales.client.model.NodeList;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.Session;
 import dev.regente.sales.client.model.SessionFile;
-import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.file.text.TextSanitizer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -99,9 +99,11 @@ class ModelTest {
 
     @Test
     void untrustedTextIsReducedToOneBoundedLine() {
-        assertThat(SafeText.of("a\r\nb\u001b[2Jc\u202ed")).isEqualTo("a  b [2Jc d");
-        assertThat(SafeText.of("👩‍👩‍👧 \u200Fשלום")).as("joined and ordered").isEqualTo("👩‍👩‍👧 \u200Fשלום");
-        assertThat(SafeText.of("x".repeat(5000))).hasSize(300);
+        assertThat(TextSanitizer.of("a\r\nb\u001b[2Jc\u202ed")).isEqualTo("a  b [2Jc d");
+        assertThat(TextSanitizer.of("👩‍👩‍👧 \u200Fשלום"))
+                .as("joined and ordered")
+                .isEqualTo("👩‍👩‍👧 \u200Fשלום");
+        assertThat(TextSanitizer.of("x".repeat(5000))).hasSize(300);
     }
 
     @Test

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.regente.sales.client.model.FailureOutcome;
 import dev.regente.sales.client.model.NodeAddress;
 import dev.regente.sales.client.model.NodeList;
 import dev.regente.sales.client.model.NodeStatus;
-import dev.regente.sales.client.model.Outcome;
 import dev.regente.sales.client.model.Receipt;
 import dev.regente.sales.client.model.ReportQuery;
 import dev.regente.sales.client.model.RetryPolicy;
@@ -65,7 +65,7 @@ class SalesClientIT {
         return client(Duration.ofMinutes(5), known);
     }
 
-    private static void assertFailed(SalesException e, Kind kind, Outcome outcome) {
+    private static void assertFailed(SalesException e, Kind kind, FailureOutcome outcome) {
         assertThat(e.kind()).isEqualTo(kind);
         assertThat(e.outcome()).isEqualTo(outcome);
     }
@@ -130,7 +130,7 @@ class SalesClientIT {
 
         SalesException e = failure(client(follower.address()), SALE);
 
-        assertFailed(e, Kind.FOREIGN_REDIRECT, Outcome.NOT_DONE);
+        assertFailed(e, Kind.FOREIGN_REDIRECT, FailureOutcome.NOT_DONE);
         assertThat(foreign.asked()).isEmpty();
     }
 
@@ -173,7 +173,7 @@ class SalesClientIT {
 
         SalesException refused = failure(client(Duration.ofSeconds(20), busy.address()), SALE);
 
-        assertFailed(refused, Kind.REFUSED, Outcome.NOT_DONE);
+        assertFailed(refused, Kind.REFUSED, FailureOutcome.NOT_DONE);
         assertThat(refused.status()).isEqualTo(429);
         assertThat(busy.asked()).hasSize(1);
     }
@@ -186,8 +186,8 @@ class SalesClientIT {
         SalesException afterLoss = failure(client(DEADLINE, lost.address()), SALE);
         SalesException afterElection = failure(client(DEADLINE, electing.address()), SALE);
 
-        assertFailed(afterLoss, Kind.DEADLINE, Outcome.UNKNOWN);
-        assertFailed(afterElection, Kind.DEADLINE, Outcome.NOT_DONE);
+        assertFailed(afterLoss, Kind.DEADLINE, FailureOutcome.UNKNOWN);
+        assertFailed(afterElection, Kind.DEADLINE, FailureOutcome.NOT_DONE);
         assertThat(electing.asked().size()).isGreaterThan(3);
     }
 
@@ -198,7 +198,7 @@ class SalesClientIT {
 
         SalesException e = failure(client(DEADLINE, gone.address()), SALE);
 
-        assertFailed(e, Kind.NO_NODE, Outcome.NOT_DONE);
+        assertFailed(e, Kind.NO_NODE, FailureOutcome.NOT_DONE);
     }
 
     @Test
@@ -211,7 +211,7 @@ class SalesClientIT {
 
         SalesException e = failure(client(server.address()), SALE);
 
-        assertFailed(e, Kind.REFUSED, Outcome.NOT_DONE);
+        assertFailed(e, Kind.REFUSED, FailureOutcome.NOT_DONE);
         assertThat(e.status()).isEqualTo(400);
         assertThat(e.arguments()).containsExactly("the amount is  [31mnegative");
         assertThat(server.asked()).hasSize(1);
@@ -225,8 +225,8 @@ class SalesClientIT {
         SalesException ended = failure(client(lost.address()), SALE);
         SalesException conflict = failure(client(taken.address()), SALE);
 
-        assertFailed(ended, Kind.SESSION_ENDED, Outcome.UNKNOWN);
-        assertThat(conflict.outcome()).isEqualTo(Outcome.NOT_DONE);
+        assertFailed(ended, Kind.SESSION_ENDED, FailureOutcome.UNKNOWN);
+        assertThat(conflict.outcome()).isEqualTo(FailureOutcome.NOT_DONE);
     }
 
     @Test
@@ -238,7 +238,7 @@ class SalesClientIT {
 
         SalesException e = failure(client(DEADLINE, one.address(), two.address()), SALE);
 
-        assertFailed(e, Kind.DEADLINE, Outcome.NOT_DONE);
+        assertFailed(e, Kind.DEADLINE, FailureOutcome.NOT_DONE);
         assertThat(one.asked().size() + two.asked().size()).isGreaterThan(3);
     }
 
@@ -279,7 +279,7 @@ class SalesClientIT {
 
         SalesException e = failure(client(web.address()), SALE);
 
-        assertFailed(e, Kind.BAD_REPLY, Outcome.UNKNOWN);
+        assertFailed(e, Kind.BAD_REPLY, FailureOutcome.UNKNOWN);
     }
 
     @Test

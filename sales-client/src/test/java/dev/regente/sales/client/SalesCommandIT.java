@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.sales.file.SalesFile;
-import dev.regente.sales.file.model.Catalog;
 import dev.regente.sales.file.model.ImportOptions;
 import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.file.model.SaleVisitor;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -474,7 +474,7 @@ class SalesCommandIT {
 
     private static List<SaleRow> rows(Path path) throws Exception {
         List<SaleRow> rows = new ArrayList<>();
-        SalesFile file = SalesFile.open(path, ImportOptions.NONE, Catalog.acceptingAll());
+        SalesFile file = SalesFile.open(path, ImportOptions.NONE, StoreAndSellerCatalog.acceptingAll());
         file.<SaleVisitor<RuntimeException>>check(() -> row -> {});
         file.<RuntimeException>read(rows::add);
         return rows;

@@ -3,11 +3,11 @@ package dev.regente.sales.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.regente.sales.client.model.Outcome;
+import dev.regente.sales.client.model.FailureOutcome;
 import dev.regente.sales.client.model.ReportQuery;
 import dev.regente.sales.client.model.SalesException;
+import dev.regente.sales.client.view.LocalizedMessages;
 import dev.regente.sales.client.view.ReportView;
-import dev.regente.sales.client.view.Texts;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
@@ -25,12 +25,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("jdk")
 class TextsTest {
-    private static final Texts ENGLISH = new Texts(Locale.ENGLISH);
-    private static final Texts PORTUGUESE = new Texts(Locale.forLanguageTag("pt"));
+    private static final LocalizedMessages ENGLISH = new LocalizedMessages(Locale.ENGLISH);
+    private static final LocalizedMessages PORTUGUESE = new LocalizedMessages(Locale.forLanguageTag("pt"));
 
     private static Properties bundle(String name) throws Exception {
         Properties texts = new Properties();
-        try (Reader reader = new InputStreamReader(Texts.class.getResourceAsStream(name), StandardCharsets.UTF_8)) {
+        try (Reader reader =
+                new InputStreamReader(LocalizedMessages.class.getResourceAsStream(name), StandardCharsets.UTF_8)) {
             texts.load(reader);
         }
         return texts;
@@ -67,7 +68,7 @@ class TextsTest {
     @ParameterizedTest
     @EnumSource(SalesException.Kind.class)
     void everyFailureIsOneLineWithOutcome(SalesException.Kind kind) {
-        SalesException e = new SalesException(kind, Outcome.UNKNOWN, 0, "first", "second", "third");
+        SalesException e = new SalesException(kind, FailureOutcome.UNKNOWN, 0, "first", "second", "third");
 
         assertThat(ENGLISH.formatFailure(e)).startsWith("May have been done: ").doesNotContain("{", "\n");
         assertThat(PORTUGUESE.formatFailure(e))
@@ -84,13 +85,13 @@ class TextsTest {
         "1/3/27,2027-03-01"
     })
     void typedDatesAreParsed(String typed, LocalDate day) {
-        assertThat(Texts.parseDate(typed)).contains(day);
+        assertThat(LocalizedMessages.parseDate(typed)).contains(day);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "31/02/2023", "29022023", "2023-13-01", "46328", "1/1", "00/01/2023", "x"})
     void invalidDatesAreRejected(String typed) {
-        assertThat(Texts.parseDate(typed)).isEmpty();
+        assertThat(LocalizedMessages.parseDate(typed)).isEmpty();
     }
 
     @Test

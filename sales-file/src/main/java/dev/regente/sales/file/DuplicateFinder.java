@@ -1,11 +1,11 @@
 package dev.regente.sales.file;
 
 import dev.regente.sales.file.id.SaleIdGenerator;
-import dev.regente.sales.file.id.SuppliedIds;
+import dev.regente.sales.file.id.SuppliedIdTracker;
 import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.file.text.HashedTextList;
-import dev.regente.sales.table.Cache;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.table.CellValueCache;
+import dev.regente.sales.table.UnusableFileException;
 import java.time.LocalDate;
 import java.util.BitSet;
 import java.util.Map;
@@ -35,7 +35,7 @@ public final class DuplicateFinder {
     private final boolean manager;
     private final HashedTextList contents = new HashedTextList();
     private final HashedTextList ids = new HashedTextList();
-    private final Cache<LocalDate> days = new Cache<>(LocalDate::parse);
+    private final CellValueCache<LocalDate> days = new CellValueCache<>(LocalDate::parse);
     private final BitSet recorded = new BitSet();
     private final BitSet voided = new BitSet();
 
@@ -103,7 +103,7 @@ public final class DuplicateFinder {
      * @param name the file name to show to users
      * @param idsAreGlobal whether an id in the file always means the same sale, even if that sale was imported from
      *     another file
-     * @throws UnusableFile if {@code idsAreGlobal} is false and the ids already belong to sales from another source
+     * @throws UnusableFileException if {@code idsAreGlobal} is false and the ids already belong to sales from another source
      */
     public <E extends Exception> void compareWithRecordedSales(
             RecordedSales<E> recordedSales,
@@ -111,7 +111,7 @@ public final class DuplicateFinder {
             String name,
             Map<String, FileSummary.Sum> stores,
             boolean idsAreGlobal)
-            throws E, UnusableFile {
+            throws E, UnusableFileException {
         wasImported = file.chooseIdSchemeAndDetectReimport(recordedSales, name);
         similar = new int[contents.size()];
         int[] sameCounts = new int[contents.size()];
@@ -158,7 +158,7 @@ public final class DuplicateFinder {
             }
         } else if (id >= 0) {
             recorded.set(id);
-            conflictingId = SuppliedIds.mayBeReceiptNumber(sale.id()) ? sale.id() : conflictingId;
+            conflictingId = SuppliedIdTracker.mayBeReceiptNumber(sale.id()) ? sale.id() : conflictingId;
             withoutDetails.set(id, !sale.hasDetails());
             sameCount++;
             if (content >= 0) {

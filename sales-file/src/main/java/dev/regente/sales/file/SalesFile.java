@@ -1,24 +1,24 @@
 package dev.regente.sales.file;
 
 import dev.regente.sales.file.id.SaleIdGenerator;
-import dev.regente.sales.file.id.SuppliedIds;
-import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.id.SuppliedIdTracker;
 import dev.regente.sales.file.model.ColumnBreakdown;
 import dev.regente.sales.file.model.ImportOptions;
 import dev.regente.sales.file.model.SaleVisitor;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
 import dev.regente.sales.file.parse.FileFormat;
 import dev.regente.sales.file.parse.FormatDetector;
 import dev.regente.sales.file.question.AmbiguityDetector;
 import dev.regente.sales.file.question.OptionPreview;
-import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.ColumnMapping;
 import dev.regente.sales.table.FileContent;
+import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ImportQuestion;
-import dev.regente.sales.table.Money;
 import dev.regente.sales.table.ParsedDate;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.TableFile;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -79,11 +79,11 @@ public final class SalesFile {
 
     private final TableFile file;
     private final ImportOptions options;
-    private final Catalog catalog;
+    private final StoreAndSellerCatalog catalog;
     private FileFormat format = FileFormat.DEFAULT;
     private final OptionPreview preview;
     private AmbiguityDetector ambiguityDetector;
-    private SuppliedIds suppliedIds;
+    private SuppliedIdTracker suppliedIds;
     private List<ImportQuestion> questions = List.of();
     private List<ColumnBreakdown> breakdowns = List.of();
 
@@ -97,7 +97,7 @@ public final class SalesFile {
     /** The digest from which the sale ids are generated. */
     private String digest;
 
-    private SalesFile(FileContent content, TableFile file, ImportOptions options, Catalog catalog) {
+    private SalesFile(FileContent content, TableFile file, ImportOptions options, StoreAndSellerCatalog catalog) {
         preview = new OptionPreview(content, options, catalog, SalesFile::scanForPreview);
         this.file = file;
         this.options = options;
@@ -107,17 +107,18 @@ public final class SalesFile {
     /**
      * Opens a file and detects its headings. If the catalog has only one store, the file does not need a store column.
      *
-     * @throws UnusableFile if the file has no sales
+     * @throws UnusableFileException if the file has no sales
      */
-    public static SalesFile open(Path path, ImportOptions options, Catalog catalog) throws IOException {
+    public static SalesFile open(Path path, ImportOptions options, StoreAndSellerCatalog catalog) throws IOException {
         return open(FileContent.of(path), options, catalog);
     }
 
     /** Opens a file as {@link #open(Path, ImportOptions, Catalog)} does. */
-    public static SalesFile open(FileContent content, ImportOptions options, Catalog catalog) throws IOException {
+    public static SalesFile open(FileContent content, ImportOptions options, StoreAndSellerCatalog catalog)
+            throws IOException {
         try {
             return openTable(content, options, catalog);
-        } catch (UnusableFile e) {
+        } catch (UnusableFileException e) {
             if (e.isMissingColumn()
                     && options.store() == null
                     && catalog.onlyStore().isPresent()) {
@@ -130,13 +131,15 @@ public final class SalesFile {
         }
     }
 
-    static SalesFile openTable(FileContent content, ImportOptions options, Catalog catalog) throws IOException {
-        EnumSet<Field> needed =
-                options.store() == null ? EnumSet.of(Field.STORE, Field.AMOUNT) : EnumSet.of(Field.AMOUNT);
+    static SalesFile openTable(FileContent content, ImportOptions options, StoreAndSellerCatalog catalog)
+            throws IOException {
+        EnumSet<SaleField> needed =
+                options.store() == null ? EnumSet.of(SaleField.STORE, SaleField.AMOUNT) : EnumSet.of(SaleField.AMOUNT);
         TableFile file = new TableFile(
                 content, needed, options.sheet(), options.encoding(), options.renamed(), options.answers());
-        if (catalog.needsSeller() && options.seller() == null && !file.columns().has(Field.SELLER)) {
-            throw new UnusableFile("file-seller").withHeadings(file.columns().header());
+        if (catalog.needsSeller() && options.seller() == null && !file.columns().has(SaleField.SELLER)) {
+            throw new UnusableFileException("file-seller")
+                    .withHeadings(file.columns().header());
         }
         return new SalesFile(content, file, options, catalog);
     }
@@ -158,24 +161,25 @@ public final class SalesFile {
 
     /** Reads a file as {@link #check} does, but without looking for questions or generating ids. */
     private static <V extends SaleVisitor<RuntimeException>> V scanForPreview(
-            FileContent content, ImportOptions options, Catalog catalog, Supplier<V> visitors) throws IOException {
+            FileContent content, ImportOptions options, StoreAndSellerCatalog catalog, Supplier<V> visitors)
+            throws IOException {
         return openTable(content, options, catalog)
                 .detectFormat(List.of(), visitors)
                 .visitor();
     }
 
-    private record ScanResult<V>(FileScanner<?> pass, V visitor) {}
+    private record ScanResult<V>(SalesFileScanner<?> pass, V visitor) {}
 
     private <V extends SaleVisitor<RuntimeException>> ScanResult<V> detectFormat(
-            List<Columns> idColumns, Supplier<V> visitors) throws IOException {
+            List<ColumnMapping> idColumns, Supplier<V> visitors) throws IOException {
         format = guessFormat();
-        Money.Decimals detected = Money.Decimals.UNKNOWN;
+        AmountParser.Decimals detected = AmountParser.Decimals.UNKNOWN;
         for (int attempt = 1; ; attempt++) {
             V visitor = visitors.get();
-            FileScanner<RuntimeException> pass =
-                    new FileScanner<>(file, options, catalog, format, idColumns, null, visitor);
+            SalesFileScanner<RuntimeException> pass =
+                    new SalesFileScanner<>(file, options, catalog, format, idColumns, null, visitor);
             FileFormat better = pass.scan(Integer.MAX_VALUE);
-            if (better.decimals() == Money.Decimals.UNKNOWN) {
+            if (better.decimals() == AmountParser.Decimals.UNKNOWN) {
                 // The decimal separator may have been visible only in a total line, which later passes leave out.
                 better = better.withDecimals(detected);
             }
@@ -189,25 +193,25 @@ public final class SalesFile {
 
     private FileFormat guessFormat() throws IOException {
         try {
-            FileFormat sample = new FileScanner<RuntimeException>(
+            FileFormat sample = new SalesFileScanner<RuntimeException>(
                             file, options, catalog, format, List.of(), null, row -> {})
                     .scan(file.headerLine() + SAMPLE_LINES);
             return new FileFormat(
                     sample.order(),
                     sample.hasDates(),
                     format.carriesDatesDown(),
-                    sample.decimals() == Money.Decimals.UNKNOWN ? format.decimals() : sample.decimals(),
+                    sample.decimals() == AmountParser.Decimals.UNKNOWN ? format.decimals() : sample.decimals(),
                     sample.fields(),
                     sample.typesArePayments(),
                     format.repeatedTables(),
                     sample.debitMarkers(),
                     format.orders());
-        } catch (UnusableFile e) {
+        } catch (UnusableFileException e) {
             return format; // the sample is inconclusive; the full pass decides
         }
     }
 
-    private void finishCheck(FileScanner<?> pass) throws IOException {
+    private void finishCheck(SalesFileScanner<?> pass) throws IOException {
         ambiguityDetector = pass.ambiguityDetector();
         if (file.columns().isAmountUnclear()
                 && !ambiguityDetector.amountDetector().isChoiceIrrelevant(preview)) {
@@ -245,14 +249,14 @@ public final class SalesFile {
      * Returns those of the user's answers (import options) that make no difference to the sales of this file. Reads the
      * file once more for each answer.
      */
-    public List<String> findAnswersWithoutEffect(Answers given) throws IOException {
+    public List<String> findAnswersWithoutEffect(ImportAnswers given) throws IOException {
         return preview.findAnswersWithoutEffect(given.toTexts());
     }
 
     /** Throws if a question must be answered before the file can be imported. */
-    public void requireAnswers() throws UnusableFile {
+    public void requireAnswers() throws UnusableFileException {
         if (questions.stream().anyMatch(ImportQuestion::stops)) {
-            throw new UnusableFile(NEEDS_ANSWERS)
+            throw new UnusableFileException(NEEDS_ANSWERS)
                     .withHeadings(file.columns().header())
                     .withQuestions(questions);
         }
@@ -270,9 +274,9 @@ public final class SalesFile {
             List<ImportQuestion.Choice> causes = ambiguityDetector.explainDifference(expected, preview);
             if (!causes.isEmpty()) {
                 found.add(new ImportQuestion(
-                        ImportQuestion.Kind.TOTAL, file.columns().heading(Field.AMOUNT), true, causes));
+                        ImportQuestion.Kind.TOTAL, file.columns().heading(SaleField.AMOUNT), true, causes));
             }
-            throw new UnusableFile(
+            throw new UnusableFileException(
                             TOTAL_MISMATCH,
                             ambiguityDetector.total().toPlainString(),
                             expected.toPlainString(),
@@ -282,9 +286,9 @@ public final class SalesFile {
         }
     }
 
-    private UnusableFile createIdConflictError(String reason, String id) {
-        Columns columns = file.columns();
-        return new UnusableFile(reason, columns.heading(Field.ID), id).withHeadings(columns.header());
+    private UnusableFileException createIdConflictError(String reason, String id) {
+        ColumnMapping columns = file.columns();
+        return new UnusableFileException(reason, columns.heading(SaleField.ID), id).withHeadings(columns.header());
     }
 
     private void addNotes(SaleVisitor<?> visitor) {
@@ -309,11 +313,11 @@ public final class SalesFile {
     /**
      * Reads the file in the formats that {@link #check} detected.
      *
-     * @throws UnusableFile if a question must be answered first; this is thrown before the visitor receives any line
+     * @throws UnusableFileException if a question must be answered first; this is thrown before the visitor receives any line
      */
     public <E extends Exception> void read(SaleVisitor<E> visitor) throws IOException, E {
         requireAnswers();
-        new FileScanner<>(file, options, catalog, format, List.of(), idGenerator.createIdSupplier(digest), visitor)
+        new SalesFileScanner<>(file, options, catalog, format, List.of(), idGenerator.createIdSupplier(digest), visitor)
                 .scan(Integer.MAX_VALUE);
     }
 
@@ -387,7 +391,8 @@ public final class SalesFile {
      *
      * @param found an id known to conflict, or null to look up the file's first ids on the servers
      */
-    <E extends Exception> void rejectConflictingIds(RecordedSales<E> recorded, String found) throws E, UnusableFile {
+    <E extends Exception> void rejectConflictingIds(RecordedSales<E> recorded, String found)
+            throws E, UnusableFileException {
         String used = found;
         for (String id : suppliedIds.receiptNumbers()) {
             used = used == null && recorded.hasSale(id) ? id : used;
@@ -398,7 +403,7 @@ public final class SalesFile {
     }
 
     /** Returns the columns of the file and their roles (amount, date and so on). */
-    public Columns columns() {
+    public ColumnMapping columns() {
         return file.columns();
     }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The names by which the user's import options ({@link Answers}) refer to columns: their headings, or {@code #3} for
+ * The names by which the user's import options ({@link ImportAnswers}) refer to columns: their headings, or {@code #3} for
  * the third column.
  */
 public final class ColumnLabels {
@@ -18,14 +18,14 @@ public final class ColumnLabels {
      */
     public static List<String> createLabels(List<String> header) {
         Map<String, Integer> counts = new HashMap<>();
-        header.forEach(heading -> counts.merge(Answers.comparisonKey(heading), 1, Integer::sum));
+        header.forEach(heading -> counts.merge(ImportAnswers.comparisonKey(heading), 1, Integer::sum));
         List<String> labels = new ArrayList<>();
         for (String written : header) {
-            String heading = Answers.toDisplayText(written);
+            String heading = ImportAnswers.toDisplayText(written);
             boolean isUsable = !heading.isEmpty()
                     && Character.isLetterOrDigit(heading.charAt(0))
                     && heading.indexOf('=') < 0
-                    && counts.get(Answers.comparisonKey(written)) == 1;
+                    && counts.get(ImportAnswers.comparisonKey(written)) == 1;
             labels.add(isUsable ? heading : "#" + (labels.size() + 1));
         }
         return labels;
@@ -42,10 +42,10 @@ public final class ColumnLabels {
     }
 
     private static List<Integer> findMatchingColumns(List<String> header, String heading) {
-        String key = Answers.comparisonKey(heading);
+        String key = ImportAnswers.comparisonKey(heading);
         return IntStream.range(0, header.size())
                 .filter(i -> !header.get(i).isEmpty()
-                        && Answers.comparisonKey(header.get(i)).equals(key))
+                        && ImportAnswers.comparisonKey(header.get(i)).equals(key))
                 .boxed()
                 .toList();
     }

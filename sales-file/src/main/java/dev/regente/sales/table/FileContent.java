@@ -12,21 +12,21 @@ import org.dhatim.fastexcel.reader.ReadingOptions;
 
 /** The content of a local or uploaded file. It can be opened repeatedly, because an import reads it several times. */
 public abstract class FileContent {
-    private final Limits limits;
+    private final FileReadLimits limits;
 
-    private FileContent(Limits limits) {
+    private FileContent(FileReadLimits limits) {
         this.limits = limits;
     }
 
     /** Returns the content of a file on this machine. */
-    public static FileContent of(Path path) throws UnusableFile {
+    public static FileContent of(Path path) throws UnusableFileException {
         if (!Files.exists(path)) {
-            throw new UnusableFile("file-missing");
+            throw new UnusableFileException("file-missing");
         }
         if (!Files.isRegularFile(path)) {
-            throw new UnusableFile("file-pipe");
+            throw new UnusableFileException("file-pipe");
         }
-        return new FileContent(Limits.forLocalFile()) {
+        return new FileContent(FileReadLimits.forLocalFile()) {
             @Override
             InputStream open() throws IOException {
                 return Files.newInputStream(path);
@@ -45,7 +45,7 @@ public abstract class FileContent {
     }
 
     /** Returns content that is held in memory, such as an upload. */
-    public static FileContent of(byte[] bytes, Limits limits) {
+    public static FileContent of(byte[] bytes, FileReadLimits limits) {
         return new FileContent(limits) {
             @Override
             InputStream open() {
@@ -74,7 +74,7 @@ public abstract class FileContent {
      */
     abstract ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException;
 
-    public Limits limits() {
+    public FileReadLimits limits() {
         return limits;
     }
 }

@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /**
  * A question that the user must answer because the total of a file could otherwise be wrong. Each choice lists the
- * import options ({@link Answers}) that select it.
+ * import options ({@link ImportAnswers}) that select it.
  *
  * @param column the heading of the column in question; empty if there is none
  * @param stops whether the question blocks the import; false if the affected lines are already invalid and would not be

@@ -45,17 +45,17 @@ final class SheetTable implements Table {
      */
     private static final int MAX_EXPONENT = 330;
 
-    private final Limits limits;
+    private final FileReadLimits limits;
     private final ReadableWorkbook workbook;
     private final Stream<Row> stream;
     private final Iterator<Row> rows;
-    private final Cache<Boolean> dateFormats = new Cache<>(SheetTable::isDatePattern);
+    private final CellValueCache<Boolean> dateFormats = new CellValueCache<>(SheetTable::isDatePattern);
     private int number;
     private int rowCount;
     private long cellCount;
     private long characters;
 
-    private SheetTable(ReadableWorkbook workbook, Sheet sheet, Limits limits) throws IOException {
+    private SheetTable(ReadableWorkbook workbook, Sheet sheet, FileReadLimits limits) throws IOException {
         this.limits = limits;
         this.workbook = workbook;
         stream = sheet.openStream();
@@ -91,7 +91,8 @@ final class SheetTable implements Table {
         SheetTable openSheet(String name) throws IOException {
             ReadableWorkbook workbook = open(file);
             try {
-                Sheet sheet = workbook.findSheet(name).orElseThrow(() -> new UnusableFile("file-sheet", name, ""));
+                Sheet sheet =
+                        workbook.findSheet(name).orElseThrow(() -> new UnusableFileException("file-sheet", name, ""));
                 if (!checkedSheets.contains(name)) {
                     check.checkSheet(sheet.getId());
                     checkedSheets.add(name);
@@ -122,11 +123,11 @@ final class SheetTable implements Table {
 
     private static IOException toUnusableFile(Exception e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-            if (cause instanceof UnusableFile known) {
+            if (cause instanceof UnusableFileException known) {
                 return known;
             }
         }
-        UnusableFile unusable = new UnusableFile("file-workbook");
+        UnusableFileException unusable = new UnusableFileException("file-workbook");
         unusable.initCause(e);
         return unusable;
     }
@@ -142,7 +143,7 @@ final class SheetTable implements Table {
             number = Math.max(number + 1, Math.min(row.getRowNum(), Integer.MAX_VALUE / 2));
             limits.checkLineCountAndDeadline(++rowCount);
             cellCount += row.getCellCount();
-            Limits.check("cells", cellCount, (long) limits.lines() * MAX_COLUMNS);
+            FileReadLimits.check("cells", cellCount, (long) limits.lines() * MAX_COLUMNS);
             int count = Math.min(row.getCellCount(), MAX_COLUMNS);
             List<String> cells = new ArrayList<>(count);
             int length = 0;
@@ -150,12 +151,12 @@ final class SheetTable implements Table {
                 Cell cell = row.getCell(i);
                 String text = cell == null ? "" : formatCell(cell);
                 length += text.length();
-                Limits.check("row", length, MAX_ROW_LENGTH);
+                FileReadLimits.check("row", length, MAX_ROW_LENGTH);
                 cells.add(TextTable.trim(text));
             }
             // Many cells can share one long text, so the size of the file does not limit this total.
             characters += length;
-            Limits.check("unpacked", characters, limits.unpackedBytes());
+            FileReadLimits.check("unpacked", characters, limits.unpackedBytes());
             return new Line(number, cells, String.join(";", cells), null);
         } catch (RuntimeException e) {
             throw toUnusableFile(e);

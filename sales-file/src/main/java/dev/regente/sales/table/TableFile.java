@@ -33,14 +33,14 @@ public final class TableFile {
 
     private final FileContent content;
     private final Map<String, String> renamed;
-    private final Answers answers;
-    private final Set<Field> requiredFields;
+    private final ImportAnswers answers;
+    private final Set<SaleField> requiredFields;
     private Charset charset;
     private SheetTable.CheckedWorkbook book;
     private String sheet;
     private List<String> sheets = List.of();
     private char separator = ';';
-    private Columns columns;
+    private ColumnMapping columns;
     private String headerText;
     private int headerLine;
     private int summaryLine;
@@ -56,15 +56,15 @@ public final class TableFile {
      * @param renamed replacement headings by original heading; they determine the roles (amount, date and so on) of
      *     their columns
      * @param answers the import options that say what the columns mean
-     * @throws UnusableFile if the file has no table with the required columns
+     * @throws UnusableFileException if the file has no table with the required columns
      */
     public TableFile(
             FileContent content,
-            Set<Field> requiredFields,
+            Set<SaleField> requiredFields,
             String sheet,
             Charset charset,
             Map<String, String> renamed,
-            Answers answers)
+            ImportAnswers answers)
             throws IOException {
         this.content = content;
         this.requiredFields = requiredFields;
@@ -72,13 +72,13 @@ public final class TableFile {
         this.answers = answers;
         byte[] start = readFirstBytes();
         if (start.length == 0) {
-            throw new UnusableFile("file-empty");
+            throw new UnusableFileException("file-empty");
         }
         if (start[0] == 'P' && start[1 % start.length] == 'K') {
             chooseSheet(sheet);
         } else {
             rejectOtherFormats(start);
-            this.charset = charset != null ? charset : Encodings.detect(content, start);
+            this.charset = charset != null ? charset : EncodingDetector.detect(content, start);
             hasByteOrderMark = start[0] == (byte) 0xEF;
             chooseSeparator();
         }
@@ -90,17 +90,17 @@ public final class TableFile {
         }
     }
 
-    private static void rejectOtherFormats(byte[] start) throws UnusableFile {
+    private static void rejectOtherFormats(byte[] start) throws UnusableFileException {
         String text = new String(start, StandardCharsets.ISO_8859_1);
         if (text.startsWith("\u00D0\u00CF\u0011\u00E0")) {
-            throw new UnusableFile("file-old-excel");
+            throw new UnusableFileException("file-old-excel");
         }
         String lower = text.toLowerCase(Locale.ROOT);
         if (text.startsWith("%PDF") || text.startsWith("{\\rtf")) {
-            throw new UnusableFile("file-kind");
+            throw new UnusableFileException("file-kind");
         }
         if (lower.contains("<html") || lower.contains("<table") || lower.contains("<?xml")) {
-            throw new UnusableFile("file-html");
+            throw new UnusableFileException("file-html");
         }
     }
 
@@ -108,7 +108,7 @@ public final class TableFile {
         book = new SheetTable.CheckedWorkbook(content);
         sheets = book.readSheetNames();
         if (sheets.isEmpty()) {
-            throw new UnusableFile("file-empty");
+            throw new UnusableFileException("file-empty");
         }
         sheet = sheets.get(0);
         if (name != null) {
@@ -117,7 +117,7 @@ public final class TableFile {
         }
         if (!sheets.contains(sheet)) {
             String names = String.join(", ", sheets);
-            throw new UnusableFile("file-sheet", sheet, names);
+            throw new UnusableFileException("file-sheet", sheet, names);
         }
         Optional<List<String>> other = findHeader(open());
         if (columns == null) {
@@ -156,7 +156,7 @@ public final class TableFile {
                 }
                 seen++;
                 if (seen == 1 && "line-open-quote".equals(line.fault())) {
-                    throw new UnusableFile("file-quote", String.valueOf(line.number()));
+                    throw new UnusableFileException("file-quote", String.valueOf(line.number()));
                 }
                 String plain = TextNormalizer.normalize(TextNormalizer.truncate(line.text()));
                 if (header == null) {
@@ -170,7 +170,7 @@ public final class TableFile {
                 } else if (OTHER_TABLE_TITLE.matcher(plain).matches()) {
                     break;
                 }
-                if (line.equals(header) && !isSummary && Headings.hasHeading(Field.DATE, line.cells())) {
+                if (line.equals(header) && !isSummary && HeadingPatterns.hasHeading(SaleField.DATE, line.cells())) {
                     break; // a table with dates is treated as a summary only if its title says so
                 }
                 closest = line.fault() == null
@@ -195,7 +195,7 @@ public final class TableFile {
     private boolean isDetailHeader(List<String> cells, List<String> above) {
         return countTextCells(cells) > countTextCells(above)
                 && cells.stream().noneMatch(cell -> cell.matches("[\\d\\W]*\\d[\\d\\W]*"))
-                && Headings.hasHeading(Field.DATE, cells)
+                && HeadingPatterns.hasHeading(SaleField.DATE, cells)
                 && isHeader(cells);
     }
 
@@ -205,7 +205,7 @@ public final class TableFile {
                 .count();
     }
 
-    private Columns assignColumns(List<String> header) throws UnusableFile {
+    private ColumnMapping assignColumns(List<String> header) throws UnusableFileException {
         List<String> labels =
                 new ArrayList<>(answers.orderNumberColumn().stream().toList());
         answers.columnRoles().forEach(column -> labels.add(column.label()));
@@ -213,11 +213,12 @@ public final class TableFile {
         for (String label : new LinkedHashSet<>(labels)) {
             content.limits().checkDeadline();
             if (ColumnLabels.find(header, label) < 0) {
-                throw new UnusableFile("file-no-column", Answers.toDisplayText(label), joinHeadings(header))
+                throw new UnusableFileException(
+                                "file-no-column", ImportAnswers.toDisplayText(label), joinHeadings(header))
                         .withHeadings(header);
             }
         }
-        Columns found = new Columns(header, applyRenames(header), answers.columnRoles());
+        ColumnMapping found = new ColumnMapping(header, applyRenames(header), answers.columnRoles());
         if (found.headerError().isPresent() && !found.isAmountUnclear()) {
             throw found.headerError().get();
         }
@@ -233,21 +234,21 @@ public final class TableFile {
      * included only if it differs from the first. It matches release 0.3, where users assigned roles by renaming
      * columns in the file or on the import page.
      */
-    public List<Columns> buildColumnsForIds() {
+    public List<ColumnMapping> buildColumnsForIds() {
         List<String> header = columns.header();
         List<String> names = new ArrayList<>(applyRenames(header));
-        List<Integer> suppliedIds = new Columns(header, names, List.of()).indexes(Field.ID);
-        if (!suppliedIds.equals(columns.indexes(Field.ID))) {
-            renameToPrimaryHeading(names, Field.ID);
+        List<Integer> suppliedIds = new ColumnMapping(header, names, List.of()).indexes(SaleField.ID);
+        if (!suppliedIds.equals(columns.indexes(SaleField.ID))) {
+            renameToPrimaryHeading(names, SaleField.ID);
         }
         List<String> plain = List.copyOf(names);
         answers.columnRoles().forEach(answer -> names.set(ColumnLabels.find(header, answer.label()), ""));
-        Field.ID_FIELDS.stream()
+        SaleField.ID_FIELDS.stream()
                 .filter(columns::isAssignedByUser)
                 .forEach(field -> renameToPrimaryHeading(names, field));
         return Stream.of(plain, names)
                 .distinct()
-                .map(each -> new Columns(header, each, List.of()))
+                .map(each -> new ColumnMapping(header, each, List.of()))
                 .toList();
     }
 
@@ -255,8 +256,8 @@ public final class TableFile {
      * Renames the columns of a field to the field's primary name, and blanks any other heading that would match the
      * field.
      */
-    private void renameToPrimaryHeading(List<String> names, Field field) {
-        new Columns(columns.header(), names, List.of()).indexes(field).forEach(index -> names.set(index, ""));
+    private void renameToPrimaryHeading(List<String> names, SaleField field) {
+        new ColumnMapping(columns.header(), names, List.of()).indexes(field).forEach(index -> names.set(index, ""));
         columns.indexes(field).forEach(index -> names.set(index, field.name()));
     }
 
@@ -269,11 +270,11 @@ public final class TableFile {
         return requiredFields.stream().allMatch(field -> hasColumn(field, cells));
     }
 
-    private boolean hasColumn(Field field, List<String> cells) {
-        return Headings.hasHeading(field, applyRenames(cells)) || hasUserAssignedColumn(field, cells);
+    private boolean hasColumn(SaleField field, List<String> cells) {
+        return HeadingPatterns.hasHeading(field, applyRenames(cells)) || hasUserAssignedColumn(field, cells);
     }
 
-    private boolean hasUserAssignedColumn(Field field, List<String> cells) {
+    private boolean hasUserAssignedColumn(SaleField field, List<String> cells) {
         return answers.columnRoles().stream()
                 .filter(answer -> answer.role() == field)
                 .anyMatch(answer -> {
@@ -290,22 +291,25 @@ public final class TableFile {
         return cells.stream().map(cell -> renamed.getOrDefault(cell, cell)).toList();
     }
 
-    private UnusableFile missingHeaderError(Optional<List<String>> closest) {
+    private UnusableFileException missingHeaderError(Optional<List<String>> closest) {
         if (closest.isEmpty()) {
-            return new UnusableFile("file-empty");
+            return new UnusableFileException("file-empty");
         }
         List<String> cells = closest.get();
         return missingColumnsError(cells, field -> hasColumn(field, cells));
     }
 
     /** Returns the error for headings without all required columns. Its reason tells which ones are missing. */
-    private UnusableFile missingColumnsError(List<String> header, Predicate<Field> isPresent) {
-        List<Field> missing = requiredFields.stream().filter(isPresent.negate()).toList();
-        String reason = missing.equals(List.of(Field.AMOUNT))
-                ? UnusableFile.NO_AMOUNT_COLUMN
-                : missing.equals(List.of(Field.STORE)) ? UnusableFile.NO_STORE_COLUMN : UnusableFile.NO_HEADER;
+    private UnusableFileException missingColumnsError(List<String> header, Predicate<SaleField> isPresent) {
+        List<SaleField> missing =
+                requiredFields.stream().filter(isPresent.negate()).toList();
+        String reason = missing.equals(List.of(SaleField.AMOUNT))
+                ? UnusableFileException.NO_AMOUNT_COLUMN
+                : missing.equals(List.of(SaleField.STORE))
+                        ? UnusableFileException.NO_STORE_COLUMN
+                        : UnusableFileException.NO_HEADER;
         String more = sheets.size() > 1 ? " (--sheet: " + String.join(", ", sheets) + ")" : "";
-        return new UnusableFile(reason, joinHeadings(header) + more).withHeadings(header);
+        return new UnusableFileException(reason, joinHeadings(header) + more).withHeadings(header);
     }
 
     private static String joinHeadings(List<String> header) {
@@ -331,7 +335,7 @@ public final class TableFile {
         return sheets;
     }
 
-    public Columns columns() {
+    public ColumnMapping columns() {
         return columns;
     }
 
@@ -351,7 +355,7 @@ public final class TableFile {
 
     /** Returns the name of the encoding if it was guessed and may be wrong, and empty otherwise. */
     public Optional<String> guessedEncoding() {
-        return Encodings.WINDOWS_1252.equals(charset)
+        return EncodingDetector.WINDOWS_1252.equals(charset)
                 ? Optional.of(charset.displayName(Locale.ROOT))
                 : Optional.empty();
     }

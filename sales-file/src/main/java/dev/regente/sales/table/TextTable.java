@@ -26,7 +26,7 @@ final class TextTable implements Table {
     private static final String END = "\u0001";
 
     private final Reader in;
-    private final Limits limits;
+    private final FileReadLimits limits;
     private final char separator;
     private final int width;
     private final String header;
@@ -45,7 +45,7 @@ final class TextTable implements Table {
      * @param width the number of columns in the header, or 0 if the header has not been found yet
      * @param header the text of the header line, or an empty string if the header has not been found yet
      */
-    TextTable(Reader in, Limits limits, char separator, int width, String header) {
+    TextTable(Reader in, FileReadLimits limits, char separator, int width, String header) {
         this.header = header;
         this.in = in;
         this.limits = limits;

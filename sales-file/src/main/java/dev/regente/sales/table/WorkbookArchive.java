@@ -37,7 +37,7 @@ final class WorkbookArchive implements Closeable {
     private static final int MAX_DEPTH = 64;
     private static final int MAX_ATTRIBUTES = 200;
 
-    private final Limits limits;
+    private final FileReadLimits limits;
     private final ZipFile zip;
     private long unpacked;
 
@@ -52,7 +52,7 @@ final class WorkbookArchive implements Closeable {
         try {
             zip = ZipFile.builder().setSeekableByteChannel(channel).get();
             for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-                Limits.check("unpacked", entry.getSize(), limits.unpackedBytes());
+                FileReadLimits.check("unpacked", entry.getSize(), limits.unpackedBytes());
             }
         } catch (IOException | RuntimeException e) {
             channel.close();
@@ -72,7 +72,7 @@ final class WorkbookArchive implements Closeable {
                 .toList();
         for (ZipArchiveEntry entry : found) {
             if (found.size() > 1 || (entry.getMethod() != ZipEntry.DEFLATED && entry.getMethod() != ZipEntry.STORED)) {
-                throw new UnusableFile("file-workbook");
+                throw new UnusableFileException("file-workbook");
             }
             try (SizeLimitedStream in = new SizeLimitedStream(zip.getInputStream(entry))) {
                 parse(in, events);
@@ -95,8 +95,8 @@ final class WorkbookArchive implements Closeable {
                 for (int i = 0; i < xml.getNamespaceCount(); i++) {
                     prefixes.add(xml.getNamespacePrefix(i));
                 }
-                Limits.check("depth", ++depth, MAX_DEPTH);
-                Limits.check("attributes", Math.max(xml.getAttributeCount(), prefixes.size()), MAX_ATTRIBUTES);
+                FileReadLimits.check("depth", ++depth, MAX_DEPTH);
+                FileReadLimits.check("attributes", Math.max(xml.getAttributeCount(), prefixes.size()), MAX_ATTRIBUTES);
             } else if (event == XMLStreamConstants.END_ELEMENT) {
                 depth--;
             }
@@ -130,8 +130,8 @@ final class WorkbookArchive implements Closeable {
             int count = in.read(buffer, offset, length);
             unpacked += Math.max(count, 0);
             tokenBytes += Math.max(count, 0);
-            Limits.check("unpacked", unpacked, limits.unpackedBytes());
-            Limits.check("tag", tokenBytes, MAX_TOKEN_BYTES);
+            FileReadLimits.check("unpacked", unpacked, limits.unpackedBytes());
+            FileReadLimits.check("tag", tokenBytes, MAX_TOKEN_BYTES);
             limits.checkDeadline();
             return count;
         }
@@ -159,8 +159,8 @@ final class WorkbookArchive implements Closeable {
         public int read(ByteBuffer buffer) throws IOException {
             if (!isDirectoryRead) {
                 bytes += buffer.remaining();
-                Limits.check("directory", buffer.remaining(), MAX_DIRECTORY_FIELD_BYTES);
-                Limits.check("directory", bytes, MAX_DIRECTORY_BYTES);
+                FileReadLimits.check("directory", buffer.remaining(), MAX_DIRECTORY_FIELD_BYTES);
+                FileReadLimits.check("directory", bytes, MAX_DIRECTORY_BYTES);
             }
             return channel.read(buffer);
         }

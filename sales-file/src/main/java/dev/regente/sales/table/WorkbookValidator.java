@@ -69,23 +69,23 @@ final class WorkbookValidator {
             // Reject unusual paths, because the library would then read the sheets from other parts than those checked
             // here.
             if (!workbook.matches("[\\w/.-]*/[\\w.-]+") || folder.contains("_rel")) {
-                throw new UnusableFile("file-workbook");
+                throw new UnusableFileException("file-workbook");
             }
             archive.read(folder + "_rels/" + workbook.substring(name) + ".rels", xml -> recordSheet(xml, folder));
         }
     }
 
-    private void recordPart(XMLStreamReader xml) throws UnusableFile {
+    private void recordPart(XMLStreamReader xml) throws UnusableFileException {
         String kind = isStartElement(xml, "Override") ? KINDS.get(readAttribute(xml, "ContentType")) : null;
         if (kind != null) {
             String name = readAttribute(xml, "PartName");
             if (!partsByKind.computeIfAbsent(kind, any -> name).equals(name)) {
-                throw new UnusableFile("file-workbook");
+                throw new UnusableFileException("file-workbook");
             }
         }
     }
 
-    private void recordSheet(XMLStreamReader xml, String folder) throws UnusableFile {
+    private void recordSheet(XMLStreamReader xml, String folder) throws UnusableFileException {
         if (isStartElement(xml, "Relationship")) {
             String id = readAttribute(xml, "Id");
             String target = readAttribute(xml, "Target");
@@ -94,13 +94,13 @@ final class WorkbookValidator {
         }
     }
 
-    private void countSharedString(XMLStreamReader xml) throws UnusableFile {
+    private void countSharedString(XMLStreamReader xml) throws UnusableFileException {
         if (isStartElement(xml, "si")) {
             strings++;
             reserveMemory(KEPT_TEXT_BYTES, 0);
         } else if (isText(xml)) {
             textLength += xml.getTextLength();
-            Limits.check("text", textLength, MAX_TEXT);
+            FileReadLimits.check("text", textLength, MAX_TEXT);
             reserveMemory(0, xml.getTextLength());
         } else if (xml.isEndElement() && xml.getLocalName().equals("si")) {
             textLength = 0;
@@ -108,28 +108,28 @@ final class WorkbookValidator {
     }
 
     /** Counts cell formats and sheet names against the limits. */
-    private void countFormatOrSheet(XMLStreamReader xml) throws UnusableFile {
+    private void countFormatOrSheet(XMLStreamReader xml) throws UnusableFileException {
         if (isStartElement(xml, "sheet") || isStartElement(xml, "xf") || isStartElement(xml, "numFmt")) {
             sheets += isStartElement(xml, "sheet") ? 1 : 0;
-            Limits.check("sheets", sheets, MAX_SHEETS);
+            FileReadLimits.check("sheets", sheets, MAX_SHEETS);
             for (int i = 0; i < xml.getAttributeCount(); i++) {
                 int length = xml.getAttributeValue(i).length();
-                Limits.check("name", length, MAX_NAME);
+                FileReadLimits.check("name", length, MAX_NAME);
                 reserveMemory(0, length);
             }
             reserveMemory(KEPT_ENTRY_BYTES, 0);
         }
     }
 
-    private void reserveMemory(int bytes, int characters) throws UnusableFile {
+    private void reserveMemory(int bytes, int characters) throws UnusableFileException {
         keptBytes += bytes + 2L * characters;
-        Limits.check("kept", keptBytes, content.limits().keptBytes());
+        FileReadLimits.check("kept", keptBytes, content.limits().keptBytes());
     }
 
     /** Checks the XML part of the sheet with the given relationship id. */
     void checkSheet(String id) throws IOException {
         if (!partsById.containsKey(id)) {
-            throw new UnusableFile("file-workbook");
+            throw new UnusableFileException("file-workbook");
         }
         try (WorkbookArchive archive = new WorkbookArchive(content)) {
             archive.read(partsById.get(id), new SheetValidator());
@@ -157,7 +157,7 @@ final class WorkbookValidator {
         private int arrayFormulas;
 
         @Override
-        public void accept(XMLStreamReader xml) throws UnusableFile {
+        public void accept(XMLStreamReader xml) throws UnusableFileException {
             if (xml.isStartElement()) {
                 onStartElement(xml, xml.getLocalName());
             } else if (xml.isEndElement()) {
@@ -166,20 +166,20 @@ final class WorkbookValidator {
                 childText += xml.getTextLength();
                 rowText += xml.getTextLength();
                 boolean isNumber = child.equals("v") && !type.equals("str");
-                Limits.check(isNumber ? "digits" : "text", childText, isNumber ? MAX_NUMBER : MAX_TEXT);
+                FileReadLimits.check(isNumber ? "digits" : "text", childText, isNumber ? MAX_NUMBER : MAX_TEXT);
                 if (isNumber && type.equals("s")) {
                     value.append(xml.getText());
                 }
             }
-            Limits.check("row", rowText, MAX_ROW_TEXT);
+            FileReadLimits.check("row", rowText, MAX_ROW_TEXT);
         }
 
-        private void onStartElement(XMLStreamReader xml, String name) throws UnusableFile {
+        private void onStartElement(XMLStreamReader xml, String name) throws UnusableFileException {
             boolean isChild = name.equals("v") || name.equals("f") || name.equals("is");
             if ((name.equals("row") && inRow)
                     || (name.equals("c") && (type != null || !inRow))
                     || (isChild && child != null)) {
-                throw new UnusableFile("file-workbook");
+                throw new UnusableFileException("file-workbook");
             }
             if (type != null) {
                 if (depthInCell++ == 0) {
@@ -193,25 +193,25 @@ final class WorkbookValidator {
                 cells = 0;
                 rowText = 0;
             } else if (name.equals("c")) {
-                Limits.check("columns", ++cells, MAX_CELLS_IN_ROW);
+                FileReadLimits.check("columns", ++cells, MAX_CELLS_IN_ROW);
                 if (!CELL_ADDRESS.matcher(readAttribute(xml, "r")).matches()) {
-                    Limits.check("columns", Long.MAX_VALUE, MAX_CELLS_IN_ROW);
+                    FileReadLimits.check("columns", Long.MAX_VALUE, MAX_CELLS_IN_ROW);
                 }
                 type = readAttribute(xml, "t");
             }
         }
 
         /** Counts a formula against the limits, and returns whether other cells use it. */
-        private boolean startFormula(XMLStreamReader xml) throws UnusableFile {
+        private boolean startFormula(XMLStreamReader xml) throws UnusableFileException {
             String kind = readAttribute(xml, "t");
             arrayFormulas += kind.equals("array") ? 1 : 0;
-            Limits.check("formulas", arrayFormulas, MAX_ARRAY_FORMULAS);
+            FileReadLimits.check("formulas", arrayFormulas, MAX_ARRAY_FORMULAS);
             // The library gives each cell that shares a formula its own copy of the formula.
             rowText += kind.equals("shared") ? longestFormula : 0;
             return xml.getAttributeValue(null, "ref") != null;
         }
 
-        private void onEndElement(String name) throws UnusableFile {
+        private void onEndElement(String name) throws UnusableFileException {
             if (type == null) {
                 inRow &= !name.equals("row");
             } else if (depthInCell == 0) {
@@ -222,7 +222,7 @@ final class WorkbookValidator {
                     reserveMemory(KEPT_ENTRY_BYTES, childText);
                 }
                 if (value.length() > 0 && Integer.parseInt(value.toString()) >= Math.max(strings, 1)) {
-                    throw new UnusableFile("file-workbook");
+                    throw new UnusableFileException("file-workbook");
                 }
                 child = null;
             }
@@ -240,9 +240,9 @@ final class WorkbookValidator {
                 || event == XMLStreamConstants.SPACE;
     }
 
-    private static String readAttribute(XMLStreamReader xml, String name) throws UnusableFile {
+    private static String readAttribute(XMLStreamReader xml, String name) throws UnusableFileException {
         String value = xml.getAttributeValue(null, name);
-        Limits.check("name", value == null ? 0 : value.length(), MAX_NAME);
+        FileReadLimits.check("name", value == null ? 0 : value.length(), MAX_NAME);
         return value == null ? "" : value;
     }
 }

@@ -2,7 +2,7 @@ package dev.regente.sales.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.AmountParser;
 import dev.regente.sales.table.ParsedDate;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -99,19 +99,19 @@ class DatesAndAmountsTest {
                 "\u22125,00    | -5.00"
             })
     void amountIsParsedWithCurrencyGroupingAndSign(String text, BigDecimal amount) {
-        assertThat(Money.parse(text, Money.Decimals.UNKNOWN)).contains(amount);
+        assertThat(AmountParser.parse(text, AmountParser.Decimals.UNKNOWN)).contains(amount);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "1.234", "1,234", "US$ 5", "5 €", "1e3", "5,00E+00", "--5", "1.23.4", "123456789", "10 50"})
     void invalidOrAmbiguousAmountIsRejected(String text) {
-        assertThat(Money.parse(text, Money.Decimals.UNKNOWN)).isEmpty();
+        assertThat(AmountParser.parse(text, AmountParser.Decimals.UNKNOWN)).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"1.234,COMMA,1234.00", "'1,234',POINT,1234.00"})
-    void decimalSeparatorOfFileResolvesAmbiguousAmount(String text, Money.Decimals decimals, BigDecimal amount) {
-        assertThat(Money.parse(text, decimals)).contains(amount);
+    void decimalSeparatorOfFileResolvesAmbiguousAmount(String text, AmountParser.Decimals decimals, BigDecimal amount) {
+        assertThat(AmountParser.parse(text, decimals)).contains(amount);
     }
 }

@@ -3,14 +3,14 @@ package dev.regente.sales.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.CatalogEntry;
 import dev.regente.sales.file.model.ImportOptions;
-import dev.regente.sales.file.model.Place;
-import dev.regente.sales.table.Answers;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
 import dev.regente.sales.table.FileContent;
+import dev.regente.sales.table.FileReadLimits;
+import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ImportQuestion;
-import dev.regente.sales.table.Limits;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.table.UnusableFileException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -63,7 +63,7 @@ class ExportsTest {
         byte[] file = file("data;valor_centavos;item/2026-03-01;1990;Pão/2026-03-02;500;Café");
         Map<String, String> chosen = Map.of("valor_centavos", "valor");
         ImportOptions options =
-                new ImportOptions(null, null, null, "centro", null, ZoneId.of("UTC"), chosen, Answers.NONE);
+                new ImportOptions(null, null, null, "centro", null, ZoneId.of("UTC"), chosen, ImportAnswers.NONE);
 
         assertThat(Upload.check(file, options).result()).isEqualTo("2 sales, 24.90");
         assertThat(Upload.result(file, List.of("column=amount=valor_centavos"))).isEqualTo("2 sales, 24.90");
@@ -94,7 +94,7 @@ class ExportsTest {
         String text = "Data;Pago em;Tipo;Valor/2026-03-05;2026-03-05;Venda;100,00/2026-03-06;2026-03-06;Bônus;5,00";
         SalesFile sales = Upload.check(file(text), List.of(answer)).file();
 
-        assertThat(sales.findAnswersWithoutEffect(Answers.NONE.withAdded(List.of(answer))))
+        assertThat(sales.findAnswersWithoutEffect(ImportAnswers.NONE.withAdded(List.of(answer))))
                 .hasSize(isNamed ? 1 : 0);
     }
 
@@ -105,14 +105,15 @@ class ExportsTest {
 
         assertThatThrownBy(() -> sales.requireTotal(new BigDecimal("31")))
                 .isInstanceOfSatisfying(
-                        UnusableFile.class,
+                        UnusableFileException.class,
                         e -> assertThat(sums(e.questions().get(0).choices())).containsExactly("Total × Qtd 2 31.00"));
     }
 
     @Test
     void onlyShopWithOneStoreNeedsNoColumnForIt() throws Exception {
-        FileContent content = FileContent.of(file("Produto;Valor/Pão;4,00"), Limits.forUpload(Duration.ofMinutes(5)));
-        Catalog one = Catalog.of(List.of(new Place("sul", "Praça Sul")), List.of());
+        FileContent content =
+                FileContent.of(file("Produto;Valor/Pão;4,00"), FileReadLimits.forUpload(Duration.ofMinutes(5)));
+        StoreAndSellerCatalog one = StoreAndSellerCatalog.of(List.of(new CatalogEntry("sul", "Praça Sul")), List.of());
 
         FileSummary summary = SalesFile.open(content, ImportOptions.NONE, one)
                 .check(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {}));
@@ -124,8 +125,8 @@ class ExportsTest {
 
     @Test
     void guessCountsWhatIsNotKnownAsSale() throws Exception {
-        assertThat(Upload.result(file(KINDS), List.of(Answers.GUESS))).isEqualTo("3 sales, 125.00");
-        assertThat(Upload.result(file("Currency,Amount/USD,5.00"), List.of(Answers.GUESS)))
+        assertThat(Upload.result(file(KINDS), List.of(ImportAnswers.GUESS))).isEqualTo("3 sales, 125.00");
+        assertThat(Upload.result(file("Currency,Amount/USD,5.00"), List.of(ImportAnswers.GUESS)))
                 .isEqualTo("1 sales, 5.00");
     }
 
@@ -151,7 +152,7 @@ class ExportsTest {
     @Test
     void twoKnownColumnsOfAmountsAreShownWithTheirSums() {
         assertThatThrownBy(() -> Upload.check(file("Valor bruto;Valor líquido/10,00;9,00/20,00;18,00"), List.of()))
-                .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(
+                .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(
                                 sums(e.questions().get(0).choices()))
                         .containsExactly("Valor bruto 2 30.00", "Valor líquido 2 27.00"));
     }
@@ -166,7 +167,7 @@ class ExportsTest {
     void unknownAmountIsAskedWithTheSumOfEachReading(String text, String choices) {
         assertThatThrownBy(() -> Upload.check(file(text), List.of()))
                 .isInstanceOfSatisfying(
-                        UnusableFile.class,
+                        UnusableFileException.class,
                         e -> assertThat(sums(e.questions().get(0).choices())).containsExactly(choices.split(", ")));
     }
 
@@ -205,7 +206,7 @@ class ExportsTest {
 
         sales.requireTotal(new BigDecimal("80"));
         assertThatThrownBy(() -> sales.requireTotal(expected))
-                .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(e.questions().stream()
+                .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(e.questions().stream()
                                 .flatMap(question -> question.choices().stream())
                                 .map(choice -> choice.text() + " " + choice.answers())
                                 .collect(Collectors.joining(", ")))
@@ -247,6 +248,7 @@ class ExportsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "skip=Tipo", "column=Valor", "column=price=Valor", "once-per", "currency=", "yes"})
     void textThatIsNoAnswerIsRefused(String text) {
-        assertThatThrownBy(() -> Answers.NONE.withAdded(List.of(text))).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> ImportAnswers.NONE.withAdded(List.of(text)))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.regente.sales.table.FileContent;
-import dev.regente.sales.table.Limits;
+import dev.regente.sales.table.FileReadLimits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -103,7 +103,7 @@ class LimitsTest {
     @Test
     void readingEndsAtItsDeadline() {
         for (byte[] file : List.of(text("valor\n1\n"), row("<c><v>5</v></c>"))) {
-            FileContent content = FileContent.of(file, Limits.forUpload(Duration.ZERO));
+            FileContent content = FileContent.of(file, FileReadLimits.forUpload(Duration.ZERO));
 
             assertThatThrownBy(() -> SalesFile.open(content, Upload.HINTS, Upload.STORES))
                     .hasMessageContaining("file-too-slow");

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sales.table.ImportQuestion;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -186,7 +186,7 @@ class OrderProperties {
         try {
             upload.file().requireTotal(paid);
             assertThat(recorded(upload)).isEqualByComparingTo(paid);
-        } catch (UnusableFile e) {
+        } catch (UnusableFileException e) {
             List<String> offered = e.questions().stream()
                     .flatMap(question -> question.choices().stream())
                     .flatMap(choice -> choice.answers().stream())

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sales.file.model.ImportOptions;
 import dev.regente.sales.file.model.SaleRow;
-import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.ImportAnswers;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -38,9 +38,9 @@ class ReleasedIdsTest {
                 new ArrayList<>(Upload.check(export.bytes(), List.of()).offeredAnswers());
         answers.add("each-line");
 
-        assertThat(ids(export, List.of(Answers.GUESS))).isEqualTo(released);
+        assertThat(ids(export, List.of(ImportAnswers.GUESS))).isEqualTo(released);
         for (String answer : answers) {
-            assertThat(ids(export, List.of(answer, Answers.GUESS)))
+            assertThat(ids(export, List.of(answer, ImportAnswers.GUESS)))
                     .as(answer)
                     .filteredOn(id ->
                             released.stream().anyMatch(old -> old.startsWith(id.substring(0, id.indexOf(':') + 1))))
@@ -89,7 +89,7 @@ class ReleasedIdsTest {
     void fileRecordedWithWrongAmountsIsNotRecordedAgainButReported() throws Exception {
         Upload again = Upload.check(NET_AND_GROSS, GROSS);
 
-        assertThat(toRecord(Upload.check(NET_AND_GROSS, List.of(Answers.GUESS)), false, again))
+        assertThat(toRecord(Upload.check(NET_AND_GROSS, List.of(ImportAnswers.GUESS)), false, again))
                 .isEmpty();
         assertThat(again.summary().duplicateFinder().changedCount()).isEqualTo(2);
     }
@@ -99,14 +99,14 @@ class ReleasedIdsTest {
         byte[] file = "Pedido;Data;Valor\n7;2026-03-05;80,00\n7;2026-03-05;80,00\n".getBytes(StandardCharsets.UTF_8);
         Upload again = Upload.check(file, List.of("once-per=Pedido"));
 
-        assertThat(toRecord(Upload.check(file, List.of(Answers.GUESS)), false, again))
+        assertThat(toRecord(Upload.check(file, List.of(ImportAnswers.GUESS)), false, again))
                 .isEmpty();
         assertThat(again.summary().duplicateFinder().changedCount()).isEqualTo(1);
     }
 
     @Test
     void voidedImportIsRecordedAgainWithRightAmountsAndNewIds() throws Exception {
-        Upload wrong = Upload.check(NET_AND_GROSS, List.of(Answers.GUESS));
+        Upload wrong = Upload.check(NET_AND_GROSS, List.of(ImportAnswers.GUESS));
         Upload again = Upload.check(NET_AND_GROSS, GROSS);
 
         List<SaleRow> rows = toRecord(wrong, true, again);
@@ -123,7 +123,7 @@ class ReleasedIdsTest {
         Map<String, String> names = Map.of("Cobrado XP", "amount", "Valor", "");
         Upload renamed = Upload.check(
                 NET_AND_GROSS,
-                new ImportOptions(null, null, null, "centro", null, Upload.HINTS.zone(), names, Answers.NONE));
+                new ImportOptions(null, null, null, "centro", null, Upload.HINTS.zone(), names, ImportAnswers.NONE));
 
         assertThat(toRecord(renamed, false, Upload.check(NET_AND_GROSS, GROSS))).isEmpty();
     }

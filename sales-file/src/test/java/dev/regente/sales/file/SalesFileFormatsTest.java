@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.sales.file.model.BadLine;
-import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.CatalogEntry;
 import dev.regente.sales.file.model.ImportOptions;
-import dev.regente.sales.file.model.Place;
 import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.file.model.SaleVisitor;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
+import dev.regente.sales.table.UnusableFileException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -28,9 +28,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files in the formats of shops, tills, web shops and spreadsheets. */
 class SalesFileFormatsTest {
-    private static final Catalog KNOWN = Catalog.of(
-            List.of(new Place("centro", "Loja do Centro"), new Place("sul", "Praça Sul"), new Place("007", "Bond")),
-            List.of(new Place("01234567890", "Zé"), new Place("34567890123", "Rita Lima")));
+    private static final StoreAndSellerCatalog KNOWN = StoreAndSellerCatalog.of(
+            List.of(
+                    new CatalogEntry("centro", "Loja do Centro"),
+                    new CatalogEntry("sul", "Praça Sul"),
+                    new CatalogEntry("007", "Bond")),
+            List.of(new CatalogEntry("01234567890", "Zé"), new CatalogEntry("34567890123", "Rita Lima")));
 
     @TempDir
     private Path directory;
@@ -185,7 +188,7 @@ class SalesFileFormatsTest {
                                     .map(sale -> sale.substring(0, 10))
                                     .toList())
                     : read.bad.get(0).detail();
-        } catch (UnusableFile e) {
+        } catch (UnusableFileException e) {
             result = e.getMessage();
         }
         assertThat(result).contains(expected);
@@ -231,8 +234,8 @@ class SalesFileFormatsTest {
             })
     void unusableFileIsRejectedWithReason(String text, String message) {
         assertThatThrownBy(() -> read(text, StandardCharsets.UTF_8))
-                .isInstanceOfSatisfying(
-                        UnusableFile.class, e -> assertThat(e.getMessage()).contains(message));
+                .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(e.getMessage())
+                        .contains(message));
     }
 
     @Test

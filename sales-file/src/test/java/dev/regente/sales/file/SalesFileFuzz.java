@@ -3,10 +3,10 @@ package dev.regente.sales.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ParsedDate;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.table.UnusableFileException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -90,11 +90,11 @@ class SalesFileFuzz {
     @FuzzTest(maxDuration = "2m")
     void amount(byte[] cell) {
         String text = text(cell);
-        for (Money.Decimals decimals :
-                List.of(Money.detectDecimalSeparator(text), Money.Decimals.COMMA, Money.Decimals.POINT)) {
-            Money.parse(text, decimals).ifPresent(amount -> {
+        for (AmountParser.Decimals decimals : List.of(
+                AmountParser.detectDecimalSeparator(text), AmountParser.Decimals.COMMA, AmountParser.Decimals.POINT)) {
+            AmountParser.parse(text, decimals).ifPresent(amount -> {
                 assertThat(amount.abs()).isLessThan(new BigDecimal("100000000"));
-                assertThat(Money.parse(amount.toPlainString(), Money.Decimals.UNKNOWN))
+                assertThat(AmountParser.parse(amount.toPlainString(), AmountParser.Decimals.UNKNOWN))
                         .contains(amount);
             });
         }
@@ -123,7 +123,7 @@ class SalesFileFuzz {
             List<String> answers = new ArrayList<>(Upload.check(file, List.of()).offeredAnswers().stream()
                     .limit(1)
                     .toList());
-            answers.add(Answers.GUESS);
+            answers.add(ImportAnswers.GUESS);
             Upload upload = Upload.check(file, answers);
             BigDecimal sum = upload.rows().stream()
                     .map(row -> new BigDecimal(row.amount()))
@@ -131,7 +131,7 @@ class SalesFileFuzz {
             assertThat(sum)
                     .as("what is recorded is what was shown")
                     .isEqualByComparingTo(upload.summary().overallTotals().total());
-        } catch (UnusableFile e) {
+        } catch (UnusableFileException e) {
             assertThat(e.reason()).isNotIn("file-too-slow", "file-no-column");
         }
     }

@@ -3,8 +3,8 @@ package dev.regente.sales.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sales.file.model.SaleRow;
-import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ParsedDate;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +85,9 @@ class SalesFileProperties {
         BigDecimal amount = BigDecimal.valueOf(cents, 2);
         String written = new DecimalFormat(form, DecimalFormatSymbols.getInstance(locale)).format(amount);
 
-        assertThat(Money.parse(written, Money.Decimals.UNKNOWN)).as(written).contains(amount);
+        assertThat(AmountParser.parse(written, AmountParser.Decimals.UNKNOWN))
+                .as(written)
+                .contains(amount);
     }
 
     @Property(tries = 200, seed = SEED)
@@ -137,7 +139,7 @@ class SalesFileProperties {
         assertThat(asked.result()).startsWith("asks values");
         assertThat(asked.offeredAnswers()).contains(skip);
         assertThat(answered.result()).isEqualTo(expected(sales));
-        assertThat(ids(Upload.check(file, List.of(Answers.GUESS)))).containsAllEntriesOf(ids(answered));
+        assertThat(ids(Upload.check(file, List.of(ImportAnswers.GUESS)))).containsAllEntriesOf(ids(answered));
     }
 
     @Property(tries = 40, seed = SEED)
@@ -149,8 +151,9 @@ class SalesFileProperties {
         List<List<String>> lines = lines(sales);
         lines.get(0).add(heading);
         for (List<String> line : lines.subList(1, lines.size())) {
-            long cents = Money.toCents(new BigDecimal(line.get(2)));
-            line.add(line.set(2, Money.fromCents(cents - cents * percent / 100).toPlainString()));
+            long cents = AmountParser.toCents(new BigDecimal(line.get(2)));
+            line.add(line.set(
+                    2, AmountParser.fromCents(cents - cents * percent / 100).toPlainString()));
         }
         byte[] file = file(";", lines);
 
@@ -158,7 +161,7 @@ class SalesFileProperties {
 
         assertThat(Upload.result(file, List.of())).isEqualTo("asks amount Valor");
         assertThat(answered.result()).isEqualTo(expected(sales));
-        assertThat(ids(answered)).isEqualTo(ids(Upload.check(file, List.of(Answers.GUESS))));
+        assertThat(ids(answered)).isEqualTo(ids(Upload.check(file, List.of(ImportAnswers.GUESS))));
     }
 
     private static Map<Integer, String> ids(Upload upload) throws Exception {

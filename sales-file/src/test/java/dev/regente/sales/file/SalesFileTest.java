@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.sales.file.model.BadLine;
 import dev.regente.sales.file.model.SaleRow;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -116,8 +116,8 @@ class SalesFileTest {
             })
     void unusableFileIsRejectedWithReason(String text, String message) {
         assertThatThrownBy(() -> readFile(text.replace('/', '\n')))
-                .isInstanceOfSatisfying(
-                        UnusableFile.class, e -> assertThat(e.getMessage()).contains(message));
+                .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(e.getMessage())
+                        .contains(message));
     }
 
     @ParameterizedTest

@@ -1,14 +1,14 @@
 package dev.regente.sales.file;
 
-import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.CatalogEntry;
 import dev.regente.sales.file.model.ImportOptions;
-import dev.regente.sales.file.model.Place;
 import dev.regente.sales.file.model.SaleRow;
-import dev.regente.sales.table.Answers;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
 import dev.regente.sales.table.FileContent;
+import dev.regente.sales.table.FileReadLimits;
+import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ImportQuestion;
-import dev.regente.sales.table.Limits;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -17,19 +17,19 @@ import java.util.List;
 
 /** A test file that was checked with the limits of an upload. Lines without a store belong to the store "centro". */
 record Upload(SalesFile file, FileSummary summary) {
-    static final Catalog STORES =
-            Catalog.of(List.of(new Place("centro", "Loja do Centro"), new Place("sul", "Praça Sul")), List.of());
+    static final StoreAndSellerCatalog STORES = StoreAndSellerCatalog.of(
+            List.of(new CatalogEntry("centro", "Loja do Centro"), new CatalogEntry("sul", "Praça Sul")), List.of());
 
     static final ImportOptions HINTS = new ImportOptions(null, null, null, "centro", null);
 
     static Upload check(byte[] bytes, List<String> answers) throws IOException {
-        return check(bytes, HINTS.withAnswers(Answers.NONE.withAdded(answers)));
+        return check(bytes, HINTS.withAnswers(ImportAnswers.NONE.withAdded(answers)));
     }
 
     /** The deadline only ends a test that hangs. */
     static Upload check(byte[] bytes, ImportOptions options) throws IOException {
         SalesFile file =
-                SalesFile.open(FileContent.of(bytes, Limits.forUpload(Duration.ofMinutes(5))), options, STORES);
+                SalesFile.open(FileContent.of(bytes, FileReadLimits.forUpload(Duration.ofMinutes(5))), options, STORES);
         return new Upload(file, file.check(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {})));
     }
 
@@ -37,7 +37,7 @@ record Upload(SalesFile file, FileSummary summary) {
     static String result(byte[] bytes, List<String> answers) throws IOException {
         try {
             return check(bytes, answers).result();
-        } catch (UnusableFile e) {
+        } catch (UnusableFileException e) {
             return e.reason().equals("file-too-large")
                     ? e.reason() + " " + e.arguments().get(0)
                     : e.messageKey();

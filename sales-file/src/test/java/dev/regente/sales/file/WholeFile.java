@@ -1,10 +1,10 @@
 package dev.regente.sales.file;
 
 import dev.regente.sales.file.model.BadLine;
-import dev.regente.sales.file.model.Catalog;
 import dev.regente.sales.file.model.ImportOptions;
 import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.file.model.SaleVisitor;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ record WholeFile(String header, List<SaleRow> rows, List<BadLine> bad) {
                 // not needed here
             }
         };
-        SalesFile file = SalesFile.open(path, ImportOptions.NONE, Catalog.acceptingAll());
+        SalesFile file = SalesFile.open(path, ImportOptions.NONE, StoreAndSellerCatalog.acceptingAll());
         file.check(() -> visitor);
         found.rows.clear();
         found.bad.clear();

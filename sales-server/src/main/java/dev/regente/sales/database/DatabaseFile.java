@@ -61,7 +61,7 @@ final class DatabaseFile {
      *
      * @throws DatabaseException if the file has another schema version or belongs to another node
      */
-    static void prepare(Path file, String node, Statements statements) {
+    static void prepare(Path file, String node, StatementRunner statements) {
         long version = statements.queryNumber("PRAGMA user_version");
         if (version > SCHEMA) {
             throw new DatabaseException(file + " was written by a newer release (schema version " + version
@@ -89,7 +89,7 @@ final class DatabaseFile {
         }
     }
 
-    static Position readPosition(Statements reading) {
+    static Position readPosition(StatementRunner reading) {
         return new Position(Long.parseLong(reading.readMeta("applied_term").orElse("0")), reading.readAppliedIndex());
     }
 
@@ -97,7 +97,7 @@ final class DatabaseFile {
      * Returns the log position of the last snapshot installed from another node, or {@link Position#START} if there was
      * none.
      */
-    static Position readInstalledPosition(Statements reading) {
+    static Position readInstalledPosition(StatementRunner reading) {
         return reading.readMeta("installed").map(Position::parse).orElse(Position.START);
     }
 }

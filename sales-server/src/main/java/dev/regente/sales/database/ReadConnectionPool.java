@@ -14,18 +14,18 @@ final class ReadConnectionPool {
     private static final int COUNT = 4;
     private static final int WAIT_SECONDS = 10;
 
-    private final BlockingQueue<Statements> idle = new ArrayBlockingQueue<>(COUNT);
+    private final BlockingQueue<StatementRunner> idle = new ArrayBlockingQueue<>(COUNT);
 
     /** Opens the connections. Call it only when none is open. */
     void open(Path file) throws SQLException {
         for (int i = 0; i < COUNT; i++) {
-            idle.add(new Statements(DatabaseFile.connect(file, true)));
+            idle.add(new StatementRunner(DatabaseFile.connect(file, true)));
         }
     }
 
     /** Borrows a connection, runs {@code work} on it, and returns the connection to the pool. */
-    <T> T read(Function<Statements, T> work) {
-        Statements reader = null;
+    <T> T read(Function<StatementRunner, T> work) {
+        StatementRunner reader = null;
         try {
             reader = idle.poll(WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
@@ -48,22 +48,22 @@ final class ReadConnectionPool {
      * @return false if a reader takes too long; all connections then stay open
      */
     boolean closeWhenIdle() throws InterruptedException {
-        List<Statements> acquired = new ArrayList<>();
+        List<StatementRunner> acquired = new ArrayList<>();
         for (int i = 0; i < COUNT; i++) {
-            Statements reader = idle.poll(WAIT_SECONDS, TimeUnit.SECONDS);
+            StatementRunner reader = idle.poll(WAIT_SECONDS, TimeUnit.SECONDS);
             if (reader == null) {
                 idle.addAll(acquired);
                 return false;
             }
             acquired.add(reader);
         }
-        acquired.forEach(Statements::close);
+        acquired.forEach(StatementRunner::close);
         return true;
     }
 
     /** Closes the idle connections. */
     void close() {
-        for (Statements reader = idle.poll(); reader != null; reader = idle.poll()) {
+        for (StatementRunner reader = idle.poll(); reader != null; reader = idle.poll()) {
             reader.close();
         }
     }

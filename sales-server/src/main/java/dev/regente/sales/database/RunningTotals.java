@@ -69,7 +69,7 @@ final class RunningTotals {
     }
 
     /** Writes the pending changes to the table {@code totals}, and then discards them. */
-    void flush(Statements statements) {
+    void flush(StatementRunner statements) {
         Map<Key, long[]> rows = new TreeMap<>(ORDER);
         rows.putAll(days);
         days.forEach((key, sums) -> add(

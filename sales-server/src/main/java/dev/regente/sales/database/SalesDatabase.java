@@ -43,7 +43,7 @@ public final class SalesDatabase implements SalesData {
     private final Path file;
     private final String node;
     private Connection writer;
-    private Statements statements;
+    private StatementRunner statements;
     private SqlState state;
     private SalesMachine machine;
     private final ReadConnectionPool readers = new ReadConnectionPool();
@@ -79,7 +79,7 @@ public final class SalesDatabase implements SalesData {
 
     private void open() throws SQLException {
         writer = DatabaseFile.connect(file, false);
-        statements = new Statements(writer);
+        statements = new StatementRunner(writer);
         state = new SqlState(statements);
         machine = new SalesMachine(state);
         DatabaseFile.prepare(file, node, statements);
@@ -273,18 +273,18 @@ public final class SalesDatabase implements SalesData {
      * @return the log position of the copy
      */
     public Position copyTo(Path target) {
-        return DatabaseCopies.create(file, target);
+        return DatabaseCopier.create(file, target);
     }
 
     /**
-     * Replaces the database with a snapshot prepared by {@link DatabaseCopies#assignToNode}, in one atomic rename. Must be
+     * Replaces the database with a snapshot prepared by {@link DatabaseCopier#assignToNode}, in one atomic rename. Must be
      * called on the thread that calls {@link #apply}. Readers wait meanwhile.
      *
      * @return false if the snapshot is not newer than the database or a reader takes too long; nothing is changed in
      *     that case
      */
     public boolean installSnapshot(Path copy) {
-        if (DatabaseCopies.readPosition(copy).index() <= appliedIndex()) {
+        if (DatabaseCopier.readPosition(copy).index() <= appliedIndex()) {
             return false;
         }
         try {

@@ -32,7 +32,7 @@ public class SalesView {
 
     private static final String IN_CHAIN = " AND t.id IN (SELECT id FROM stores WHERE chain = ?)";
 
-    final Statements statements;
+    final StatementRunner statements;
 
     /**
      * The number of sales and their sum.
@@ -70,7 +70,7 @@ public class SalesView {
      */
     public record Voided(Sale sale, long entry) {}
 
-    SalesView(Statements statements) {
+    SalesView(StatementRunner statements) {
         this.statements = statements;
     }
 

@@ -31,7 +31,7 @@ final class SchemaAdditions {
      * @param text the SQL type of text that is compared byte by byte
      * @param number the SQL type of a 64-bit number
      */
-    static void addMissing(Statements statements, List<String> columns, String text, String number) {
+    static void addMissing(StatementRunner statements, List<String> columns, String text, String number) {
         for (String column : COLUMNS) {
             if (!columns.contains(column)) {
                 statements.run("ALTER TABLE sales ADD COLUMN " + column + " " + text);

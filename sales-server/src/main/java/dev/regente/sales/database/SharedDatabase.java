@@ -30,7 +30,7 @@ public final class SharedDatabase implements SalesData {
     /** The advisory lock under which one node at a time creates the tables. */
     private static final long MIGRATION_LOCK = 0x52454745L;
 
-    private final SharedConnections connections;
+    private final SharedDatabasePools connections;
     private final HikariDataSource readPool;
     /** The connections for writes: a separate pool, so that slow readers delay neither writes nor health checks. */
     private volatile HikariDataSource writePool;
@@ -72,7 +72,7 @@ public final class SharedDatabase implements SalesData {
         }
     }
 
-    private SharedDatabase(SharedConnections connections, String cluster) {
+    private SharedDatabase(SharedDatabasePools connections, String cluster) {
         this.connections = connections;
         this.readPool = connections.newReadPool();
         this.writePool = connections.newWritePool();
@@ -89,7 +89,7 @@ public final class SharedDatabase implements SalesData {
      */
     public static SharedDatabase open(String url, String cluster) {
         try {
-            return prepare(SharedConnections.connect(url), cluster);
+            return prepare(SharedDatabasePools.connect(url), cluster);
         } catch (SQLException | HikariPool.PoolInitializationException e) {
             throw createFailure("connect to", e);
         }
@@ -97,11 +97,11 @@ public final class SharedDatabase implements SalesData {
 
     private static DatabaseException createFailure(String action, Exception e) {
         return new DatabaseException(
-                "cannot " + action + " the database of --store: " + PostgresErrors.describe(e),
-                PostgresErrors.isRetryable(e));
+                "cannot " + action + " the database of --store: " + PostgresErrorClassifier.describe(e),
+                PostgresErrorClassifier.isRetryable(e));
     }
 
-    private static SharedDatabase prepare(SharedConnections connections, String cluster) {
+    private static SharedDatabase prepare(SharedDatabasePools connections, String cluster) {
         SharedDatabase database = new SharedDatabase(connections, cluster);
         try {
             database.guard.prepare(database.readPool);
@@ -121,7 +121,7 @@ public final class SharedDatabase implements SalesData {
         try (Connection connection = readPool.getConnection()) {
             connection.setAutoCommit(false);
             // The statements are not closed here, because that would close the connection twice.
-            Statements statements = new Statements(connection);
+            StatementRunner statements = new StatementRunner(connection);
             statements.run(connections.statementTimeoutSql());
             statements.hasRows("SELECT pg_advisory_xact_lock(" + MIGRATION_LOCK + ")");
             if (!statements.hasRows("SELECT 1 WHERE to_regclass('meta') IS NOT NULL")) {
@@ -141,7 +141,7 @@ public final class SharedDatabase implements SalesData {
         }
     }
 
-    private static void addMissingTables(Statements statements) {
+    private static void addMissingTables(StatementRunner statements) {
         List<String> columns = statements.queryAll(
                 "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass('sales') AND NOT attisdropped",
                 row -> row.getString(1));
@@ -161,7 +161,8 @@ public final class SharedDatabase implements SalesData {
         } catch (SQLException | RuntimeException e) {
             // Catch every exception, because the writer thread must survive. Its next attempt may succeed.
             throw new WriteFailed(
-                    "cannot register the coordinator's token in the database: " + PostgresErrors.describeReason(e),
+                    "cannot register the coordinator's token in the database: "
+                            + PostgresErrorClassifier.describeReason(e),
                     true,
                     e);
         }
@@ -186,13 +187,13 @@ public final class SharedDatabase implements SalesData {
             throw new WriteFailed(e);
         } catch (SQLException | RuntimeException e) {
             throw new WriteFailed(
-                    "the database transaction failed: " + PostgresErrors.describeReason(e), !decided[0], e);
+                    "the database transaction failed: " + PostgresErrorClassifier.describeReason(e), !decided[0], e);
         }
     }
 
     private static List<Decision> applyCommands(Connection connection, List<Value.Bytes> payloads) {
         // The statements are not closed here, because that would close the connection, which JdbcGuard owns.
-        Statements statements = new Statements(connection);
+        StatementRunner statements = new StatementRunner(connection);
         long index = Long.parseLong(statements
                 .queryFirst("SELECT value FROM meta WHERE name = 'applied' FOR UPDATE", row -> row.getString(1))
                 .orElseThrow(() -> new DatabaseException(
@@ -231,8 +232,8 @@ public final class SharedDatabase implements SalesData {
         } catch (SQLException | RuntimeException e) {
             return Optional.of("the database of --store does not answer: "
                     + (e.getCause() == null && e instanceof SQLTransientConnectionException
-                            ? "no response within " + SharedConnections.PROBE_SECONDS + " s"
-                            : PostgresErrors.describeReason(e)));
+                            ? "no response within " + SharedDatabasePools.PROBE_SECONDS + " s"
+                            : PostgresErrorClassifier.describeReason(e)));
         }
     }
 
@@ -251,7 +252,7 @@ public final class SharedDatabase implements SalesData {
                 // This is set per transaction, because behind a pooler other clients share the session.
                 statement.execute(
                         "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; " + connections.statementTimeoutSql());
-                return query.apply(new SalesView(new Statements(connection)));
+                return query.apply(new SalesView(new StatementRunner(connection)));
             } finally {
                 connection.rollback();
                 connection.setAutoCommit(true);

@@ -40,7 +40,7 @@ final class SqlState extends SalesView implements SalesState {
      */
     private long storedLayout = CommandCodec.VERSION;
 
-    SqlState(Statements statements) {
+    SqlState(StatementRunner statements) {
         super(statements);
     }
 

@@ -1,7 +1,7 @@
 package dev.regente.sales.http;
 
-import dev.regente.sales.http.exchange.Json;
 import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.exchange.ResponseJson;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
@@ -22,7 +22,7 @@ final class MalformedRequestHandler extends ErrorHandler {
                 : Problem.unknownOutcome(status, "internal", "internal server error");
         response.setStatus(status);
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, Problem.TYPE);
-        response.write(true, ByteBuffer.wrap(Json.toBytes(problem.toJson())), callback);
+        response.write(true, ByteBuffer.wrap(ResponseJson.toBytes(problem.toJson())), callback);
         return true;
     }
 }

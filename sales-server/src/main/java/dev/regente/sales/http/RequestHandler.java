@@ -3,12 +3,12 @@ package dev.regente.sales.http;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.domain.InvalidInput;
-import dev.regente.sales.http.exchange.Exchange;
-import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.exchange.ResponseJson;
 import dev.regente.sales.http.exchange.RouteTable;
 import dev.regente.sales.http.exchange.SlowClientGuard;
-import dev.regente.sales.http.node.Metrics;
+import dev.regente.sales.http.node.ServerMetrics;
 import dev.regente.sales.log.LogException;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
@@ -42,8 +42,8 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     private final RouteTable routes;
     private final SlowClientGuard slowClients;
     private final Executor workers;
-    private final Metrics metrics;
-    private final Predicate<Exchange> filter;
+    private final ServerMetrics metrics;
+    private final Predicate<ClientExchange> filter;
     private final AtomicInteger openRequests = new AtomicInteger();
     private final ThreadLocal<ConsecutiveRequests> consecutiveRequests =
             ThreadLocal.withInitial(ConsecutiveRequests::new);
@@ -58,8 +58,8 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
             RouteTable routes,
             SlowClientGuard slowClients,
             Executor workers,
-            Metrics metrics,
-            Predicate<Exchange> filter) {
+            ServerMetrics metrics,
+            Predicate<ClientExchange> filter) {
         this.routes = routes;
         this.slowClients = slowClients;
         this.workers = workers;
@@ -77,7 +77,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         String method = METHODS.contains(request.getMethod()) ? request.getMethod() : "other";
         RouteTable.Match match = routes.find(method, request.getHttpURI().getPath());
         RouteTable.Endpoint endpoint = match.endpoint();
-        Exchange exchange = new Exchange(request, response, slowClients, match);
+        ClientExchange exchange = new ClientExchange(request, response, slowClients, match);
         exchange.whenResponseSent().whenComplete((all, failure) -> {
             metrics.recordRequest(method, match.pattern(), response.getStatus(), System.nanoTime() - startNanos);
             if (failure != null) {
@@ -101,7 +101,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         });
         try {
             if (filter.test(exchange)) {
-                if (endpoint.maxBytes() > Exchange.MAX_BODY_BYTES) {
+                if (endpoint.maxBytes() > ClientExchange.MAX_BODY_BYTES) {
                     exchange.requireSessionTokenHash();
                 }
                 if (request.getLength() > endpoint.maxBytes()) {
@@ -150,12 +150,12 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     // ---- the body
 
     /** Creates the error for a body that is too large, and closes the connection after the response. */
-    private static Problem createTooLargeProblem(Exchange exchange, RouteTable.Endpoint endpoint) {
+    private static Problem createTooLargeProblem(ClientExchange exchange, RouteTable.Endpoint endpoint) {
         exchange.setHeader("Connection", "close");
         return Problem.of(413, "too-large", "the request body may have at most " + endpoint.maxBytes() + " bytes");
     }
 
-    private void readBody(Exchange exchange, Request request, RouteTable.Endpoint endpoint) {
+    private void readBody(ClientExchange exchange, Request request, RouteTable.Endpoint endpoint) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
         long expectedBytes = request.getLength() < 0 ? endpoint.maxBytes() : request.getLength();
         new BodyReader(request, expectedBytes, endpoint.maxBytes(), bytes, whole -> {
@@ -228,7 +228,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
                 }
             }
             if (transfer == null) {
-                transfer = slowClients.beginTransfer(Exchange.getEndPoint(request), expectedBytes);
+                transfer = slowClients.beginTransfer(ClientExchange.getEndPoint(request), expectedBytes);
             }
             request.demand(this);
         }
@@ -236,7 +236,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
 
     // ---- the route
 
-    private void dispatch(Exchange exchange, RouteTable.Endpoint endpoint) {
+    private void dispatch(ClientExchange exchange, RouteTable.Endpoint endpoint) {
         if (endpoint.quick()) {
             runRoute(exchange, endpoint.route());
             return;
@@ -250,7 +250,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         }
     }
 
-    private void runRoute(Exchange exchange, RouteTable.Route route) {
+    private void runRoute(ClientExchange exchange, RouteTable.Route route) {
         try {
             route.answer(exchange).whenComplete((any, failure) -> {
                 if (failure != null) {
@@ -264,7 +264,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         }
     }
 
-    private void sendProblem(Exchange exchange, Throwable failure) {
+    private void sendProblem(ClientExchange exchange, Throwable failure) {
         Throwable cause = Problem.unwrapCause(failure);
         if (exchange.isResponseStarted()) {
             exchange.abort(cause);
@@ -278,10 +278,10 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         if (problem.status() == 401) {
             exchange.setHeader("WWW-Authenticate", "Bearer");
         }
-        exchange.sendResponse(problem.status(), Problem.TYPE, Json.toBytes(problem.toJson()));
+        exchange.sendResponse(problem.status(), Problem.TYPE, ResponseJson.toBytes(problem.toJson()));
     }
 
-    private static Problem toProblem(Exchange exchange, Throwable cause) {
+    private static Problem toProblem(ClientExchange exchange, Throwable cause) {
         if (cause instanceof Problem problem) {
             return problem;
         } else if (cause instanceof InvalidInput refused) {

@@ -19,15 +19,15 @@ import dev.regente.sales.http.exchange.SlowClientGuard;
 import dev.regente.sales.http.monitoring.EventRoutes;
 import dev.regente.sales.http.monitoring.NodeRoutes;
 import dev.regente.sales.http.node.DemoControls;
-import dev.regente.sales.http.node.HttpsCertificate;
-import dev.regente.sales.http.node.Metrics;
+import dev.regente.sales.http.node.HttpsCertificateReloader;
 import dev.regente.sales.http.node.NodeHealth;
 import dev.regente.sales.http.node.RouteContext;
+import dev.regente.sales.http.node.ServerMetrics;
 import dev.regente.sales.http.pages.DemoRoutes;
 import dev.regente.sales.http.pages.PageRoutes;
 import dev.regente.sales.http.routing.CoordinatorRouter;
 import dev.regente.sales.http.routing.RequestForwarder;
-import dev.regente.sales.log.Threads;
+import dev.regente.sales.log.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
@@ -73,7 +73,7 @@ public final class SalesHttp implements AutoCloseable {
     private final Server server;
     private final ServerConnector connector;
     private final ThreadPoolExecutor workers;
-    private final Optional<HttpsCertificate> certificate;
+    private final Optional<HttpsCertificateReloader> certificate;
     private final PasswordHasher passwords;
     private final NodeRoutes node;
     private final EventRoutes events;
@@ -100,7 +100,7 @@ public final class SalesHttp implements AutoCloseable {
     }
 
     private SalesHttp(HttpSettings settings, RouteContext services, NodeHealth health) {
-        certificate = settings.tls().map(files -> new HttpsCertificate(files, settings.publicHost()));
+        certificate = settings.tls().map(files -> new HttpsCertificateReloader(files, settings.publicHost()));
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, MIN_THREADS);
         threads.setName("http");
         threads.setDaemon(true);
@@ -110,7 +110,7 @@ public final class SalesHttp implements AutoCloseable {
                 10,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(MAX_WAITING),
-                Threads.newDaemonFactory("http-worker"));
+                DaemonThreads.newDaemonFactory("http-worker"));
         workers.allowCoreThreadTimeOut(true);
         Scheduler scheduler = new ScheduledExecutorScheduler("http-timeouts", true);
         server = new Server(threads, scheduler, null);
@@ -124,7 +124,7 @@ public final class SalesHttp implements AutoCloseable {
         // By default Jetty would wait for idle clients when it stops.
         server.setStopTimeout(0);
 
-        Metrics metrics = new Metrics(services.log(), services.database(), health);
+        ServerMetrics metrics = new ServerMetrics(services.log(), services.database(), health);
         certificate.ifPresent(metrics::registerExpiryGauge);
         ClientIdentifier clients = new ClientIdentifier(services.log(), settings.proxies());
         RateLimiter limiter = new RateLimiter(settings.limits(), clients, metrics);
@@ -228,7 +228,11 @@ public final class SalesHttp implements AutoCloseable {
     }
 
     private void addSalesRoutes(
-            RouteTable routes, CoordinatorRouter routing, RouteContext services, SalesGateway api, Metrics metrics) {
+            RouteTable routes,
+            CoordinatorRouter routing,
+            RouteContext services,
+            SalesGateway api,
+            ServerMetrics metrics) {
         CatalogRoutes catalog = new CatalogRoutes(api);
         SaleRoutes sales = new SaleRoutes(services, api, metrics);
         BatchRoutes batches = new BatchRoutes(services, api);
@@ -271,7 +275,7 @@ public final class SalesHttp implements AutoCloseable {
     @Override
     public void close() {
         events.close();
-        certificate.ifPresent(HttpsCertificate::close);
+        certificate.ifPresent(HttpsCertificateReloader::close);
         try {
             connector.close();
             handler.awaitIdle(STOP_MILLIS);

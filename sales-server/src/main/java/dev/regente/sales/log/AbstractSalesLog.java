@@ -41,7 +41,7 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     private static final Leadership NO_LEADER = new Leadership(Optional.empty(), 0, false, false, Instant.EPOCH);
 
     final NodeId self;
-    final NodeListener listener;
+    final NodeStatusListener listener;
     private final ElectionConfig config;
     private final Map<NodeId, URI> http = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> layouts = new ConcurrentHashMap<>();
@@ -59,7 +59,7 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     /** The election of this node. It is null until {@link #connectToElection} sets it. */
     private volatile Election election;
 
-    AbstractSalesLog(ElectionConfig config, NodeListener listener) {
+    AbstractSalesLog(ElectionConfig config, NodeStatusListener listener) {
         this.config = config;
         this.self = config.self();
         this.listener = listener;

@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 
 /**
  * A {@link SalesLog} that is replicated on the nodes' own disks. The replica (the state machine of the replication
- * protocol) runs next to the election and reports committed entries as notices (local events), and an {@link Applier}
+ * protocol) runs next to the election and reports committed entries as notices (local events), and an {@link LogEntryApplier}
  * applies them to this node's database. Thread-safe.
  *
  * <p>A new coordinator (leader) starts to serve requests once the empty entry that opens its term is applied. Its
@@ -77,7 +77,7 @@ public class ReplicatedLog extends AbstractSalesLog {
     private final Consumer<String> onFailure;
     private final Attachment<ReplicaMessage> replica;
     private final PendingRequests<Decision> requests;
-    private final Applier applier;
+    private final LogEntryApplier applier;
     private final SnapshotTransfer snapshots;
     private final FreshnessTracker freshness = new FreshnessTracker();
     private final Path directory;
@@ -117,7 +117,7 @@ public class ReplicatedLog extends AbstractSalesLog {
             Path directory,
             Settings settings,
             boolean knownDisk,
-            NodeListener listener,
+            NodeStatusListener listener,
             Consumer<String> onFailure) {
         super(config, listener);
         this.database = database;
@@ -146,9 +146,9 @@ public class ReplicatedLog extends AbstractSalesLog {
                 node -> reportedLastIndex(node).orElse(0),
                 this::send,
                 this::installSnapshot);
-        this.scheduler =
-                Executors.newSingleThreadScheduledExecutor(Threads.newDaemonFactory("regente-" + self + "-looking"));
-        this.applier = new Applier(
+        this.scheduler = Executors.newSingleThreadScheduledExecutor(
+                DaemonThreads.newDaemonFactory("regente-" + self + "-looking"));
+        this.applier = new LogEntryApplier(
                 "regente-" + self + "-applier", database, this::onApplied, this::onDatabaseLocked, onFailure);
     }
 
@@ -171,12 +171,12 @@ public class ReplicatedLog extends AbstractSalesLog {
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the executor
     public void onElectionStarted() {
         scheduler.scheduleWithFixedDelay(
-                Threads.withFailureReporting(this::expireRequestsAndReportLogEnd),
+                DaemonThreads.withFailureReporting(this::expireRequestsAndReportLogEnd),
                 CHECK_MILLIS,
                 CHECK_MILLIS,
                 TimeUnit.MILLISECONDS);
         if (!knownDisk) {
-            scheduler.execute(Threads.withFailureReporting(this::pollForAdmission));
+            scheduler.execute(DaemonThreads.withFailureReporting(this::pollForAdmission));
         }
     }
 
@@ -198,7 +198,7 @@ public class ReplicatedLog extends AbstractSalesLog {
         if (mayStillAwaitAdmission(election().explain())) {
             try {
                 scheduler.schedule(
-                        Threads.withFailureReporting(this::pollForAdmission),
+                        DaemonThreads.withFailureReporting(this::pollForAdmission),
                         ADMISSION_RETRY_MILLIS,
                         TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {

@@ -42,7 +42,7 @@ public final class SharedLog extends AbstractSalesLog {
     private final SharedDatabase database;
     private final BlockingQueue<PendingCommand> queue = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Thread writer;
-    private volatile Optional<DatabaseWatch> watch = Optional.empty();
+    private volatile Optional<SharedDatabaseMonitor> watch = Optional.empty();
     /** The token that the election gave to this node; 0 for none. */
     private volatile long electedToken;
     /** The token under which the database accepts writes from this node; 0 for none. */
@@ -53,10 +53,10 @@ public final class SharedLog extends AbstractSalesLog {
     private int refusals;
 
     /** Creates a log that is stored in the given database. It accepts no commands until this node is elected. */
-    public SharedLog(ElectionConfig config, SharedDatabase database, NodeListener listener) {
+    public SharedLog(ElectionConfig config, SharedDatabase database, NodeStatusListener listener) {
         super(config, listener);
         this.database = database;
-        this.writer = Threads.newDaemon("regente-" + self + "-writer", this::run);
+        this.writer = DaemonThreads.newDaemon("regente-" + self + "-writer", this::run);
     }
 
     @Override
@@ -68,7 +68,8 @@ public final class SharedLog extends AbstractSalesLog {
     /** Starts the periodic health check of the database. */
     @Override
     public void onElectionStarted() {
-        DatabaseWatch started = new DatabaseWatch(self, database::probeWritability, database::abortWrite, election());
+        SharedDatabaseMonitor started =
+                new SharedDatabaseMonitor(self, database::probeWritability, database::abortWrite, election());
         watch = Optional.of(started);
         started.start();
     }
@@ -110,12 +111,12 @@ public final class SharedLog extends AbstractSalesLog {
 
     @Override
     public Optional<String> unhealthyReason() {
-        return watch.flatMap(DatabaseWatch::unavailableReason);
+        return watch.flatMap(SharedDatabaseMonitor::unavailableReason);
     }
 
     @Override
     OptionalLong ageMillis() {
-        return watch.map(DatabaseWatch::ageMillis).orElse(OptionalLong.of(0));
+        return watch.map(SharedDatabaseMonitor::ageMillis).orElse(OptionalLong.of(0));
     }
 
     /** Returns the database's last index, which is the same for all nodes. */
@@ -208,8 +209,8 @@ public final class SharedLog extends AbstractSalesLog {
 
     @Override
     public void close() {
-        watch.ifPresent(DatabaseWatch::close);
+        watch.ifPresent(SharedDatabaseMonitor::close);
         ended = true;
-        Threads.awaitEnd(writer);
+        DaemonThreads.awaitEnd(writer);
     }
 }

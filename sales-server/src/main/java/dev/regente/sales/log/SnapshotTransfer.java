@@ -3,7 +3,7 @@ package dev.regente.sales.log;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.observe.QueuedLog;
-import dev.regente.sales.database.DatabaseCopies;
+import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.replica.Position;
@@ -43,14 +43,14 @@ final class SnapshotTransfer implements AutoCloseable {
     private final String self;
     private final BiConsumer<NodeId, ContactMessage> sender;
     private final Consumer<Path> onComplete;
-    private final SnapshotReceivers receivers;
+    private final SnapshotDownloadTracker receivers;
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             1,
             1,
             0,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            Threads.newDaemonFactory("copies"),
+            DaemonThreads.newDaemonFactory("copies"),
             new ThreadPoolExecutor.DiscardPolicy());
 
     /** The log position of the snapshot that this node offers to its peers; empty if there is none. */
@@ -88,7 +88,8 @@ final class SnapshotTransfer implements AutoCloseable {
         this.self = self;
         this.sender = sender;
         this.onComplete = onComplete;
-        this.receivers = new SnapshotReceivers(keptBytes, appendedBytes, logEnds, () -> outgoing = Optional.empty());
+        this.receivers =
+                new SnapshotDownloadTracker(keptBytes, appendedBytes, logEnds, () -> outgoing = Optional.empty());
         delete(outgoingFile);
         delete(incomingFile);
     }
@@ -96,7 +97,7 @@ final class SnapshotTransfer implements AutoCloseable {
     /** Queues a task for the transfer thread, or drops the task if too many are already waiting. */
     private void executeOrDrop(Runnable task) {
         if (executor.getQueue().size() < MAX_QUEUED) {
-            executor.execute(Threads.withFailureReporting(task));
+            executor.execute(DaemonThreads.withFailureReporting(task));
         }
     }
 
@@ -192,7 +193,7 @@ final class SnapshotTransfer implements AutoCloseable {
             return;
         }
         try {
-            Position end = DatabaseCopies.assignToNode(incomingFile, self);
+            Position end = DatabaseCopier.assignToNode(incomingFile, self);
             LOG.info(
                     "{} downloaded a snapshot from {} up to log entry {} ({} bytes)",
                     self,
@@ -209,7 +210,7 @@ final class SnapshotTransfer implements AutoCloseable {
 
     /** Deletes the downloaded snapshot after it was installed or turned out to be unnecessary. */
     void finishDownload() {
-        executor.execute(Threads.withFailureReporting(this::resetDownload));
+        executor.execute(DaemonThreads.withFailureReporting(this::resetDownload));
     }
 
     private void resetDownload() {

@@ -241,7 +241,7 @@ final class Coordinator {
     }
 
     /**
-     * Appends an empty entry to help a non-voting node (see {@link Learner}). That node may vote again once it has
+     * Appends an empty entry to help a non-voting node (see {@link VotingEligibility}). That node may vote again once it has
      * stored a committed entry beyond the log ends that the other voters reported to it.
      */
     void appendEmptyEntryForLearner() {

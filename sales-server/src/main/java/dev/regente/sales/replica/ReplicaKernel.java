@@ -33,7 +33,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     private final ReplicaLog log;
     private final ReplicaVoter voter;
     private final Coordinator coordinator;
-    private final Learner learner;
+    private final VotingEligibility learner;
     /**
      * The nonce of the latest request from each learner, which is a node that must catch up before it votes. A new
      * nonce means that the learner's data directory was replaced or restored.
@@ -94,7 +94,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         this.log = state.log;
         this.voter = new ReplicaVoter(state);
         this.coordinator = new Coordinator(state);
-        this.learner = new Learner(state, onNewDisk);
+        this.learner = new VotingEligibility(state, onNewDisk);
     }
 
     /** Returns whether a journal record replaces all earlier records, so that the host may delete them. */

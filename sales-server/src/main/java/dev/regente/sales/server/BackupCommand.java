@@ -1,6 +1,6 @@
 package dev.regente.sales.server;
 
-import dev.regente.sales.database.DatabaseCopies;
+import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.DatabaseException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,8 +39,8 @@ final class BackupCommand extends DataFileCommand {
         }
         try {
             BackupMembership members = BackupMembership.readForBackup(data);
-            long index = DatabaseCopies.create(file, target).index();
-            DatabaseCopies.writeMembers(target, members.format());
+            long index = DatabaseCopier.create(file, target).index();
+            DatabaseCopier.writeMembers(target, members.format());
             return printResult("Wrote a backup up to log entry " + index + " to " + target);
         } catch (DatabaseException | IllegalArgumentException e) {
             return reportFailure(e.getMessage());

@@ -3,7 +3,7 @@ package dev.regente.sales.server;
 import dev.regente.election.tls.ServerTls;
 import dev.regente.sales.http.HttpSettings;
 import dev.regente.sales.http.access.AddressRange;
-import dev.regente.sales.http.access.Rate;
+import dev.regente.sales.http.access.RateLimit;
 import dev.regente.sales.http.access.RequestLimits;
 import java.net.URI;
 import java.nio.file.Path;
@@ -194,9 +194,9 @@ final class HttpOptions {
                 parseRate("--limit-accounts", limitAccounts));
     }
 
-    private static Optional<Rate> parseRate(String option, String text) {
+    private static Optional<RateLimit> parseRate(String option, String text) {
         try {
-            return text.strip().equals("off") ? Optional.empty() : Optional.of(Rate.parse(text));
+            return text.strip().equals("off") ? Optional.empty() : Optional.of(RateLimit.parse(text));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(option + ": " + e.getMessage() + "; use off for no limit", e);
         }

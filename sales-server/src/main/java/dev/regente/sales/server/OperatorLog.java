@@ -2,8 +2,8 @@ package dev.regente.sales.server;
 
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.sales.file.text.SafeText;
-import dev.regente.sales.log.NodeListener;
+import dev.regente.sales.file.text.TextSanitizer;
+import dev.regente.sales.log.NodeStatusListener;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.slf4j.event.Level;
  * connect and disconnect. The log of one node is enough to explain an incident. Failures are warnings; a first start, a
  * graceful shutdown and a planned leadership transfer are not. Thread-safe.
  */
-final class OperatorLog implements NodeListener {
+final class OperatorLog implements NodeStatusListener {
 
     /**
      * The status that a node sends to its peers on a graceful shutdown. The text must not change, because peers
@@ -256,7 +256,7 @@ final class OperatorLog implements NodeListener {
             logAboutNode(
                     ROUTINE_STATES.stream().anyMatch(state::startsWith) ? Level.INFO : Level.WARN,
                     peer,
-                    "reports that it cannot become the coordinator for now: " + SafeText.of(state));
+                    "reports that it cannot become the coordinator for now: " + TextSanitizer.of(state));
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.regente.sales.server;
 
-import dev.regente.sales.database.DatabaseCopies;
+import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.PrivateFiles;
 import dev.regente.sales.replica.Position;
@@ -58,7 +58,7 @@ final class RestoreCommand extends DataFileCommand {
             return reportFailure("cannot list the directory " + data + ": " + DatabaseException.describeReason(e));
         }
         try {
-            List<String> faults = DatabaseCopies.verify(from);
+            List<String> faults = DatabaseCopier.verify(from);
             if (!faults.isEmpty()) {
                 return reportFailure(from + " failed verification and was not restored: " + faults.get(0));
             }
@@ -87,11 +87,11 @@ final class RestoreCommand extends DataFileCommand {
         try {
             PrivateFiles.createDirectories(data);
             Files.copy(from, part);
-            DatabaseCopies.endSessions(part);
-            BackupMembership members = BackupMembership.parse(DatabaseCopies.readMembers(part));
-            DatabaseCopies.writeMembers(part, "");
+            DatabaseCopier.endSessions(part);
+            BackupMembership members = BackupMembership.parse(DatabaseCopier.readMembers(part));
+            DatabaseCopier.writeMembers(part, "");
             members.write(data);
-            Position end = DatabaseCopies.assignToNode(part, "n" + id);
+            Position end = DatabaseCopier.assignToNode(part, "n" + id);
             PrivateFiles.copyOwnerFromParent(part);
             Files.move(part, data.resolve("sales.db"), StandardCopyOption.ATOMIC_MOVE);
             return printResult("Restored node " + id + " up to log entry " + end.index()

@@ -18,7 +18,7 @@ import dev.regente.sales.http.SalesHttp;
 import dev.regente.sales.http.access.PasswordHasher;
 import dev.regente.sales.http.node.DemoControls;
 import dev.regente.sales.http.node.NodeHealth;
-import dev.regente.sales.http.node.RecentEvents;
+import dev.regente.sales.http.node.RecentElectionEvents;
 import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.log.AbstractSalesLog;
 import dev.regente.sales.log.ReplicatedLog;
@@ -62,7 +62,7 @@ public final class SalesNode implements AutoCloseable {
     private final NodeSettings settings;
     private final OperatorLog operatorLog;
     private final Runnable onChange;
-    private final RecentEvents recentEvents = new RecentEvents();
+    private final RecentElectionEvents recentEvents = new RecentElectionEvents();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
     /** The components to close, the last started first. */
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
@@ -78,7 +78,7 @@ public final class SalesNode implements AutoCloseable {
      */
     private volatile Optional<String> nonVotingReason = Optional.empty();
 
-    private volatile Housekeeping housekeeping;
+    private volatile NodeSetupTasks housekeeping;
     private final AtomicReference<String> publishedState = new AtomicReference<>("");
     private volatile boolean stopping;
     /** The most recently logged reason why this node is non-voting. */
@@ -252,7 +252,7 @@ public final class SalesNode implements AutoCloseable {
         parts.push(election);
         log.onElectionStarted();
         nonVotingReason = election.whyMute();
-        housekeeping = new Housekeeping(data, log, settings, () -> {
+        housekeeping = new NodeSetupTasks(data, log, settings, () -> {
             nonVotingReason = election.whyMute();
             publishState();
         });
@@ -338,7 +338,7 @@ public final class SalesNode implements AutoCloseable {
 
     private void onServingChanged() {
         onChange.run();
-        Housekeeping known = housekeeping;
+        NodeSetupTasks known = housekeeping;
         if (known != null) {
             known.wake();
         }

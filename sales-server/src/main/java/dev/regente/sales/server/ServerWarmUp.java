@@ -8,7 +8,7 @@ import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.DemoData;
 import dev.regente.sales.http.access.PasswordHasher;
-import dev.regente.sales.log.Threads;
+import dev.regente.sales.log.DaemonThreads;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -84,7 +84,7 @@ final class ServerWarmUp implements AutoCloseable {
     static boolean run(ZoneId zone, Duration timeout) {
         CompletableFuture<Void> warmUp = CompletableFuture.runAsync(
                 () -> warmUpOrThrow(zone, timeout),
-                task -> Threads.newDaemon("rehearsal", task).start());
+                task -> DaemonThreads.newDaemon("rehearsal", task).start());
         String reason;
         try {
             warmUp.get(timeout.toNanos(), TimeUnit.NANOSECONDS);

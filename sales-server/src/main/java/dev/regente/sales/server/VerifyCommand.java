@@ -1,6 +1,6 @@
 package dev.regente.sales.server;
 
-import dev.regente.sales.database.DatabaseCopies;
+import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.DatabaseException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,10 +30,10 @@ final class VerifyCommand extends DataFileCommand {
             return reportUsageError(unreadable.get());
         }
         try {
-            List<String> faults = DatabaseCopies.verify(file);
+            List<String> faults = DatabaseCopier.verify(file);
             if (faults.isEmpty()) {
                 return printResult("No problems found. The file contains the log up to entry "
-                        + DatabaseCopies.readPosition(file).index());
+                        + DatabaseCopier.readPosition(file).index());
             }
             faults.forEach(this::reportFailure);
             return ExitCode.SOFTWARE;

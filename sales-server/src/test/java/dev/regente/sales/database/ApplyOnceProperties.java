@@ -10,7 +10,7 @@ import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.DemoData;
-import dev.regente.sales.domain.InMemoryState;
+import dev.regente.sales.domain.InMemorySalesState;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.domain.SalesMachine;
@@ -75,7 +75,7 @@ class ApplyOnceProperties {
         try (SalesDatabase database = SalesDatabase.open(file, "n1")) {
             List<SalesDatabase.Outcome> outcomes = database.apply(log);
             // the machine over plain maps is the reference for the machine over tables
-            SalesMachine reference = new SalesMachine(new InMemoryState());
+            SalesMachine reference = new SalesMachine(new InMemorySalesState());
             List<Decision> expected = new ArrayList<>();
             for (SalesDatabase.CommittedEntry entry : log.subList(1, log.size())) {
                 expected.add(reference.apply(entry.index(), CommandCodec.decode(entry.payload())));

@@ -125,7 +125,7 @@ class SalesDatabaseTest {
             assertThat(view.findSale("b-130")).isEmpty();
             return null;
         });
-        assertThat(DatabaseCopies.verify(dir.resolve("sales.db"))).isEmpty();
+        assertThat(DatabaseCopier.verify(dir.resolve("sales.db"))).isEmpty();
     }
 
     @Test
@@ -312,7 +312,7 @@ class SalesDatabaseTest {
         loadSamples();
         Path copy = dir.resolve("copy.db");
         assertThat(database.copyTo(copy)).isEqualTo(new Position(0, 2));
-        assertThat(DatabaseCopies.assignToNode(copy, "n2")).isEqualTo(new Position(0, 2));
+        assertThat(DatabaseCopier.assignToNode(copy, "n2")).isEqualTo(new Position(0, 2));
         String expected = dump(database, dir.resolve("sales.db"));
         Path file = dir.resolve("other.db");
         try (SalesDatabase other = SalesDatabase.open(file, "n2")) {
@@ -338,7 +338,7 @@ class SalesDatabaseTest {
     void invalidCopyIsReportedWithoutAdviceToStopNode() throws Exception {
         Path file = Files.writeString(dir.resolve("copy.db"), "no database");
 
-        assertThat(DatabaseCopies.verify(file))
+        assertThat(DatabaseCopier.verify(file))
                 .singleElement()
                 .asString()
                 .startsWith("the file is damaged or is not a sales database")
@@ -350,12 +350,12 @@ class SalesDatabaseTest {
         loadSamples();
         Path copy = dir.resolve("copy.db");
         database.copyTo(copy);
-        assertThat(DatabaseCopies.verify(copy)).isEmpty();
+        assertThat(DatabaseCopier.verify(copy)).isEmpty();
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
                 var statement = connection.createStatement()) {
             statement.execute("UPDATE sales SET cents = cents + 1 WHERE id = 'demo-1'");
         }
-        assertThat(DatabaseCopies.verify(copy))
+        assertThat(DatabaseCopier.verify(copy))
                 .hasSize(6)
                 .first()
                 .asString()
@@ -370,11 +370,11 @@ class SalesDatabaseTest {
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
                 var statement = connection.createStatement()) {
             statement.execute("DELETE FROM totals WHERE kind = 'V'");
-            assertThat(DatabaseCopies.verify(copy))
+            assertThat(DatabaseCopier.verify(copy))
                     .containsExactly(
                             "the monthly totals of the sellers add up to 0 sales and 0.00, but there are 9 sales and 1670.00");
             statement.execute("DELETE FROM totals");
-            assertThat(DatabaseCopies.verify(copy)).hasSize(6);
+            assertThat(DatabaseCopier.verify(copy)).hasSize(6);
         }
     }
 
@@ -382,7 +382,7 @@ class SalesDatabaseTest {
     void verificationAcceptsDatabaseWithoutSales() {
         Path copy = dir.resolve("copy.db");
         database.copyTo(copy);
-        assertThat(DatabaseCopies.verify(copy)).isEmpty();
+        assertThat(DatabaseCopier.verify(copy)).isEmpty();
     }
 
     @Test

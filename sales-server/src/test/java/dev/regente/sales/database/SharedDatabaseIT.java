@@ -79,7 +79,7 @@ class SharedDatabaseIT {
     }
 
     private static int socketTimeoutMillis(String url) throws SQLException {
-        try (HikariDataSource pool = new HikariDataSource(SharedConnections.createPoolSettings(url));
+        try (HikariDataSource pool = new HikariDataSource(SharedDatabasePools.createPoolSettings(url));
                 Connection connection = pool.getConnection()) {
             return connection.getNetworkTimeout();
         }

@@ -18,7 +18,7 @@ class ReturnsAndImportsTest {
     private static final LocalDate TODAY = LocalDate.of(2026, 3, 1);
     private static final Optional<Command.Source> MAY = Optional.of(new Command.Source("may", "maio.csv"));
 
-    private final InMemoryState state = new InMemoryState();
+    private final InMemorySalesState state = new InMemorySalesState();
     private final SalesMachine machine = new SalesMachine(state);
     private long index;
 

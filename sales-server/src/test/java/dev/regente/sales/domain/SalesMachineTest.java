@@ -17,7 +17,7 @@ class SalesMachineTest {
     private static final Cpf NOBODY = new Cpf("99999999999");
     private static final LocalDate TODAY = LocalDate.of(2026, 3, 1);
 
-    private final InMemoryState state = new InMemoryState();
+    private final InMemorySalesState state = new InMemorySalesState();
     private final SalesMachine machine = new SalesMachine(state);
     private long index;
 
@@ -117,7 +117,7 @@ class SalesMachineTest {
 
     @Test
     void firstManagerIsRejectedIfManagerExists() {
-        SalesMachine fresh = new SalesMachine(new InMemoryState());
+        SalesMachine fresh = new SalesMachine(new InMemorySalesState());
         User rui = new User(NOBODY, "Rui", 1980, Role.MANAGER, "h");
         assertThat(fresh.apply(1, new Command.FirstManager(rui, 1))).isEqualTo(new Decision.UserRegistered(rui));
         assertDeclined(fresh.apply(2, new Command.FirstManager(rui, 1)), Reason.MANAGER_EXISTS);
@@ -126,7 +126,7 @@ class SalesMachineTest {
     @Test
     void sampleDataNeedsEmptySystemAndKeepsFirstManager() {
         assertDeclined(apply(DemoData.createFixedDateSeed("other")), Reason.NOT_EMPTY);
-        InMemoryState fresh = new InMemoryState();
+        InMemorySalesState fresh = new InMemorySalesState();
         SalesMachine other = new SalesMachine(fresh);
         User lucas = new User(LUCAS, "Lucas", 1988, Role.MANAGER, "own hash");
         other.apply(1, new Command.FirstManager(lucas, 1));

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.sales.http.HttpFixture.Answer;
 import dev.regente.sales.http.access.AccountLimits;
 import dev.regente.sales.http.access.AddressRange;
-import dev.regente.sales.http.access.Rate;
+import dev.regente.sales.http.access.RateLimit;
 import dev.regente.sales.http.access.RequestLimits;
 import dev.regente.sales.http.node.AccountRules;
 import dev.regente.sales.http.routing.RequestForwarder;
@@ -30,7 +30,7 @@ class ClientLimitsIT {
     Path other;
 
     /** Behind a proxy on this machine, which names the client, as the tests do in its place. */
-    private static HttpSettings behindProxy(Optional<Rate> newAccounts) {
+    private static HttpSettings behindProxy(Optional<RateLimit> newAccounts) {
         return new HttpSettings(
                 "127.0.0.1",
                 0,
@@ -137,7 +137,7 @@ class ClientLimitsIT {
     @Test
     void newAccountsAreFewUnlessManagerOpensThem() {
         try (HttpFixture server =
-                new HttpFixture(dir, HttpFixture.OPEN, behindProxy(Optional.of(Rate.parse("5/m:3"))))) {
+                new HttpFixture(dir, HttpFixture.OPEN, behindProxy(Optional.of(RateLimit.parse("5/m:3"))))) {
             String seller = server.logIn(ANA);
             String manager = server.logIn(LUCAS);
             assertThat(send(server, "192.0.2.1", "/api/users", null, "{}").status())

@@ -11,7 +11,7 @@ import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Session;
 import dev.regente.sales.http.HttpFixture.Answer;
-import dev.regente.sales.http.exchange.Caller;
+import dev.regente.sales.http.exchange.AuthenticatedUser;
 import dev.regente.sales.http.routing.CoordinatorRouter;
 import dev.regente.sales.http.routing.RequestForwarder;
 import dev.regente.sales.log.LogException;
@@ -236,7 +236,7 @@ class FollowerIT {
     /** Opens a session in the follower's own copy, as replication would. */
     private String openSessionOnFollower() {
         long now = follower.clock.millis();
-        Session session = new Session(Caller.hashText("known"), new Cpf(ANA), now + 1000);
+        Session session = new Session(AuthenticatedUser.hashText("known"), new Cpf(ANA), now + 1000);
         follower.log
                 .submit(CommandCodec.encode(new Command.OpenSession(session, now)))
                 .toCompletableFuture()

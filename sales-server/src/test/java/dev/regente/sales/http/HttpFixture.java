@@ -11,7 +11,7 @@ import dev.regente.sales.http.access.RequestLimits;
 import dev.regente.sales.http.exchange.JsonBody;
 import dev.regente.sales.http.node.AccountRules;
 import dev.regente.sales.http.node.DemoControls;
-import dev.regente.sales.http.node.RecentEvents;
+import dev.regente.sales.http.node.RecentElectionEvents;
 import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.log.LocalLog;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public final class HttpFixture implements AutoCloseable {
     final SalesHttp http;
     final HttpClient client;
     private final String scheme;
-    public final RecentEvents recentEvents = new RecentEvents();
+    public final RecentElectionEvents recentEvents = new RecentElectionEvents();
     volatile Optional<String> unhealthy = Optional.empty();
 
     /** A wall clock that stands still until a test sets it. */

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.sales.http.api.ImportRoutes;
 import dev.regente.sales.http.api.ReportRoutes;
-import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.ClientExchange;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -284,7 +284,7 @@ class OpenApiIT {
 
     @Test
     void tooLargeRequestIsRejectedAsDescribedOnEveryRoute() {
-        String large = " ".repeat((int) Exchange.MAX_BODY_BYTES + 1);
+        String large = " ".repeat((int) ClientExchange.MAX_BODY_BYTES + 1);
         for (String route : describedRoutes()) {
             if (route.startsWith("POST") && !route.contains(DEMO)) {
                 String path = route.substring("POST ".length());

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.sales.http.HttpFixture.Answer;
-import dev.regente.sales.http.access.Rate;
+import dev.regente.sales.http.access.RateLimit;
 import dev.regente.sales.http.access.RequestLimits;
 import dev.regente.sales.http.exchange.Problem;
 import java.io.InputStream;
@@ -24,8 +24,8 @@ class RequestLimitsIT {
     @TempDir
     Path dir;
 
-    private static Optional<Rate> rate(String text) {
-        return Optional.of(Rate.parse(text));
+    private static Optional<RateLimit> rate(String text) {
+        return Optional.of(RateLimit.parse(text));
     }
 
     private HttpFixture server(RequestLimits limits) {

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.sales.http.HttpFixture.Answer;
 import dev.regente.sales.http.api.AccountRoutes;
-import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.log.LogException;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -526,7 +526,7 @@ class SalesHttpIT {
     @Test
     void tooLargeBodyIsRejectedWithAndWithoutContentLength() {
         String ana = server.logIn(ANA);
-        String large = sale("a", "martins-1", "1".repeat((int) Exchange.MAX_BODY_BYTES));
+        String large = sale("a", "martins-1", "1".repeat((int) ClientExchange.MAX_BODY_BYTES));
         assertProblem(server.post("/api/sales", ana, large), 413, "too-large", "not-done");
         byte[] bytes = large.getBytes(StandardCharsets.UTF_8);
         HttpRequest chunked = HttpRequest.newBuilder(server.uri("/api/sales"))

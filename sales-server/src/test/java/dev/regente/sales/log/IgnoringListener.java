@@ -3,7 +3,7 @@ package dev.regente.sales.log;
 import dev.regente.election.kernel.NodeId;
 
 /** Ignores all notifications. */
-class IgnoringListener implements NodeListener {
+class IgnoringListener implements NodeStatusListener {
     @Override
     public void onServingStarted(long token, long applied) {}
 

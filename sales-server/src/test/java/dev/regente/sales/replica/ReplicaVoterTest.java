@@ -127,7 +127,7 @@ class ReplicaVoterTest {
         assertThat(node.output()).contains("to n2 Ack[term=3, durable=2, compared=2, commit=0, round=0]");
     }
 
-    /** {@link LearnerTest#committedEntriesAreNeverOverwritten} tests the same with all rules: then the node keeps running. */
+    /** {@link VotingEligibilityTest#committedEntriesAreNeverOverwritten} tests the same with all rules: then the node keeps running. */
     @Test
     void truncatingCommittedEntriesStopsNodeWithoutRule() {
         TestReplica node = new TestReplica(

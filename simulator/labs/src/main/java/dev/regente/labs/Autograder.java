@@ -8,9 +8,9 @@ import dev.regente.labs.definition.LabFiles;
 import dev.regente.labs.grading.Grade;
 import dev.regente.labs.grading.Grader;
 import dev.regente.labs.grading.ResultCache;
-import dev.regente.labs.judge.Judge;
+import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.process.Sandbox;
-import dev.regente.labs.source.Sources;
+import dev.regente.labs.source.SubmissionSources;
 import dev.regente.labs.submission.Submission;
 import dev.regente.labs.text.LocalizedTexts;
 import java.io.IOException;
@@ -37,9 +37,9 @@ final class Autograder {
         writeResults(Grade.ungraded(submission, List.of(), texts.format("unfinished")), results, texts);
         LabFiles files = LabFiles.find(home.resolve("source/lab").toString());
         Lab lab = Lab.read(files);
-        Sources sources;
+        SubmissionSources sources;
         try {
-            sources = Sources.of(submission.files());
+            sources = SubmissionSources.of(submission.files());
         } catch (IOException e) {
             writeResults(
                     Grade.ungraded(submission, List.of(), texts.translate(String.valueOf(e.getMessage()))),
@@ -70,7 +70,7 @@ final class Autograder {
         results.put("output_format", "text").put("test_output_format", "text").put("test_name_format", "text");
         results.put("visibility", "visible").put("stdout_visibility", "hidden");
         ArrayNode tests = results.putArray("tests");
-        for (Judge.Verdict verdict : grade.verdicts()) {
+        for (LabTestRunner.Verdict verdict : grade.verdicts()) {
             Lab.Test test = verdict.test();
             tests.addObject()
                     .put("number", Integer.toString(test.number()))
@@ -84,7 +84,7 @@ final class Autograder {
         ResultCache.replaceFile(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(results));
     }
 
-    private static String describeFailure(Judge.Verdict verdict, LocalizedTexts texts) {
+    private static String describeFailure(LabTestRunner.Verdict verdict, LocalizedTexts texts) {
         Lab.Test test = verdict.test();
         String why = (texts.translate(verdict.reason()) + "\n" + verdict.findHint(texts)).strip();
         return test.hidden() ? why : why + "\n" + texts.format("try-it", test.number(), Long.toString(verdict.seed()));

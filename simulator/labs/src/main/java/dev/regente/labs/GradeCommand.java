@@ -11,14 +11,14 @@ import dev.regente.labs.grading.Similarity;
 import dev.regente.labs.grading.SubmissionTimes;
 import dev.regente.labs.process.Sandbox;
 import dev.regente.labs.source.SourceFile;
-import dev.regente.labs.source.Sources;
+import dev.regente.labs.source.SubmissionSources;
 import dev.regente.labs.submission.GradescopeExport;
 import dev.regente.labs.submission.LatePolicy;
 import dev.regente.labs.submission.Submission;
 import dev.regente.labs.submission.SubmissionDownload;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.labs.text.PlainText;
-import dev.regente.sim.jvm.Workers;
+import dev.regente.sim.jvm.WorkerPool;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -178,7 +178,7 @@ final class GradeCommand extends LabCommand.Base {
         try (Sandbox sandbox = Sandbox.create();
                 Grader grader =
                         new Grader(tests, files.readAllStarters(tests.kernel()), key, sandbox, maxSeconds, texts);
-                Workers workers = new Workers(Runtime.getRuntime().availableProcessors())) {
+                WorkerPool workers = new WorkerPool(Runtime.getRuntime().availableProcessors())) {
             grader.setAllowsUnsandboxedPython(trustsPython);
             if (!sandbox.providesIsolation()) {
                 err().println(texts.format("no-sandbox") + " " + sandbox.explainUnavailable(texts));
@@ -198,7 +198,7 @@ final class GradeCommand extends LabCommand.Base {
      */
     private static boolean hasPython(Submission submission) {
         try {
-            return !Sources.of(submission.files()).pythonFiles().isEmpty();
+            return !SubmissionSources.of(submission.files()).pythonFiles().isEmpty();
         } catch (IOException e) {
             // The error is reported later, when the submission is graded.
             return false;
@@ -245,7 +245,7 @@ final class GradeCommand extends LabCommand.Base {
         List<SourceFile> files = List.of();
         Grade grade;
         try {
-            Sources sources = Sources.of(submission.files());
+            SubmissionSources sources = SubmissionSources.of(submission.files());
             files = sources.all();
             Grade cached = results.find(submission, files);
             if (cached != null && (only == null || !isChosen(submission))) {

@@ -1,7 +1,7 @@
 package dev.regente.labs;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.lease.runtime.StoreLink;
+import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.runtime.CallbackThread;
 import dev.regente.election.runtime.KernelHost;
 import dev.regente.election.runtime.KernelSetup;
@@ -15,8 +15,8 @@ import dev.regente.election.tcp.MeshException;
 import dev.regente.labs.check.SuccessorCheck;
 import dev.regente.labs.definition.Lab;
 import dev.regente.labs.node.NodeEventPrinter;
-import dev.regente.labs.node.SocketKernel;
-import dev.regente.labs.project.Project;
+import dev.regente.labs.node.RealNodeKernelAdapter;
+import dev.regente.labs.project.StudentProject;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.algorithm.paper.Sale;
@@ -112,12 +112,12 @@ final class NodeCommand extends LabCommand.Base {
     int run(LocalizedTexts texts, PrintWriter out)
             throws IOException, InterruptedException, UnusableSubmissionException {
         Map<NodeId, Address> nodes = parsePeers(texts);
-        try (Project student = Project.open(project, texts)) {
+        try (StudentProject student = StudentProject.open(project, texts)) {
             Lab lab = student.lab();
             NodeId self = NodeId.of(id);
             Path dataDirectory = data == null ? project.resolve(".nodes").resolve(Integer.toString(id)) : data;
             Setting setting = createSetting(lab, List.copyOf(nodes.keySet()), Files.exists(dataDirectory));
-            SocketKernel kernel = new SocketKernel(
+            RealNodeKernelAdapter kernel = new RealNodeKernelAdapter(
                     student.kernels()
                             .createKernel(
                                     lab.successorOnly() ? new SuccessorCheck().restrictToSuccessor(setting) : setting),
@@ -131,13 +131,20 @@ final class NodeCommand extends LabCommand.Base {
                         "lab",
                         kernel,
                         student.codec(),
-                        Map.of(SocketKernel.STORE, storage.openJournal(SocketKernel.STORE, record -> false)),
+                        Map.of(
+                                RealNodeKernelAdapter.STORE,
+                                storage.openJournal(RealNodeKernelAdapter.STORE, record -> false)),
                         printer,
                         null,
                         null);
                 MeshConfig network = createMeshConfig(cluster, lab, nodes, storage.identity());
                 NodeLoop loop = new NodeLoop(
-                        network, List.of(setup), null, StoreLink.NONE, new LoopOwner(printer), new CallbackThread());
+                        network,
+                        List.of(setup),
+                        null,
+                        LeaseStoreLink.NONE,
+                        new LoopOwner(printer),
+                        new CallbackThread());
                 try {
                     loop.listen();
                 } catch (MeshException e) {

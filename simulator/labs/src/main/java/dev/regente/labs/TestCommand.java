@@ -1,10 +1,10 @@
 package dev.regente.labs;
 
 import dev.regente.labs.definition.Lab;
-import dev.regente.labs.judge.Judge;
+import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.program.OutputCapture;
 import dev.regente.labs.program.UnsavedStateDetector;
-import dev.regente.labs.project.Project;
+import dev.regente.labs.project.StudentProject;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.jvm.HandlerWatchdog;
@@ -42,14 +42,14 @@ final class TestCommand extends LabCommand.Base {
 
     @Override
     int run(LocalizedTexts texts, PrintWriter out) throws IOException, UnusableSubmissionException {
-        Lab lab = Project.readLab(project, texts);
+        Lab lab = StudentProject.readLab(project, texts);
         if (only < 0 || only > lab.tests().size()) {
             throw new IllegalArgumentException(
                     texts.format("no-test", only, lab.tests().size()));
         }
         PrintStream standardOutput = System.out;
         PrintStream standardError = System.err;
-        try (Project student = Project.open(project, texts)) {
+        try (StudentProject student = StudentProject.open(project, texts)) {
             OutputCapture.captureStandardStreams();
             return runTests(student.lab(), student, texts, out);
         } finally {
@@ -58,9 +58,9 @@ final class TestCommand extends LabCommand.Base {
         }
     }
 
-    private int runTests(Lab lab, Project student, LocalizedTexts texts, PrintWriter out) throws IOException {
+    private int runTests(Lab lab, StudentProject student, LocalizedTexts texts, PrintWriter out) throws IOException {
         UnsavedStateDetector unsaved = new UnsavedStateDetector(student.kernels());
-        Judge judge = new Judge(lab, unsaved);
+        LabTestRunner judge = new LabTestRunner(lab, unsaved);
         if (seed != null) {
             return replayRun(lab.tests().get(Math.max(1, only) - 1), judge, texts, out);
         }
@@ -68,7 +68,7 @@ final class TestCommand extends LabCommand.Base {
         int maxPoints = 0;
         for (Lab.Test test : lab.tests()) {
             if (only == 0 || only == test.number()) {
-                Judge.Verdict verdict = runTest(judge, test);
+                LabTestRunner.Verdict verdict = runTest(judge, test);
                 printVerdict(verdict, texts, out);
                 points += verdict.points();
                 maxPoints += test.points();
@@ -82,11 +82,11 @@ final class TestCommand extends LabCommand.Base {
     }
 
     /** Runs a test. If the student's code hangs, this test fails and the remaining tests still run. */
-    private static Judge.Verdict runTest(Judge judge, Lab.Test test) {
+    private static LabTestRunner.Verdict runTest(LabTestRunner judge, Lab.Test test) {
         try {
             return HandlerWatchdog.callUnchecked(() -> judge.runTest(test, 1));
         } catch (HandlerWatchdog.NoReturn e) {
-            return new Judge.Verdict(test, 0, 1, e.getMessage());
+            return new LabTestRunner.Verdict(test, 0, 1, e.getMessage());
         }
     }
 
@@ -97,7 +97,7 @@ final class TestCommand extends LabCommand.Base {
                 : line.replace("\u2713", "OK").replace("\u2717", "X ");
     }
 
-    private void printVerdict(Judge.Verdict verdict, LocalizedTexts texts, PrintWriter out) {
+    private void printVerdict(LabTestRunner.Verdict verdict, LocalizedTexts texts, PrintWriter out) {
         Lab.Test test = verdict.test();
         String name = test.name().inLanguage(texts.portuguese());
         String line = texts.format(verdict.passed() ? "passed" : "failed", test.number(), name, test.points());
@@ -121,7 +121,8 @@ final class TestCommand extends LabCommand.Base {
         out.flush();
     }
 
-    private int replayRun(Lab.Test test, Judge judge, LocalizedTexts texts, PrintWriter out) throws IOException {
+    private int replayRun(Lab.Test test, LabTestRunner judge, LocalizedTexts texts, PrintWriter out)
+            throws IOException {
         Path page = project.resolve("test-" + test.number() + "-seed-" + seed + ".html");
         String reason = judge.replay(test, seed, out::println, page);
         String result = reason == null ? texts.format("held") : texts.translate(reason);

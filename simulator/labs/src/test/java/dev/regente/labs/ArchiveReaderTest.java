@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.labs.source.ArchiveReader;
 import dev.regente.labs.source.JavaSource;
-import dev.regente.labs.source.Sources;
+import dev.regente.labs.source.SubmissionSources;
 import dev.regente.labs.submission.Submission;
 import dev.regente.labs.submission.SubmissionDownload;
 import dev.regente.labs.text.LocalizedTexts;
@@ -85,7 +85,7 @@ class ArchiveReaderTest {
 
     private List<String> sources(String name, byte[] archive) throws IOException {
         Files.write(directory.resolve(name), archive);
-        return Sources.of(List.of(directory)).javaFiles().stream()
+        return SubmissionSources.of(List.of(directory)).javaFiles().stream()
                 .map(JavaSource::name)
                 .toList();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.labs.definition.Lab;
 import dev.regente.labs.definition.LabFiles;
-import dev.regente.labs.judge.Judge;
+import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.text.LocalizedTexts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ class ChangedLabTest {
     private static final Path RING = Path.of(System.getProperty("regente.home"), "docs/labs/ring");
 
     private static int points(Lab lab, String source) throws Exception {
-        Judge judge = new Judge(
+        LabTestRunner judge = new LabTestRunner(
                 lab,
                 Course.compile(List.of(source), "Ring", new LocalizedTexts(false))
                         .createLocalFactory());

@@ -2,7 +2,7 @@ package dev.regente.labs;
 
 import dev.regente.labs.definition.Lab;
 import dev.regente.labs.definition.LabFiles;
-import dev.regente.labs.program.Program;
+import dev.regente.labs.program.CompiledSubmission;
 import dev.regente.labs.source.JavaSource;
 import dev.regente.labs.source.SourceSelection;
 import dev.regente.labs.source.UnusableSubmissionException;
@@ -55,12 +55,12 @@ final class Course {
     }
 
     /** Compiles the texts of some files as {@code lab test} does. */
-    static Program compile(List<String> sources, String kernel, LocalizedTexts texts)
+    static CompiledSubmission compile(List<String> sources, String kernel, LocalizedTexts texts)
             throws IOException, UnusableSubmissionException {
         List<JavaSource> files = new ArrayList<>();
         for (String source : sources) {
             files.add(JavaSource.of("file " + (files.size() + 1), source));
         }
-        return Program.compile(SourceSelection.of(files, kernel, List.of(), texts), kernel, texts);
+        return CompiledSubmission.compile(SourceSelection.of(files, kernel, List.of(), texts), kernel, texts);
     }
 }

@@ -8,9 +8,9 @@ import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
 import dev.regente.labs.definition.Lab;
-import dev.regente.labs.judge.Judge;
 import dev.regente.labs.judge.KernelFactory;
-import dev.regente.labs.program.Program;
+import dev.regente.labs.judge.LabTestRunner;
+import dev.regente.labs.program.CompiledSubmission;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.labs.text.ReasonTranslator;
@@ -83,10 +83,10 @@ class CourseTest {
     }
 
     /** Returns the tests that fail with one of the seeds. */
-    private static List<Judge.Verdict> lost(String name, String source) throws Exception {
+    private static List<LabTestRunner.Verdict> lost(String name, String source) throws Exception {
         Lab lab = Course.lab(name);
-        Program program = Course.compile(List.of(source), lab.kernel(), WORDS);
-        Judge judge = new Judge(lab, program.createLocalFactory());
+        CompiledSubmission program = Course.compile(List.of(source), lab.kernel(), WORDS);
+        LabTestRunner judge = new LabTestRunner(lab, program.createLocalFactory());
         return seeds().stream()
                 .flatMap(seed -> lab.tests().stream().map(test -> judge.runTest(test, seed)))
                 .filter(verdict -> !verdict.passed())
@@ -98,9 +98,9 @@ class CourseTest {
     void referenceSolutionGetsFullPointsInFewEvents(String name) throws Exception {
         Lab lab = Course.lab(name);
         AtomicLong events = new AtomicLong();
-        Program program = Course.compile(List.of(Course.solution(name)), lab.kernel(), WORDS);
+        CompiledSubmission program = Course.compile(List.of(Course.solution(name)), lab.kernel(), WORDS);
         KernelFactory kernels = program.createLocalFactory();
-        Judge judge = new Judge(lab, setting -> counted(kernels.createKernel(setting), events));
+        LabTestRunner judge = new LabTestRunner(lab, setting -> counted(kernels.createKernel(setting), events));
         assertThat(lab.tests())
                 .allSatisfy(test -> assertThat(judge.runTest(test, 1).reason())
                         .as(test.name().en())
@@ -141,11 +141,11 @@ class CourseTest {
     void brokenRuleFailsListedTests(Variant variant) throws Exception {
         assertThat(variant.fails()).isNotEmpty();
         Lab lab = Course.lab(variant.lab());
-        Program program = Course.compile(List.of(variant.source()), lab.kernel(), WORDS);
-        Judge judge = new Judge(lab, program.createLocalFactory());
+        CompiledSubmission program = Course.compile(List.of(variant.source()), lab.kernel(), WORDS);
+        LabTestRunner judge = new LabTestRunner(lab, program.createLocalFactory());
         for (int number : variant.fails()) {
             for (long seed : seeds()) {
-                Judge.Verdict verdict = judge.runTest(lab.tests().get(number - 1), seed);
+                LabTestRunner.Verdict verdict = judge.runTest(lab.tests().get(number - 1), seed);
                 assertThat(verdict.passed())
                         .as("test " + number + ", seed " + seed)
                         .isFalse();

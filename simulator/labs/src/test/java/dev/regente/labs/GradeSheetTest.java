@@ -7,8 +7,8 @@ import dev.regente.labs.definition.Lab;
 import dev.regente.labs.grading.GeneratedRemarks;
 import dev.regente.labs.grading.Grade;
 import dev.regente.labs.grading.GradeSheet;
-import dev.regente.labs.grading.SheetDate;
-import dev.regente.labs.judge.Judge;
+import dev.regente.labs.grading.MoodleDateParser;
+import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.submission.LatePolicy;
 import dev.regente.labs.submission.Submission;
@@ -46,9 +46,9 @@ class GradeSheetTest {
     }
 
     private static Grade grade(String id, String name, int lost, int penalty) {
-        List<Judge.Verdict> verdicts = new ArrayList<>();
+        List<LabTestRunner.Verdict> verdicts = new ArrayList<>();
         for (Lab.Test test : Course.lab("ring").tests()) {
-            verdicts.add(new Judge.Verdict(test, 0, 1, test.number() == lost ? "why" : null));
+            verdicts.add(new LabTestRunner.Verdict(test, 0, 1, test.number() == lost ? "why" : null));
         }
         return new Grade(new Submission(id, name, List.of(), penalty > 0, penalty), verdicts, null, true, List.of());
     }
@@ -180,7 +180,7 @@ class GradeSheetTest {
                 "Sábado, 19 de Dezembro de 2026 às 22:15"
             })
     void datesOfMoodleAreRead(String date) {
-        assertThat(SheetDate.parse(date))
+        assertThat(MoodleDateParser.parse(date))
                 .isEqualTo(LocalDateTime.parse("2026-12-19T22:15")
                         .atZone(ZoneId.systemDefault())
                         .toInstant());
@@ -190,7 +190,7 @@ class GradeSheetTest {
     @org.junit.jupiter.params.provider.ValueSource(
             strings = {"", "-", "Never", "19/12/2026 22:15", "sexta, 31 fev 2026, 22:15", "1 Foo 2026, 10:15"})
     void otherTextsAreNoDates(String text) {
-        assertThat(SheetDate.parse(text)).isNull();
+        assertThat(MoodleDateParser.parse(text)).isNull();
     }
 
     @ParameterizedTest

@@ -7,7 +7,7 @@ import dev.regente.labs.grading.GradeSheet;
 import dev.regente.labs.grading.SubmissionTimes;
 import dev.regente.labs.source.JavaSource;
 import dev.regente.labs.source.SourceSelection;
-import dev.regente.labs.source.Sources;
+import dev.regente.labs.source.SubmissionSources;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.submission.LatePolicy;
 import dev.regente.labs.submission.Submission;
@@ -127,7 +127,7 @@ class HandedInFilesTest {
             Files.createDirectories(path.getParent());
             Files.writeString(path, file.getValue());
         }
-        List<JavaSource> sources = Sources.of(List.of(directory)).javaFiles();
+        List<JavaSource> sources = SubmissionSources.of(List.of(directory)).javaFiles();
         List<JavaSource> starters = List.of(JavaSource.of("Ring.java", STARTER));
         if (each.question() != null) {
             assertThatThrownBy(() -> SourceSelection.of(sources, "Ring", starters, WORDS))
@@ -164,7 +164,7 @@ class HandedInFilesTest {
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             Files.write(directory.resolve(file.getKey()), file.getValue());
         }
-        assertThat(Sources.of(List.of(directory)).javaFiles())
+        assertThat(SubmissionSources.of(List.of(directory)).javaFiles())
                 .hasSize(5)
                 .extracting(JavaSource::text)
                 .containsOnly(text);
@@ -176,7 +176,7 @@ class HandedInFilesTest {
         // the first byte of the name in the central directory
         archive[new String(archive, StandardCharsets.ISO_8859_1).lastIndexOf("Ring.java")] = (byte) 0xFF;
         Files.write(directory.resolve("lab.zip"), archive);
-        assertThatThrownBy(() -> Sources.of(List.of(directory)))
+        assertThatThrownBy(() -> SubmissionSources.of(List.of(directory)))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("lab.zip cannot be unpacked");
     }
@@ -188,7 +188,7 @@ class HandedInFilesTest {
                 directory.resolve("all.zip"),
                 zip(Map.of("work.ZIP", inner, "report.pdf", new byte[9], "__MACOSX/Ring.java", new byte[9])));
         Files.write(directory.resolve("work.rar"), new byte[9]);
-        Sources sources = Sources.of(List.of(directory));
+        SubmissionSources sources = SubmissionSources.of(List.of(directory));
         assertThat(sources.javaFiles()).extracting(JavaSource::name).containsExactly("src/Ring.java");
         assertThat(sources.otherFileNames()).containsExactlyInAnyOrder("report.pdf", "work.rar");
     }

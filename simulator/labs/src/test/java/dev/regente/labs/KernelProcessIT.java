@@ -3,12 +3,12 @@ package dev.regente.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.labs.definition.Lab;
-import dev.regente.labs.judge.Judge;
 import dev.regente.labs.judge.KernelFactory;
+import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.process.KernelProcess;
 import dev.regente.labs.process.Sandbox;
 import dev.regente.labs.program.ClassCompiler;
-import dev.regente.labs.program.Program;
+import dev.regente.labs.program.CompiledSubmission;
 import dev.regente.labs.source.JavaSource;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.support.Programs;
@@ -74,18 +74,18 @@ class KernelProcessIT {
     }
 
     private static List<String> judge(Lab lab, KernelFactory kernels) {
-        Judge judge = new Judge(lab, kernels);
+        LabTestRunner judge = new LabTestRunner(lab, kernels);
         return lab.tests().stream()
                 .map(test -> judge.runTest(test, 1))
                 .map(verdict -> verdict.test().number() + " " + verdict.seed() + " " + verdict.reason())
                 .toList();
     }
 
-    private static KernelProcess process(Program program) {
+    private static KernelProcess process(CompiledSubmission program) {
         return new KernelProcess(program, sandbox, timer, MAX_SECONDS);
     }
 
-    private static List<String> judgeApart(Lab lab, Program program) {
+    private static List<String> judgeApart(Lab lab, CompiledSubmission program) {
         try (KernelProcess process = process(program)) {
             return judge(lab, process);
         }
@@ -101,7 +101,8 @@ class KernelProcessIT {
                 .limit(2)
                 .forEach(each -> sources.add(each.source()));
         for (String source : sources) {
-            Program program = Course.compile(List.of(source), Course.lab(name).kernel(), WORDS);
+            CompiledSubmission program =
+                    Course.compile(List.of(source), Course.lab(name).kernel(), WORDS);
             List<String> here = judge(lab(name, 2, false), program.createLocalFactory());
             try (KernelProcess process = process(program)) { // one for both, as in a grading
                 assertThat(judge(lab(name, 2, false), process)).isEqualTo(here);
@@ -133,7 +134,7 @@ class KernelProcessIT {
     void errorInOneTestSpoilsNoOther(String code) throws Exception {
         String alone = "if (next.equals(place.self())) {";
         String source = Course.solution("ring").replace(alone, alone + " if (own > 0) { " + code + " }");
-        Program program = Course.compile(List.of(source), "Ring", WORDS);
+        CompiledSubmission program = Course.compile(List.of(source), "Ring", WORDS);
         try (KernelProcess process = process(program)) {
             for (boolean hidden : new boolean[] {false, true}) {
                 assertThat(judge(lab("ring", 1, hidden), process))
@@ -178,7 +179,7 @@ class KernelProcessIT {
                     if (true) throw new IllegalStateException(found);
                     """.formatted(file, server.getLocalPort());
             String source = Course.solution("ring").replace("sent = true;", code);
-            Program program = new Program(
+            CompiledSubmission program = new CompiledSubmission(
                     "Ring", ClassCompiler.compile(List.of(JavaSource.of("Ring.java", source)), WORDS), List.of());
             assertThat(judgeApart(lab("ring", 1, false), program).get(0))
                     .contains("IllegalStateException: ABCD at Ring");

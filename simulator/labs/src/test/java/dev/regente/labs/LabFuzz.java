@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.regente.labs.definition.Lab;
 import dev.regente.labs.definition.LabFiles;
-import dev.regente.labs.source.Sources;
+import dev.regente.labs.source.SubmissionSources;
 import dev.regente.sim.scenario.ScenarioException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -79,7 +79,7 @@ class LabFuzz {
         for (String name : List.of("lab.zip", "lab.tgz", "Ring.java")) {
             Path file = Files.write(directory.resolve(name), bytes);
             try {
-                Sources.of(List.of(file));
+                SubmissionSources.of(List.of(file));
             } catch (IOException expected) {
                 // the student's feedback
             }

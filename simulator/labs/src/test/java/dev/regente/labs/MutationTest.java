@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.util.JavacTask;
 import dev.regente.labs.definition.Lab;
-import dev.regente.labs.judge.Judge;
+import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.program.ClassCompiler;
-import dev.regente.labs.program.Program;
+import dev.regente.labs.program.CompiledSubmission;
 import dev.regente.labs.source.JavaSource;
 import dev.regente.labs.text.LocalizedTexts;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class MutationTest {
     @ParameterizedTest
     @MethodSource("labs")
     void everyMutantLosesPointsOrIsKnownToBeHarmless(String name) throws Exception {
-        Map<String, Judge.Verdict> results = grade(name);
+        Map<String, LabTestRunner.Verdict> results = grade(name);
         List<String> survivors = new ArrayList<>(results.keySet());
         survivors.removeIf(mutant -> results.get(mutant) != null);
         assertThat(survivors)
@@ -58,21 +58,21 @@ class MutationTest {
     }
 
     /** Returns the first failed test of each mutant that compiles; null for one that gets all points. */
-    static Map<String, Judge.Verdict> grade(String name) throws Exception {
+    static Map<String, LabTestRunner.Verdict> grade(String name) throws Exception {
         Lab lab = Course.lab(name);
         List<Mutants.Mutant> mutants =
                 Mutants.of(Course.solution(name), Course.files(name).readStarter(lab.kernel(), WORDS));
         Map<Integer, JavaSource> sources = compilable(mutants, lab.kernel());
         // one call of the compiler for all: each call costs more than the grading of a mutant
         SortedMap<String, byte[]> classes = new TreeMap<>(ClassCompiler.compile(List.copyOf(sources.values()), WORDS));
-        Map<String, Judge.Verdict> results = new TreeMap<>();
+        Map<String, LabTestRunner.Verdict> results = new TreeMap<>();
         StringBuilder table = new StringBuilder();
         for (int number : sources.keySet()) {
-            Program program = new Program(
+            CompiledSubmission program = new CompiledSubmission(
                     "m" + number + "." + lab.kernel(),
                     classes.subMap("m" + number + ".", "m" + number + "/"),
                     List.of());
-            Judge.Verdict lost = firstLost(lab, new Judge(lab, program.createLocalFactory()));
+            LabTestRunner.Verdict lost = firstLost(lab, new LabTestRunner(lab, program.createLocalFactory()));
             results.put(mutants.get(number).name(), lost);
             table.append(lost == null ? "passes" : "test " + lost.test().number())
                     .append('\t')
@@ -87,9 +87,9 @@ class MutationTest {
         return results;
     }
 
-    private static Judge.Verdict firstLost(Lab lab, Judge judge) {
+    private static LabTestRunner.Verdict firstLost(Lab lab, LabTestRunner judge) {
         for (Lab.Test test : lab.tests()) {
-            Judge.Verdict verdict = judge.runTest(test, 1);
+            LabTestRunner.Verdict verdict = judge.runTest(test, 1);
             if (!verdict.passed()) {
                 return verdict;
             }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.regente.labs.grading.SubmissionTimes;
 import dev.regente.labs.source.JavaSource;
-import dev.regente.labs.source.Sources;
+import dev.regente.labs.source.SubmissionSources;
 import dev.regente.labs.submission.GradescopeExport;
 import dev.regente.labs.submission.LatePolicy;
 import dev.regente.labs.submission.Submission;
@@ -52,7 +52,7 @@ class PlatformFilesTest {
         byte[] archive = bytes.toByteArray();
         archive[6] |= 8; // the flag for a data descriptor, in place of checksum and sizes
         Arrays.fill(archive, 14, 26, (byte) 0);
-        assertThat(Sources.of(List.of(Files.write(directory.resolve("lab.zip"), archive)))
+        assertThat(SubmissionSources.of(List.of(Files.write(directory.resolve("lab.zip"), archive)))
                         .javaFiles())
                 .extracting(JavaSource::text)
                 .containsExactly("class Ring {}");

@@ -3,11 +3,11 @@ package dev.regente.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.labs.definition.Lab;
-import dev.regente.labs.judge.Judge;
 import dev.regente.labs.judge.KernelFactory;
+import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.process.PythonKernelFactory;
-import dev.regente.labs.source.PythonProgram;
 import dev.regente.labs.source.PythonSource;
+import dev.regente.labs.source.PythonSubmission;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.cli.SimCommand;
 import dev.regente.support.Programs;
@@ -55,7 +55,7 @@ class PythonLabsIT {
 
     private static PythonKernelFactory python(Lab lab, String source) {
         return PythonKernelFactory.createLocal(
-                new PythonProgram(lab.kernel(), java.util.Map.of("solution.py", source)));
+                new PythonSubmission(lab.kernel(), java.util.Map.of("solution.py", source)));
     }
 
     @ParameterizedTest
@@ -64,7 +64,7 @@ class PythonLabsIT {
         Lab lab = Course.lab(name);
         try (PythonKernelFactory kernels = python(lab, reference(name))) {
             for (Lab.Test test : lab.tests()) {
-                assertThat(new Judge(lab, kernels).runTest(test, 1).reason())
+                assertThat(new LabTestRunner(lab, kernels).runTest(test, 1).reason())
                         .as(test.name().en())
                         .isNull();
             }
@@ -123,7 +123,7 @@ class PythonLabsIT {
     }
 
     private static List<Integer> failed(Lab lab, KernelFactory kernels) {
-        Judge judge = new Judge(lab, kernels);
+        LabTestRunner judge = new LabTestRunner(lab, kernels);
         return lab.tests().stream()
                 .filter(test -> !judge.runTest(test, 1).passed())
                 .map(Lab.Test::number)
@@ -244,8 +244,9 @@ class PythonLabsIT {
                 .replace("self.stored: dict[int, int] = {}", "self.stored = {}; " + first)
                 .replace("self.votes.add(sender)", "self.votes.add(sender); " + later);
         try (PythonKernelFactory kernels = python(lab, source)) {
-            String reason =
-                    new Judge(lab, kernels).runTest(lab.tests().get(6), 1).reason();
+            String reason = new LabTestRunner(lab, kernels)
+                    .runTest(lab.tests().get(6), 1)
+                    .reason();
 
             assertThat(String.valueOf(reason)).endsWith(String.valueOf(refusal));
         }

@@ -3,8 +3,8 @@ package dev.regente.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.labs.definition.Lab;
-import dev.regente.labs.judge.Judge;
-import dev.regente.labs.program.Program;
+import dev.regente.labs.judge.LabTestRunner;
+import dev.regente.labs.program.CompiledSubmission;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.scenario.Proposition;
@@ -80,7 +80,7 @@ class ReasonTranslatorTest {
     void forbiddenCodeIsReportedInPortuguese(String code) throws Exception {
         String source = Course.solution("ring").replace("private boolean sent;", "private boolean sent; " + code);
         try {
-            Program program = Course.compile(List.of(source), "Ring", PORTUGUESE);
+            CompiledSubmission program = Course.compile(List.of(source), "Ring", PORTUGUESE);
             assertThat(program).as("a program with " + code).isNull();
         } catch (UnusableSubmissionException e) {
             assertThat(e).hasMessageStartingWith("Usa o que um kernel");
@@ -99,9 +99,9 @@ class ReasonTranslatorTest {
             })
     void exceptionOfKernelIsReportedInPortuguese(String code) throws Exception {
         String source = Course.solution("ring").replace("sent = true;", "sent = true; if (own > 0) { " + code + " }");
-        Program program = Course.compile(List.of(source), "Ring", PORTUGUESE);
+        CompiledSubmission program = Course.compile(List.of(source), "Ring", PORTUGUESE);
         Lab lab = Course.lab("ring");
-        String reason = new Judge(lab, program.createLocalFactory())
+        String reason = new LabTestRunner(lab, program.createLocalFactory())
                 .runTest(lab.tests().get(0), 1)
                 .reason();
         assertPortuguese(PORTUGUESE.translate(reason).replace("For input string", ""));

@@ -58,7 +58,7 @@ public final class Browser {
     private List<String> ignoredErrors = List.of();
 
     private Browser(String language) {
-        driver = Chromium.start(language);
+        driver = ChromiumLauncher.start(language);
         Runtime.getRuntime().addShutdownHook(new Thread(driver::quit, "browser-end"));
         driver.manage().timeouts().scriptTimeout(LIMIT);
     }

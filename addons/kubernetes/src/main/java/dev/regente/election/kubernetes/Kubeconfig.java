@@ -35,7 +35,7 @@ final class Kubeconfig {
         /** Returns the content of {@code key-data}, or of the file {@code key}; null if there is neither. */
         byte @Nullable [] readContent(String key) throws IOException {
             if (text(key + "-data").isEmpty()) {
-                return text(key).isEmpty() ? null : Access.readFile(directory.resolve(text(key)));
+                return text(key).isEmpty() ? null : ApiServerAccess.readFile(directory.resolve(text(key)));
             }
             try {
                 return Base64.getMimeDecoder().decode(text(key + "-data"));
@@ -53,7 +53,7 @@ final class Kubeconfig {
      * Reads the kubeconfig files, at least one of which must exist. If they are unusable, throws an {@link
      * IllegalArgumentException} whose message contains no secret.
      */
-    static Access read(List<Path> paths, Map<String, String> environment) {
+    static ApiServerAccess read(List<Path> paths, Map<String, String> environment) {
         try {
             Kubeconfig config = new Kubeconfig();
             List<Path> existing = paths.stream().filter(Files::exists).toList();
@@ -70,8 +70,8 @@ final class Kubeconfig {
     private static JsonNode parse(Path path) throws IOException {
         try {
             Object values = new Yaml(new SafeConstructor(new LoaderOptions()))
-                    .load(new ByteArrayInputStream(Access.readFile(path)));
-            return values == null ? Leases.JSON.createObjectNode() : Leases.JSON.valueToTree(values);
+                    .load(new ByteArrayInputStream(ApiServerAccess.readFile(path)));
+            return values == null ? LeaseApiClient.JSON.createObjectNode() : LeaseApiClient.JSON.valueToTree(values);
         } catch (YAMLException | IllegalArgumentException e) {
             // The cause is omitted, because it quotes the line, which may contain a secret.
             throw new IOException(path.getFileName() + " is not YAML"
@@ -81,7 +81,7 @@ final class Kubeconfig {
         }
     }
 
-    private Access createAccess(Map<String, String> environment) throws IOException {
+    private ApiServerAccess createAccess(Map<String, String> environment) throws IOException {
         String current = files.stream()
                 .map(file -> file.text("current-context"))
                 .filter(name -> !name.isEmpty())
@@ -91,19 +91,19 @@ final class Kubeconfig {
         Section context = findSection("context", current);
         Section cluster = findSection("cluster", context.text("cluster"));
         Section user = context.text("user").isEmpty()
-                ? new Section(Leases.JSON.createObjectNode(), context.directory())
+                ? new Section(LeaseApiClient.JSON.createObjectNode(), context.directory())
                 : findSection("user", context.text("user"));
         String server = parseUrl(cluster, "server", "https?").toString().replaceFirst("/+$", "");
-        return new Access(
+        return new ApiServerAccess(
                 server,
                 context.text("namespace").isEmpty() ? "default" : context.text("namespace"),
-                new Tls(
+                new ReloadingTlsSockets(
                         () -> cluster.readContent("certificate-authority"),
                         () -> user.readContent("client-certificate"),
                         () -> user.readContent("client-key")),
                 cluster.text("proxy-url").isEmpty()
-                        ? Proxies.select(URI.create(server), environment)
-                        : Proxies.toHttpProxy(parseUrl(cluster, "proxy-url", "http")),
+                        ? ProxyResolver.select(URI.create(server), environment)
+                        : ProxyResolver.toHttpProxy(parseUrl(cluster, "proxy-url", "http")),
                 // Never send a token over plain HTTP. "kubectl proxy", which serves HTTP, needs no token.
                 server.startsWith("https:") ? createTokenSource(user, cluster) : wasRefused -> "");
     }
@@ -147,14 +147,15 @@ final class Kubeconfig {
                 "the " + key + " of its cluster is not a URL of the form " + schemes.replace("?", "") + "://host:port");
     }
 
-    private static Access.Tokens createTokenSource(Section user, Section cluster) {
+    private static ApiServerAccess.Tokens createTokenSource(Section user, Section cluster) {
         if (!user.text("tokenFile").isEmpty()) {
-            return Access.Tokens.inFile(user.directory().resolve(user.text("tokenFile")));
+            return ApiServerAccess.Tokens.inFile(user.directory().resolve(user.text("tokenFile")));
         }
         String token = user.text("token").strip();
         JsonNode exec = user.values().path("exec");
         return token.isEmpty() && exec.isObject()
-                ? new ExecPlugin(exec, user.directory(), () -> buildClusterInfo(cluster), InstantSource.system())
+                ? new ExecCredentialPlugin(
+                        exec, user.directory(), () -> buildClusterInfo(cluster), InstantSource.system())
                 : wasRefused -> token;
     }
 

@@ -35,12 +35,13 @@ public final class KubernetesLeases implements LeaseStore {
     private static final Duration DEFAULT_RENEWAL = Duration.ofSeconds(2);
     private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
-    private final ApiServer server;
+    private final ApiServerClient server;
     private final String namespace;
     private final @Nullable String address;
     private final boolean startsInOutage;
 
-    private KubernetesLeases(ApiServer server, String namespace, @Nullable String address, boolean startsInOutage) {
+    private KubernetesLeases(
+            ApiServerClient server, String namespace, @Nullable String address, boolean startsInOutage) {
         if (!namespace.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")) {
             throw new IllegalArgumentException(
                     "'" + namespace + "' is not a namespace name: use 1 to 63 lower-case letters, digits and hyphens");
@@ -51,8 +52,8 @@ public final class KubernetesLeases implements LeaseStore {
         this.startsInOutage = startsInOutage;
     }
 
-    private static KubernetesLeases of(Access access) {
-        return new KubernetesLeases(new ApiServer(access), access.namespace(), null, false);
+    private static KubernetesLeases of(ApiServerAccess access) {
+        return new KubernetesLeases(new ApiServerClient(access), access.namespace(), null, false);
     }
 
     /**
@@ -103,7 +104,8 @@ public final class KubernetesLeases implements LeaseStore {
                     "this process is not running in a Kubernetes pod (KUBERNETES_SERVICE_HOST is not set):"
                             + " outside a cluster, set KUBECONFIG to the path of a kubeconfig");
         }
-        return of(Access.ofPod(host, environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443"), serviceAccount));
+        return of(ApiServerAccess.ofPod(
+                host, environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443"), serviceAccount));
     }
 
     /**
@@ -140,12 +142,12 @@ public final class KubernetesLeases implements LeaseStore {
      * @param cluster the cluster name that was passed to {@link dev.regente.election.Election#builder}
      */
     public SlotStore slots(String cluster) {
-        return new LeaseSlots(new Leases(server, namespace), new LeaseNames(cluster));
+        return new KubernetesSlotStore(new LeaseApiClient(server, namespace), new LeaseNames(cluster));
     }
 
     @Override
     public Session open(String cluster) {
-        return new LeaseSession(new Leases(server, namespace), new LeaseNames(cluster), hostName());
+        return new LeaseSession(new LeaseApiClient(server, namespace), new LeaseNames(cluster), hostName());
     }
 
     @Override

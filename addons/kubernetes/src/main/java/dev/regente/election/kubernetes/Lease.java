@@ -33,7 +33,7 @@ record Lease(ObjectNode json) {
 
     /** Returns a placeholder for a Lease that does not exist yet. Writing the placeholder creates the Lease. */
     static Lease createPlaceholder(String name) {
-        ObjectNode json = Leases.JSON
+        ObjectNode json = LeaseApiClient.JSON
                 .createObjectNode()
                 .put("apiVersion", "coordination.k8s.io/v1")
                 .put("kind", "Lease");
@@ -62,7 +62,7 @@ record Lease(ObjectNode json) {
     JsonNode annotation(String key) {
         String text =
                 json.path("metadata").path("annotations").path(PREFIX + key).asText("");
-        return Leases.parse(text.getBytes(UTF_8));
+        return LeaseApiClient.parse(text.getBytes(UTF_8));
     }
 
     Lease withAnnotation(String key, JsonNode value) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A lease store session on Kubernetes. It keeps the record of each election (its leader and fencing token) in an
- * annotation of that election's Lease, and the candidates in the {@link ClusterState}.
+ * annotation of that election's Lease, and the candidates in the {@link ClusterStateLease}.
  *
  * <p>A record is valid only in the Lease object that it was written to, and only while the Lease's {@code
  * holderIdentity} matches the record. A Lease that is new, restored from a backup or cleared by an operator therefore
@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class LeaseSession implements LeaseStore.Session {
     private static final String RECORD = "record";
 
-    private final Leases leases;
+    private final LeaseApiClient leases;
     private final LeaseNames names;
     private final String host;
-    private final ClusterState state;
+    private final ClusterStateLease state;
     /**
      * The last known version of each election's Lease. This cache avoids a read before a write, but is never used to
      * answer a read.
@@ -37,11 +37,11 @@ final class LeaseSession implements LeaseStore.Session {
 
     private record Version(Lease lease, LeaseRecord record) {}
 
-    LeaseSession(Leases leases, LeaseNames names, String host) {
+    LeaseSession(LeaseApiClient leases, LeaseNames names, String host) {
         this.leases = leases;
         this.names = names;
         this.host = host;
-        this.state = new ClusterState(leases, names.stateLeaseName());
+        this.state = new ClusterStateLease(leases, names.stateLeaseName());
     }
 
     // --- elections
@@ -58,7 +58,7 @@ final class LeaseSession implements LeaseStore.Session {
             present = load(election);
         }
         for (int attempt = 0; present.record().equals(expected); attempt++) {
-            if (attempt == Leases.ATTEMPTS) {
+            if (attempt == LeaseApiClient.ATTEMPTS) {
                 throw leases.tooManyConflictsException(present.lease().name());
             }
             state.storeTokenAndLeaseInAdvance(next);
@@ -76,7 +76,7 @@ final class LeaseSession implements LeaseStore.Session {
     private Version load(String election) throws IOException {
         last.remove(election);
         String name = names.electionLeaseName(election);
-        for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < LeaseApiClient.ATTEMPTS; attempt++) {
             Lease lease = leases.get(name);
             // Create the Lease empty. The cluster state must be read after the new uid was seen, because only then does
             // it include all writes to the deleted Lease.
@@ -119,7 +119,7 @@ final class LeaseSession implements LeaseStore.Session {
     private @Nullable Version write(String election, Lease lease, LeaseRecord record, boolean isAcquired)
             throws IOException {
         String holder = record.holder() == 0 ? "" : host + "_n" + record.holder();
-        JsonNode stored = Leases.JSON
+        JsonNode stored = LeaseApiClient.JSON
                 .createObjectNode()
                 .put("token", record.token())
                 .put("holder", record.holder())

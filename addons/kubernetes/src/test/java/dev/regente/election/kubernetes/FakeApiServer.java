@@ -37,7 +37,8 @@ final class FakeApiServer implements AutoCloseable {
     /** Answers the next request with this status and message. */
     synchronized void refuseNext(int status, String message) {
         refusals.add(new Answer(
-                status, Leases.JSON.createObjectNode().put("message", message).toString()));
+                status,
+                LeaseApiClient.JSON.createObjectNode().put("message", message).toString()));
     }
 
     synchronized void delete(String name) {
@@ -75,7 +76,7 @@ final class FakeApiServer implements AutoCloseable {
             ObjectNode stored = leases.get(path.substring(path.lastIndexOf('/') + 1));
             return stored == null ? new Answer(404, "{}") : new Answer(200, stored.toString());
         }
-        ObjectNode next = (ObjectNode) Leases.parse(request);
+        ObjectNode next = (ObjectNode) LeaseApiClient.parse(request);
         String name = metadata(next).get("name").asText();
         ObjectNode stored = leases.get(name);
         if (exchange.getRequestMethod().equals("POST")) {

@@ -156,8 +156,8 @@ class FaultRunIT {
     }
 
     private long highestStoredToken(String kind) throws Exception {
-        Leases leases = new Leases(
-                new ApiServer(Kubeconfig.read(List.of(server().directory().resolve("kubeconfig")), Map.of())),
+        LeaseApiClient leases = new LeaseApiClient(
+                new ApiServerClient(Kubeconfig.read(List.of(server().directory().resolve("kubeconfig")), Map.of())),
                 "default");
         return leases.get(prefix + "-" + kind + ".regente.state")
                 .annotation("state")

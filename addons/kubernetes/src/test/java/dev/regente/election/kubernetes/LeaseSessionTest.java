@@ -47,7 +47,8 @@ class LeaseSessionTest {
                 contexts: [{ name: x, context: { cluster: c } }]
                 current-context: x
                 """.formatted(server.url()));
-        Leases leases = new Leases(new ApiServer(Kubeconfig.read(List.of(config), Map.of())), "shop");
+        LeaseApiClient leases =
+                new LeaseApiClient(new ApiServerClient(Kubeconfig.read(List.of(config), Map.of())), "shop");
         leases.fitTimeoutTo(LEASE);
         return new LeaseSession(leases, NAMES, "pod");
     }

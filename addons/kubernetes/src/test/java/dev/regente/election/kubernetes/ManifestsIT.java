@@ -58,8 +58,10 @@ class ManifestsIT {
         }
         all.add(object);
         if (object.path("spec").path("template").path("spec") instanceof ObjectNode template) {
-            ObjectNode pod =
-                    Leases.JSON.createObjectNode().put("apiVersion", "v1").put("kind", "Pod");
+            ObjectNode pod = LeaseApiClient.JSON
+                    .createObjectNode()
+                    .put("apiVersion", "v1")
+                    .put("kind", "Pod");
             pod.putObject("metadata").put("name", "of-template");
             ObjectNode spec = template.deepCopy();
             for (JsonNode claim : object.path("spec").path("volumeClaimTemplates")) {
@@ -77,7 +79,9 @@ class ManifestsIT {
     private static String create(List<String> manifests) throws Exception {
         List<JsonNode> objects = new ArrayList<>();
         for (String manifest : manifests) {
-            new Yaml().loadAll(manifest).forEach(object -> addWithPods(Leases.JSON.valueToTree(object), objects));
+            new Yaml()
+                    .loadAll(manifest)
+                    .forEach(object -> addWithPods(LeaseApiClient.JSON.valueToTree(object), objects));
         }
         String input =
                 String.join("\n", objects.stream().map(JsonNode::toString).toList());

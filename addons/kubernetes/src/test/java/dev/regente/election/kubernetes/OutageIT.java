@@ -72,7 +72,7 @@ class OutageIT {
     @Test
     void pauseAfter429IsNoLongerThanTheDeadlineOfARequest() throws Exception {
         status = 429;
-        ApiServer client = new ApiServer(Kubeconfig.read(List.of(kubeconfig), Map.of()));
+        ApiServerClient client = new ApiServerClient(Kubeconfig.read(List.of(kubeconfig), Map.of()));
         assertThatThrownBy(() -> client.send("GET", "/", null, 300_000)).hasMessageContaining("429");
         Thread.sleep(1_001);
         Throwable second = catchThrowable(() -> client.send("GET", "/", null, 1_000));

@@ -11,11 +11,11 @@ import dev.regente.election.Security;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.spring.internal.components.LeaderOnlyComponents;
-import dev.regente.election.spring.internal.config.KubernetesSettings;
+import dev.regente.election.spring.internal.config.KubernetesStoreFactory;
 import dev.regente.election.spring.internal.config.NodeSettings;
 import dev.regente.election.spring.internal.config.SettingException;
 import dev.regente.election.spring.internal.database.ApplicationDatabase;
-import dev.regente.election.spring.internal.database.DatabaseSettings;
+import dev.regente.election.spring.internal.database.DatabaseStoreFactory;
 import dev.regente.election.spring.internal.groups.GroupNodeFactory;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.spring.internal.node.ApplicationEligibility;
@@ -112,7 +112,7 @@ public class ElectionAutoConfiguration {
         LeaseStore store = null;
         if (properties.database()) {
             database.require("regente.database=true");
-            store = new DatabaseSettings(environment, database).createLeaseStore(properties);
+            store = new DatabaseStoreFactory(environment, database).createLeaseStore(properties);
             builder.register(store);
         }
         metrics.forEach(builder::metrics);
@@ -178,7 +178,7 @@ public class ElectionAutoConfiguration {
                                 + " are both set, and only one of them can choose the leader",
                         "remove one of them");
             }
-            builder.register(new KubernetesSettings(environment).createLeaseStore(properties.reachableAt()));
+            builder.register(new KubernetesStoreFactory(environment).createLeaseStore(properties.reachableAt()));
         }
         if (!peers.isBlank()) {
             if (properties.database()) {

@@ -2,7 +2,7 @@ package dev.regente.election.spring;
 
 import dev.regente.election.LeaderElection;
 import dev.regente.election.spring.internal.database.ApplicationDatabase;
-import dev.regente.election.spring.internal.database.DatabaseSettings;
+import dev.regente.election.spring.internal.database.DatabaseStoreFactory;
 import dev.regente.election.spring.internal.fence.FenceWaits;
 import dev.regente.election.spring.internal.fence.GuardedTransactions;
 import org.springframework.beans.factory.ObjectProvider;
@@ -35,7 +35,7 @@ public class FenceAutoConfiguration {
             FenceWaits waits) {
         return new GuardedTransactions(
                 database.require("a TransactionFence"),
-                new DatabaseSettings(environment, database),
+                new DatabaseStoreFactory(environment, database),
                 election,
                 managers,
                 waits);

@@ -5,10 +5,10 @@ import dev.regente.election.HandOffResult;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.schedule.JobListener;
 import dev.regente.election.schedule.SlotStore;
-import dev.regente.election.spring.internal.config.KubernetesSettings;
+import dev.regente.election.spring.internal.config.KubernetesStoreFactory;
 import dev.regente.election.spring.internal.config.NodeSettings;
 import dev.regente.election.spring.internal.database.ApplicationDatabase;
-import dev.regente.election.spring.internal.database.DatabaseSettings;
+import dev.regente.election.spring.internal.database.DatabaseStoreFactory;
 import dev.regente.election.spring.internal.groups.GroupNodeFactory;
 import dev.regente.election.spring.internal.groups.JobGroup;
 import dev.regente.election.spring.internal.groups.JobGroups;
@@ -72,12 +72,12 @@ public class LeaderOnlyConfiguration {
         } else if (directory != null) {
             return SlotStore.inFiles(directory);
         } else if (settings.usesKubernetes()) {
-            return new KubernetesSettings(environment).createSlotStore();
+            return new KubernetesStoreFactory(environment).createSlotStore();
         }
         DataSource only = database.find(
                 "recording the runs of scheduled @LeaderOnly methods needs",
                 "mark one as @Primary, set regente.slots, or give a SlotStore bean");
-        return only == null ? null : new DatabaseSettings(environment, database).createSlotStore();
+        return only == null ? null : new DatabaseStoreFactory(environment, database).createSlotStore();
     }
 
     @Bean

@@ -67,7 +67,7 @@ class ElectionEndpointTest {
             again.run();
             jobs.jobs().get(0).runSlot(Instant.EPOCH, FakeElection.TOKEN, () -> jobs.jobs()
                     .get(0)
-                    .callForJob(call -> call.proceed()));
+                    .invokeFromJob(call -> call.proceed()));
             assertThat(endpoint.run("Again.run")).isEqualTo(Map.of("done", true));
             assertThat(again.answers())
                     .hasSize(4)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.SlotStore;
-import dev.regente.election.spring.internal.jobs.ExclusiveCalls;
+import dev.regente.election.spring.internal.jobs.ExclusiveCallRunner;
 import dev.regente.support.JdbcCall;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ class ExclusiveCallsTest {
             }
             return call.proceed();
         }));
-        ExclusiveCalls calls = new ExclusiveCalls("outbox", JobLock.of("outbox", store), store);
+        ExclusiveCallRunner calls = new ExclusiveCallRunner("outbox", JobLock.of("outbox", store), store);
         if (history.equals("has run")) {
             calls.run(() -> true, () -> {});
         } else if (history.equals("has followed")) {

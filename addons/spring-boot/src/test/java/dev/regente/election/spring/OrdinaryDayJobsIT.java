@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.SlotStore;
-import dev.regente.election.spring.internal.jobs.ExclusiveCalls;
+import dev.regente.election.spring.internal.jobs.ExclusiveCallRunner;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyMethod;
 import dev.regente.election.testing.FakeElection;
@@ -109,7 +109,7 @@ class OrdinaryDayJobsIT {
     @Test
     void callDuringALateRunIsNotMadeAgain() throws Exception {
         SlotStore store = SlotStore.inDatabase(database);
-        ExclusiveCalls calls = new ExclusiveCalls("outbox", JobLock.of("outbox", store), store);
+        ExclusiveCallRunner calls = new ExclusiveCallRunner("outbox", JobLock.of("outbox", store), store);
         Runnable call = () -> calls.run(() -> true, () -> RUNS.add("second"));
         JobLock.of("outbox", store).run(() -> true, call);
         assertThat(calls.isWaiting()).isTrue();

@@ -1,10 +1,10 @@
 package dev.regente.election.lease.jdbc;
 
 import dev.regente.election.jdbc.BorrowedConnection;
-import dev.regente.election.jdbc.Sql;
 import dev.regente.election.jdbc.Table;
 import dev.regente.election.jdbc.TableLocation;
 import dev.regente.election.jdbc.Tables;
+import dev.regente.election.jdbc.TimeLimitedSql;
 import dev.regente.election.lease.Candidate;
 import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.LeaseStore;
@@ -162,7 +162,7 @@ public final class LeaseTables implements LeaseStore.Session {
 
     private @Nullable NamedRow read(HedgedCalls calls, String election) throws SQLException {
         String select = "SELECT term, holder, holder_identity, row_version, election_name FROM %s" + IS_ELECTION;
-        Sql.Row<NamedRow> reader = row -> new NamedRow(
+        TimeLimitedSql.Row<NamedRow> reader = row -> new NamedRow(
                 row.getString(5), new LeaseRecord(row.getLong(1), row.getInt(2), row.getLong(3), row.getLong(4)));
         boolean isInDoubt = inDoubt.containsKey(election);
         List<NamedRow> rows = calls.call(connection -> isInDoubt
@@ -212,7 +212,7 @@ public final class LeaseTables implements LeaseStore.Session {
     public List<Candidate> candidates() throws IOException {
         String select = "SELECT candidate, candidate_identity, address, signs, settings, secret FROM %s"
                 + " WHERE cluster_name = ? ORDER BY candidate";
-        Sql.Row<Candidate> reader = row -> new Candidate(
+        TimeLimitedSql.Row<Candidate> reader = row -> new Candidate(
                 row.getInt(1), row.getLong(2), row.getString(3), row.getLong(4), row.getString(5), row.getString(6));
         return call(connection -> candidates.query(connection, select, reader, cluster));
     }

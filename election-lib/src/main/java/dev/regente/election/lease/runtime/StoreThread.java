@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * reads that list. The upkeep yields to queued requests, so a leader still renews its lease in time if each answer
  * takes a quarter of the lease.
  */
-public final class StoreThread implements StoreLink {
+public final class StoreThread implements LeaseStoreLink {
     private static final Log LOG = Log.of(StoreThread.class);
 
     /** The capacity of the queue. Further requests are dropped, and the kernels send them again. */

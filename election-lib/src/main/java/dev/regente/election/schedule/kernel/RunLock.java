@@ -22,10 +22,10 @@ public final class RunLock {
 
     private final long holder;
     private final boolean isEnabled;
-    private final JobNotices notices;
+    private final JobEventListener notices;
     private final Set<JobRule> removed;
     /** Usually the row still holds what this node wrote last, so the cache saves a read. */
-    private final KnownRows rows = new KnownRows();
+    private final JobRowCache rows = new JobRowCache();
 
     private boolean isHeld;
     /** Whether the stored row may name this node as the holder, which is also true after a write without a reply. */
@@ -45,7 +45,7 @@ public final class RunLock {
      * @param holder identifies this node, and must differ from the number of every other node
      * @param isEnabled whether the store supports the lock's row; if it does not, the lock always counts as held
      */
-    public RunLock(long holder, boolean isEnabled, JobNotices notices, Set<JobRule> removed) {
+    public RunLock(long holder, boolean isEnabled, JobEventListener notices, Set<JobRule> removed) {
         this.holder = holder;
         this.isEnabled = isEnabled;
         this.notices = notices;

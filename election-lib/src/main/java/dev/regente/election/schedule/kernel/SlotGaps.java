@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * the end), so that no reader combines the start of one gap with the end of another.
  */
 final class SlotGaps {
-    private final KnownRows rows;
+    private final JobRowCache rows;
     private final long writer;
     private final Set<JobRule> removed;
     /** The claim whose gap is being stored, or null. */
@@ -31,7 +31,7 @@ final class SlotGaps {
     private int writes;
     private boolean isPaused;
 
-    SlotGaps(KnownRows rows, long writer, Set<JobRule> removed) {
+    SlotGaps(JobRowCache rows, long writer, Set<JobRule> removed) {
         this.rows = rows;
         this.writer = writer;
         this.removed = removed;

@@ -48,15 +48,15 @@ public final class SlotKernel {
     private final DueSlots slots;
     private final Instant createdAt;
     private final RunLock lock;
-    private final JobNotices notices;
+    private final JobEventListener notices;
     private final Set<JobRule> removed;
-    private final KnownRows rows = new KnownRows();
+    private final JobRowCache rows = new JobRowCache();
     private final SlotGaps gaps;
-    private final ScheduleChange scheduleChange;
+    private final ScheduleChangeTracker scheduleChange;
     private final TokenConflict tokenConflict = new TokenConflict();
 
     private final UnconfirmedClaims unconfirmed = new UnconfirmedClaims();
-    private final Backoff backoff = new Backoff();
+    private final JobPollBackoff backoff = new JobPollBackoff();
 
     private State state = new Idle();
     private Poll poll;
@@ -124,14 +124,14 @@ public final class SlotKernel {
      * @param createdAt the time at which the job was created; a job that is new in the store has no earlier slots
      * @param removed the rules that a test switches off; empty in production
      */
-    public SlotKernel(DueSlots slots, Instant createdAt, RunLock lock, JobNotices notices, Set<JobRule> removed) {
+    public SlotKernel(DueSlots slots, Instant createdAt, RunLock lock, JobEventListener notices, Set<JobRule> removed) {
         this.slots = slots;
         this.createdAt = createdAt;
         this.lock = lock;
         this.notices = notices;
         this.removed = removed;
         this.gaps = new SlotGaps(rows, lock.holderId(), removed);
-        this.scheduleChange = new ScheduleChange(rows, slots, notices);
+        this.scheduleChange = new ScheduleChangeTracker(rows, slots, notices);
     }
 
     /** Begins a poll; {@code time} is the current wall-clock time. */

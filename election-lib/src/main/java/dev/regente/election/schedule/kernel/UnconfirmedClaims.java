@@ -41,7 +41,7 @@ final class UnconfirmedClaims {
     }
 
     /** Discards each claim whose row is known to hold something else. */
-    void discardDisproved(KnownRows rows) {
+    void discardDisproved(JobRowCache rows) {
         claims.removeIf(claim -> !rows.needsRead(claim.key()) && !claim.run().equals(rows.get(claim.key())));
     }
 

@@ -86,7 +86,7 @@ final class JobWorld {
     /** What is broken, or null. */
     String violation;
 
-    private final class Node implements JobNotices {
+    private final class Node implements JobEventListener {
         final int id;
         final int limit;
         RunLock lock;

@@ -55,7 +55,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     private int patienceSeconds;
 
     /** The dialog with the user. */
-    protected Dialog dialog;
+    protected TerminalDialog dialog;
 
     /** The connection to the cluster. */
     protected ClusterClient client;
@@ -67,12 +67,12 @@ public abstract class ClientCommand implements Callable<Integer> {
     protected abstract void runMenus() throws IOException;
 
     /** Runs the menus with this dialog and this client. */
-    public final void run(Dialog newDialog, ClusterClient newClient) throws IOException {
+    public final void run(TerminalDialog newDialog, ClusterClient newClient) throws IOException {
         dialog = newDialog;
         client = newClient;
         try {
             runMenus();
-        } catch (Dialog.Cancelled e) {
+        } catch (TerminalDialog.Cancelled e) {
             // The user cancelled a question before the first menu was shown.
             dialog.showMessage("bye");
         }
@@ -84,7 +84,7 @@ public abstract class ClientCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--lang must be pt or en, not " + language);
         }
         Messages texts = new Messages(language == null ? Locale.getDefault().getLanguage() : language, getClass());
-        Dialog terminalDialog = new Dialog(texts, Terminal.ofSystem());
+        TerminalDialog terminalDialog = new TerminalDialog(texts, Terminal.ofSystem());
         List<HostPort> nodes = servers == null
                 ? IntStream.range(0, DEFAULT_NODES)
                         .mapToObj(i -> new HostPort("127.0.0.1", defaultPort() + i))
@@ -92,7 +92,7 @@ public abstract class ClientCommand implements Callable<Integer> {
                 : HostPort.parseAll(servers);
         try (ClusterClient clusterClient = createClient(nodes, terminalDialog)) {
             run(terminalDialog, clusterClient);
-        } catch (Dialog.EndOfInput e) {
+        } catch (TerminalDialog.EndOfInput e) {
             terminalDialog.show("");
         } catch (Refusal e) {
             terminalDialog.showRefusal(e);
@@ -114,7 +114,7 @@ public abstract class ClientCommand implements Callable<Integer> {
      *
      * @throws Refusal if passwords would leave this machine unencrypted
      */
-    protected final ClusterClient createClient(List<HostPort> nodes, Dialog callbacks) {
+    protected final ClusterClient createClient(List<HostPort> nodes, TerminalDialog callbacks) {
         for (HostPort node : nodes) {
             InetSocketAddress address = node.resolve();
             boolean remote = !address.isUnresolved() && !address.getAddress().isLoopbackAddress();

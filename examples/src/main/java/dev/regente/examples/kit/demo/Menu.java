@@ -46,7 +46,7 @@ public final class Menu {
     }
 
     /** Shows the menu and runs the chosen actions until one of them leaves it. */
-    public void run(Dialog dialog) throws IOException {
+    public void run(TerminalDialog dialog) throws IOException {
         while (true) {
             dialog.show("");
             dialog.show(title);
@@ -60,7 +60,7 @@ public final class Menu {
                 }
             } catch (ExitRequested e) {
                 return;
-            } catch (Dialog.Cancelled e) {
+            } catch (TerminalDialog.Cancelled e) {
                 // The user cancelled a question of this action, so the menu is shown again.
             }
         }

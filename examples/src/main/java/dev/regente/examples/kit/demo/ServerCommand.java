@@ -8,7 +8,7 @@ import dev.regente.election.observe.TraceLog;
 import dev.regente.election.picocli.DurationConverter;
 import dev.regente.examples.kit.HostPort;
 import dev.regente.examples.kit.Messages;
-import dev.regente.examples.kit.Tls;
+import dev.regente.examples.kit.TlsServerSockets;
 import dev.regente.examples.kit.server.ClusterNode;
 import dev.regente.examples.kit.server.DataFiles;
 import dev.regente.examples.kit.server.LineServer;
@@ -203,7 +203,7 @@ public abstract class ServerCommand implements Callable<Integer> {
     protected abstract Service createService(ClusterNode node);
 
     /** Runs the scripted demonstration for {@code --demo}. */
-    protected abstract void runLesson(Lesson lesson) throws IOException, InterruptedException;
+    protected abstract void runLesson(ScriptedDemo lesson) throws IOException, InterruptedException;
 
     /** Returns a clock in the time zone of the service. */
     protected final Clock clock() {
@@ -231,8 +231,8 @@ public abstract class ServerCommand implements Callable<Integer> {
         if (demo) {
             require(id == null && peers == null, "--demo starts all nodes itself: remove --id and --peers");
             require(
-                    nodes == null || nodes == Lesson.NODES,
-                    "--demo always runs " + Lesson.NODES + " nodes: remove --nodes");
+                    nodes == null || nodes == ScriptedDemo.NODES,
+                    "--demo always runs " + ScriptedDemo.NODES + " nodes: remove --nodes");
             require(data == null && store == null, "--demo uses a temporary database: remove --data and --store");
             return runDemo();
         }
@@ -270,9 +270,9 @@ public abstract class ServerCommand implements Callable<Integer> {
 
     private int runDemo() throws IOException, InterruptedException {
         Path shared = Files.createTempDirectory("regente-" + service);
-        int first = port == null ? LocalCluster.findFreeBasePort(Lesson.NODES) : port;
+        int first = port == null ? LocalCluster.findFreeBasePort(ScriptedDemo.NODES) : port;
         mayFreeze = true;
-        try (Lesson lesson = new Lesson(
+        try (ScriptedDemo lesson = new ScriptedDemo(
                 getClass(),
                 shared,
                 first,
@@ -399,7 +399,7 @@ public abstract class ServerCommand implements Callable<Integer> {
     private Optional<SSLSocketFactory> loadTlsFactory() {
         String password =
                 Optional.ofNullable(System.getenv("REGENTE_TLS_PASSWORD")).orElse("");
-        return Optional.ofNullable(tls).map(file -> Tls.createServerSocketFactory(file, password));
+        return Optional.ofNullable(tls).map(file -> TlsServerSockets.createServerSocketFactory(file, password));
     }
 
     /**

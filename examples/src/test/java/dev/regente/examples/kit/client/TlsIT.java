@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.election.tls.ServerTls;
 import dev.regente.examples.kit.HostPort;
 import dev.regente.examples.kit.Line;
-import dev.regente.examples.kit.Tls;
+import dev.regente.examples.kit.TlsServerSockets;
 import dev.regente.examples.kit.server.LineServer;
 import dev.regente.examples.kit.server.OperationLog;
 import dev.regente.examples.kit.server.Session;
@@ -94,7 +94,7 @@ class TlsIT {
         PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         Optional<SSLSocketFactory> encryption = Optional.of(certificate)
                 .filter(name -> !name.isEmpty())
-                .map(name -> Tls.createServerSocketFactory(dir.resolve(name + ".p12"), PASSWORD));
+                .map(name -> TlsServerSockets.createServerSocketFactory(dir.resolve(name + ".p12"), PASSWORD));
         OperationLog log = new OperationLog("n1", silent, dir.resolve("log"));
         log.close(); // or a connection that ends late writes into the directory while it is deleted
         return new LineServer(at, encryption, limits, log).start(Echo::new, Session::answer);
@@ -182,7 +182,7 @@ class TlsIT {
 
     @Test
     void unusableCertificateIsReported() {
-        assertThatThrownBy(() -> Tls.createServerSocketFactory(dir.resolve("right.p12"), "wrong"))
+        assertThatThrownBy(() -> TlsServerSockets.createServerSocketFactory(dir.resolve("right.p12"), "wrong"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("the certificate in ");
     }

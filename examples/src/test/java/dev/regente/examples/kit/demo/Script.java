@@ -43,7 +43,7 @@ public final class Script extends InputStream {
     @FunctionalInterface
     public interface Conversation {
         /** Runs the program. */
-        void with(Dialog dialog) throws IOException;
+        void with(TerminalDialog dialog) throws IOException;
     }
 
     /**
@@ -53,9 +53,9 @@ public final class Script extends InputStream {
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         PrintStream screen = new PrintStream(shown, true, StandardCharsets.UTF_8);
         try {
-            conversation.with(
-                    new Dialog(new Messages(language, client), Terminal.of(this, StandardCharsets.UTF_8, screen)));
-        } catch (Dialog.EndOfInput e) {
+            conversation.with(new TerminalDialog(
+                    new Messages(language, client), Terminal.of(this, StandardCharsets.UTF_8, screen)));
+        } catch (TerminalDialog.EndOfInput e) {
             screen.print("(end)");
         }
         return shown.toString(StandardCharsets.UTF_8);

@@ -5,7 +5,7 @@ import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.Session;
 import dev.regente.sales.client.view.Terminal;
-import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.file.text.TextSanitizer;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -52,7 +52,7 @@ public final class AccountCommands {
                 names = "--cpf",
                 required = true,
                 paramLabel = "CPF",
-                converter = Converters.Cpf.class,
+                converter = OptionConverters.Cpf.class,
                 description = "The user's CPF (11 digits).")
         String cpf;
     }
@@ -67,7 +67,8 @@ public final class AccountCommands {
 
         private String formatCreatedMessage(SalesAction action, JsonNode answer) {
             return action.texts()
-                    .formatMessage("user.done", SafeText.of(answer.path("name").asText(name)));
+                    .formatMessage(
+                            "user.done", TextSanitizer.of(answer.path("name").asText(name)));
         }
     }
 
@@ -188,7 +189,7 @@ public final class AccountCommands {
                     answer,
                     texts().formatMessage(
                                     "close.done",
-                                    SafeText.of(answer.path("name").asText(user.cpf))));
+                                    TextSanitizer.of(answer.path("name").asText(user.cpf))));
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.regente.sales.client.controller;
 
-import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.ImportAnswers;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -68,12 +68,12 @@ final class AnswerOptions {
     boolean forgetsLayout;
 
     /**
-     * Converts the options to {@link Answers}.
+     * Converts the options to {@link ImportAnswers}.
      *
      * @throws IllegalArgumentException if the options are invalid or contradict each other; its message is meant for
      *     the user
      */
-    Answers toAnswers() {
+    ImportAnswers toAnswers() {
         if (eachLine && oncePer != null) {
             throw new IllegalArgumentException("--once-per and --each-line contradict each other: give one");
         }
@@ -87,14 +87,14 @@ final class AnswerOptions {
         skipped.forEach(text -> texts.add("skip=" + text));
         storeNames.forEach(text -> texts.add("store-name=" + text));
         if (oncePer != null || eachLine) {
-            texts.add(eachLine ? Answers.EACH_LINE : "once-per=" + oncePer);
+            texts.add(eachLine ? ImportAnswers.EACH_LINE : "once-per=" + oncePer);
         }
         if (currency != null) {
             texts.add("currency=" + currency);
         }
         if (guess) {
-            texts.add(Answers.GUESS);
+            texts.add(ImportAnswers.GUESS);
         }
-        return Answers.NONE.withAdded(texts);
+        return ImportAnswers.NONE.withAdded(texts);
     }
 }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.file.model.Place;
-import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.file.model.CatalogEntry;
+import dev.regente.sales.file.text.TextSanitizer;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -18,7 +18,7 @@ public final class CatalogCommands {
 
     /** A command that prints chains, stores or sellers with their ids. */
     private abstract static class ListCommand extends SalesAction {
-        final void print(List<Place> places, String emptyKey) {
+        final void print(List<CatalogEntry> places, String emptyKey) {
             ArrayNode result = JsonNodeFactory.instance.arrayNode();
             places.forEach(place -> result.addObject().put("id", place.id()).put("name", place.name()));
             String lines = places.stream()
@@ -66,7 +66,7 @@ public final class CatalogCommands {
 
         private String formatCreatedMessage(SalesAction action, String key, JsonNode answer) {
             return action.texts()
-                    .formatMessage(key, SafeText.of(answer.path("name").asText(name)), id);
+                    .formatMessage(key, TextSanitizer.of(answer.path("name").asText(name)), id);
         }
     }
 
@@ -91,7 +91,7 @@ public final class CatalogCommands {
                 names = "--cnpj",
                 required = true,
                 paramLabel = "CNPJ",
-                converter = Converters.Cnpj.class,
+                converter = OptionConverters.Cnpj.class,
                 description = "The store's CNPJ (14 characters).")
         private String cnpj;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.SalesQuery;
-import dev.regente.sales.client.view.ExportFile;
+import dev.regente.sales.client.view.SalesExportWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -107,12 +107,12 @@ public final class ExportCommand extends SalesAction {
      */
     private long write(SalesClient client, Path to, boolean withOptional) throws IOException, SalesException {
         long written = 0;
-        try (ExportFile out = ExportFile.open(to, chooseFormat(), withOptional, texts())) {
+        try (SalesExportWriter out = SalesExportWriter.open(to, chooseFormat(), withOptional, texts())) {
             SalesQuery query = filter.toQuery(PAGE, null);
             while (query != null) {
                 JsonNode page = client.fetchSales(query);
                 for (JsonNode sale : page.path("sales")) {
-                    if (!withOptional && ExportFile.hasOptionalField(sale)) {
+                    if (!withOptional && SalesExportWriter.hasOptionalField(sale)) {
                         return -1;
                     }
                     out.add(sale);
@@ -126,10 +126,10 @@ public final class ExportCommand extends SalesAction {
         return written;
     }
 
-    private ExportFile.Form chooseFormat() {
+    private SalesExportWriter.Form chooseFormat() {
         if (file.toString().toLowerCase(Locale.ROOT).endsWith(".xlsx")) {
-            return ExportFile.Form.WORKBOOK;
+            return SalesExportWriter.Form.WORKBOOK;
         }
-        return reader == Audience.SPREADSHEET ? ExportFile.Form.SPREADSHEET : ExportFile.Form.PROGRAMS;
+        return reader == Audience.SPREADSHEET ? SalesExportWriter.Form.SPREADSHEET : SalesExportWriter.Form.PROGRAMS;
     }
 }

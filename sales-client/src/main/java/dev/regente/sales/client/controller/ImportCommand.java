@@ -3,7 +3,7 @@ package dev.regente.sales.client.controller;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.regente.sales.client.model.Importer;
+import dev.regente.sales.client.model.BatchImporter;
 import dev.regente.sales.client.model.RemoteRecordedSales;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
@@ -14,13 +14,13 @@ import dev.regente.sales.client.view.SystemTerminal;
 import dev.regente.sales.file.FileSummary;
 import dev.regente.sales.file.SalesFile;
 import dev.regente.sales.file.model.BadLine;
-import dev.regente.sales.file.model.Catalog;
 import dev.regente.sales.file.model.ImportOptions;
-import dev.regente.sales.file.text.SafeText;
-import dev.regente.sales.table.Answers;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
+import dev.regente.sales.file.text.TextSanitizer;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ImportQuestion;
-import dev.regente.sales.table.Money;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -118,7 +118,7 @@ public final class ImportCommand extends SalesAction.Change {
     @Option(
             names = "--seller",
             paramLabel = "CPF",
-            converter = Converters.Cpf.class,
+            converter = OptionConverters.Cpf.class,
             description = "The seller for lines that do not name one (managers only).")
     private String seller;
 
@@ -136,15 +136,15 @@ public final class ImportCommand extends SalesAction.Change {
     private List<ImportQuestion> questions = List.of();
     private final List<BadLine> bad = new ArrayList<>();
     private FileSummary summary;
-    private Importer importer;
-    private ImportById byId;
+    private BatchImporter importer;
+    private ImportByIdAction byId;
 
     /** The id of an earlier import of the same file that was voided (cancelled) and could be restored, or null. */
     private String restorableImport;
 
     @Override
     protected void run() throws SalesException {
-        Answers given = parseAnswerOptions();
+        ImportAnswers given = parseAnswerOptions();
         if (repeated.byId) {
             boolean answered = !given.toTexts().isEmpty() || answerOptions.savesLayout || answerOptions.forgetsLayout;
             if (answered
@@ -156,13 +156,13 @@ public final class ImportCommand extends SalesAction.Change {
                     || encoding != null) {
                 throw usageError("--by-id can only be combined with --dry-run and --skip-bad");
             }
-            byId = new ImportById(this, file);
+            byId = new ImportByIdAction(this, file);
             byId.run(dryRun, skipBad);
             return;
         }
         SalesClient client = options().createLoggedInClient();
-        Catalog catalog =
-                Catalog.of(client.fetchStores(), client.session().isManager() ? client.fetchSellers() : List.of());
+        StoreAndSellerCatalog catalog = StoreAndSellerCatalog.of(
+                client.fetchStores(), client.session().isManager() ? client.fetchSellers() : List.of());
         SalesFile sales = checkFile(
                 client,
                 catalog,
@@ -197,7 +197,7 @@ public final class ImportCommand extends SalesAction.Change {
                                 "import.done", importer.recordedCount(), importer.alreadyRecordedCount(), leftOut));
     }
 
-    private Answers parseAnswerOptions() {
+    private ImportAnswers parseAnswerOptions() {
         try {
             return answerOptions.toAnswers().withAdded(order.toAnswers());
         } catch (IllegalArgumentException e) {
@@ -216,12 +216,13 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     /** Checks the file and compares it with the recorded sales. Asks the user about anything that remains ambiguous. */
-    private SalesFile checkFile(SalesClient client, Catalog catalog, ImportOptions given) throws SalesException {
+    private SalesFile checkFile(SalesClient client, StoreAndSellerCatalog catalog, ImportOptions given)
+            throws SalesException {
         BigDecimal expected = expectedTotal == null
                 ? null
-                : Money.parse(expectedTotal, Money.Decimals.UNKNOWN)
-                        .orElseThrow(() -> usageError(
-                                "--expect-total must be an amount like 1234.50, not " + SafeText.of(expectedTotal)));
+                : AmountParser.parse(expectedTotal, AmountParser.Decimals.UNKNOWN)
+                        .orElseThrow(() -> usageError("--expect-total must be an amount like 1234.50, not "
+                                + TextSanitizer.of(expectedTotal)));
         ImportOptions options = given;
         while (true) {
             ProgressBar bar = createProgressBar(0);
@@ -232,7 +233,7 @@ public final class ImportCommand extends SalesAction.Change {
                         () -> new FileSummary(today, client.session().isManager(), bar::advance));
                 sales.requireAnswers();
                 for (String answer : sales.findAnswersWithoutEffect(parseAnswerOptions())) {
-                    summary.onNote("no-effect", SafeText.of(QuestionView.formatAsOption(answer)));
+                    summary.onNote("no-effect", TextSanitizer.of(QuestionView.formatAsOption(answer)));
                 }
                 sales.requireTotal(expected);
                 if (answerOptions.savesLayout) {
@@ -245,7 +246,7 @@ public final class ImportCommand extends SalesAction.Change {
                                     recorded, sales, fileName(), summary.totalsByStore(), repeated.again);
                 }
                 return sales;
-            } catch (UnusableFile e) {
+            } catch (UnusableFileException e) {
                 bar.finish();
                 options = resolveFileProblem(e, options, catalog);
             } catch (IOException e) {
@@ -262,8 +263,8 @@ public final class ImportCommand extends SalesAction.Change {
      *
      * @throws SalesException if the problem remains unresolved
      */
-    private ImportOptions resolveFileProblem(UnusableFile e, ImportOptions options, Catalog catalog)
-            throws SalesException {
+    private ImportOptions resolveFileProblem(
+            UnusableFileException e, ImportOptions options, StoreAndSellerCatalog catalog) throws SalesException {
         Object[] values = e.arguments().toArray();
         switch (e.reason()) {
             case SalesFile.DAYS_UNCLEAR -> {
@@ -300,15 +301,15 @@ public final class ImportCommand extends SalesAction.Change {
         }
         showQuestions(e.questions());
         String reason = new ImportView(texts()).formatUnusableFile(e);
-        throw SalesException.notDone(SalesException.Kind.FILE, file.toString(), SafeText.of(reason));
+        throw SalesException.notDone(SalesException.Kind.FILE, file.toString(), TextSanitizer.of(reason));
     }
 
     /** Returns the file name to show to users. */
     private String fileName() {
-        return SafeText.of(file.getFileName().toString());
+        return TextSanitizer.of(file.getFileName().toString());
     }
 
-    private void showSummary(Catalog catalog, SalesFile sales) {
+    private void showSummary(StoreAndSellerCatalog catalog, SalesFile sales) {
         String text = new ImportView(texts())
                 .formatSummary(file.getFileName().toString(), summary, catalog, sales.breakdowns());
         if (dryRun) {
@@ -376,7 +377,7 @@ public final class ImportCommand extends SalesAction.Change {
     private void send(SalesClient client, SalesFile sales) throws SalesException {
         ProgressBar bar = createProgressBar(summary.overallTotals().count());
         try (RejectsFile left = new RejectsFile(rejects, sales.table())) {
-            importer = new Importer(
+            importer = new BatchImporter(
                     client,
                     summary.duplicateFinder().chooseImportId(sales),
                     fileName(),

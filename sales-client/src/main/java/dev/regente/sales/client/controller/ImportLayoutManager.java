@@ -3,17 +3,17 @@ package dev.regente.sales.client.controller;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.SavedLayouts;
 import dev.regente.sales.file.SalesFile;
-import dev.regente.sales.file.model.Catalog;
 import dev.regente.sales.file.model.ImportOptions;
-import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
+import dev.regente.sales.table.ImportAnswers;
+import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Loads, saves and deletes the layout of an imported file. A layout is a set of import options ({@link Answers}) that
+ * Loads, saves and deletes the layout of an imported file. A layout is a set of import options ({@link ImportAnswers}) that
  * say what columns and values mean. The user saves it once for all files with the same column headings.
  */
 final class ImportLayoutManager {
@@ -31,7 +31,7 @@ final class ImportLayoutManager {
      *
      * @param forget true to delete the saved layout instead of using it
      */
-    ImportOptions applySavedLayout(Path file, ImportOptions options, Catalog catalog, boolean forget)
+    ImportOptions applySavedLayout(Path file, ImportOptions options, StoreAndSellerCatalog catalog, boolean forget)
             throws SalesException {
         if (layouts.isEmpty()) {
             return options;
@@ -39,7 +39,7 @@ final class ImportLayoutManager {
         List<String> headings;
         try {
             headings = SalesFile.open(file, options, catalog).columns().header();
-        } catch (UnusableFile e) {
+        } catch (UnusableFileException e) {
             headings = e.headings();
         } catch (IOException e) {
             throw SalesException.unusableFile(file, e);
@@ -47,7 +47,7 @@ final class ImportLayoutManager {
         if (forget && layouts.delete(headings)) {
             printNotice("import.layout.forgotten");
         }
-        Optional<Answers> saved = options.answers().skipsQuestions() ? Optional.empty() : layouts.find(headings);
+        Optional<ImportAnswers> saved = options.answers().skipsQuestions() ? Optional.empty() : layouts.find(headings);
         if (saved.isEmpty()) {
             return options;
         }
@@ -59,7 +59,7 @@ final class ImportLayoutManager {
         }
     }
 
-    void save(SalesFile sales, Answers answers) throws SalesException {
+    void save(SalesFile sales, ImportAnswers answers) throws SalesException {
         layouts.save(sales.columns().header(), answers);
         printNotice("import.layout.saved", layouts.pathFor(sales.columns().header()));
     }

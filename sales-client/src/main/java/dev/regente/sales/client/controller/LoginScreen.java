@@ -2,7 +2,7 @@ package dev.regente.sales.client.controller;
 
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.file.model.Place;
+import dev.regente.sales.file.model.CatalogEntry;
 import java.util.Optional;
 
 /**
@@ -11,10 +11,10 @@ import java.util.Optional;
  */
 final class LoginScreen {
     private final SalesClient client;
-    private final Dialog dialog;
+    private final UserPrompter dialog;
     private String cpf;
 
-    LoginScreen(SalesClient client, Dialog dialog) {
+    LoginScreen(SalesClient client, UserPrompter dialog) {
         this.client = client;
         this.dialog = dialog;
     }
@@ -25,19 +25,19 @@ final class LoginScreen {
     }
 
     /** Blocks until a user has logged in. */
-    void logIn() throws Dialog.EndOfInput {
+    void logIn() throws UserPrompter.EndOfInput {
         dialog.showMessage("login.title");
         while (client.session() == null) {
             try {
                 tryLogin();
-            } catch (Dialog.BackToMenu e) {
+            } catch (UserPrompter.BackToMenu e) {
                 // The user entered an empty line, so the loop asks for the CPF again.
             }
         }
         dialog.showMessage("menu.welcome", client.session().name());
     }
 
-    private void tryLogin() throws Dialog.EndOfInput {
+    private void tryLogin() throws UserPrompter.EndOfInput {
         String typed = dialog.askCpf("prompt.cpf");
         String password = dialog.askPassword("prompt.password");
         try {
@@ -60,11 +60,11 @@ final class LoginScreen {
     }
 
     /** Creates an account and logs in. There is no session afterwards if the user cancelled or the server refused. */
-    private void register(String newcomer) throws Dialog.EndOfInput {
+    private void register(String newcomer) throws UserPrompter.EndOfInput {
         dialog.showMessage("register.title");
         String name = dialog.askText("prompt.name");
         int birthYear = dialog.askBirthYear();
-        Optional<Place> role = dialog.chooseRole();
+        Optional<CatalogEntry> role = dialog.chooseRole();
         if (role.isEmpty()) {
             return;
         }
@@ -84,7 +84,7 @@ final class LoginScreen {
 
     /** Creates a manager's account. An existing manager must log in to approve it. */
     private void registerManager(String newcomer, String name, int birthYear, String password)
-            throws SalesException, Dialog.EndOfInput {
+            throws SalesException, UserPrompter.EndOfInput {
         dialog.showMessage("register.by-manager");
         client.login(dialog.askCpf("prompt.manager.cpf"), dialog.askPassword("prompt.password"));
         try {

@@ -5,22 +5,22 @@ import dev.regente.sales.client.model.ReportQuery.Kind;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.view.ReportView;
-import dev.regente.sales.file.model.Place;
+import dev.regente.sales.file.model.CatalogEntry;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The manager's menu for showing reports, voiding sales and managing accounts. */
-record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
+record ManagerScreen(SalesClient client, UserPrompter dialog) implements Menu.Screen {
 
     @Override
-    public boolean show() throws SalesException, Dialog.EndOfInput {
-        List<Place> entries = Stream.of(
+    public boolean show() throws SalesException, UserPrompter.EndOfInput {
+        List<CatalogEntry> entries = Stream.of(
                         "seller", "best-store", "best-seller", "chain", "store", "network", "void", "user", "close")
-                .map(id -> new Place(id, dialog.texts().formatMessage("menu.manager." + id)))
+                .map(id -> new CatalogEntry(id, dialog.texts().formatMessage("menu.manager." + id)))
                 .toList();
-        Optional<Place> chosen = dialog.choose("menu.manager.title", entries);
+        Optional<CatalogEntry> chosen = dialog.choose("menu.manager.title", entries);
         if (chosen.isEmpty()) {
             return false;
         }
@@ -35,7 +35,7 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
     }
 
     /** Asks for the parameters of a report and shows it. Returns false if the user cancelled. */
-    private boolean showReport(String id) throws SalesException, Dialog.EndOfInput {
+    private boolean showReport(String id) throws SalesException, UserPrompter.EndOfInput {
         ReportQuery query =
                 switch (id) {
                     case "seller" -> askForQuery(Kind.SELLER, choose("seller", client.fetchSellers()));
@@ -52,7 +52,7 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
     }
 
     /** Asks for a seller, store or chain, as named by {@code subject}. Returns empty if there is none to choose. */
-    private Optional<Place> choose(String subject, List<Place> places) throws Dialog.EndOfInput {
+    private Optional<CatalogEntry> choose(String subject, List<CatalogEntry> places) throws UserPrompter.EndOfInput {
         if (places.isEmpty()) {
             dialog.showMessage("menu.none." + subject);
             return Optional.empty();
@@ -64,7 +64,7 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
      * Builds the query for a report on the chosen seller, store or chain. For a chain it also asks for the period.
      * Returns null if the user chose nothing.
      */
-    private ReportQuery askForQuery(Kind kind, Optional<Place> chosen) throws Dialog.EndOfInput {
+    private ReportQuery askForQuery(Kind kind, Optional<CatalogEntry> chosen) throws UserPrompter.EndOfInput {
         if (chosen.isEmpty()) {
             return null;
         }
@@ -76,7 +76,7 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
         };
     }
 
-    private ReportQuery askForPeriodQuery(Kind kind, String chain) throws Dialog.EndOfInput {
+    private ReportQuery askForPeriodQuery(Kind kind, String chain) throws UserPrompter.EndOfInput {
         while (true) {
             LocalDate from = dialog.askDate("prompt.from");
             LocalDate to = dialog.askDate("prompt.to");
@@ -87,7 +87,7 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
         }
     }
 
-    private boolean voidSale() throws SalesException, Dialog.EndOfInput {
+    private boolean voidSale() throws SalesException, UserPrompter.EndOfInput {
         String id = dialog.askText("prompt.sale");
         try {
             dialog.show(new ReportView(dialog.texts()).formatSale(client.fetchSale(id)));
@@ -103,8 +103,8 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
         return true;
     }
 
-    private boolean closeUser() throws SalesException, Dialog.EndOfInput {
-        Optional<Place> seller = choose("seller", client.fetchSellers());
+    private boolean closeUser() throws SalesException, UserPrompter.EndOfInput {
+        Optional<CatalogEntry> seller = choose("seller", client.fetchSellers());
         if (seller.isEmpty() || !dialog.confirm("prompt.close", seller.get().name())) {
             return false;
         }
@@ -117,11 +117,11 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
         return true;
     }
 
-    private boolean addUser() throws SalesException, Dialog.EndOfInput {
+    private boolean addUser() throws SalesException, UserPrompter.EndOfInput {
         String cpf = dialog.askCpf("prompt.cpf");
         String name = dialog.askText("prompt.name");
         int birthYear = dialog.askBirthYear();
-        Optional<Place> role = dialog.chooseRole();
+        Optional<CatalogEntry> role = dialog.chooseRole();
         if (role.isEmpty()) {
             return false;
         }

@@ -4,8 +4,8 @@ import dev.regente.sales.client.model.FailoverListener;
 import dev.regente.sales.client.model.NodeAddress;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
+import dev.regente.sales.client.view.LocalizedMessages;
 import dev.regente.sales.client.view.Terminal;
-import dev.regente.sales.client.view.Texts;
 import java.time.Duration;
 
 /**
@@ -15,11 +15,11 @@ import java.time.Duration;
  */
 public final class Menu {
     private final SalesClient client;
-    private final Dialog dialog;
+    private final UserPrompter dialog;
 
-    public Menu(SalesClient client, Terminal terminal, Texts texts) {
+    public Menu(SalesClient client, Terminal terminal, LocalizedMessages texts) {
         this.client = client;
-        this.dialog = new Dialog(terminal, texts);
+        this.dialog = new UserPrompter(terminal, texts);
         client.setFailoverListener(new FailoverListener() {
             @Override
             public void onSearchStarted(NodeAddress failed) {
@@ -35,7 +35,7 @@ public final class Menu {
 
     /** One menu. {@link #show} returns false when the user wants to leave. */
     interface Screen {
-        boolean show() throws SalesException, Dialog.EndOfInput;
+        boolean show() throws SalesException, UserPrompter.EndOfInput;
     }
 
     /** Asks for a login unless the client has a session, then shows the menus until the user leaves or input ends. */
@@ -52,20 +52,20 @@ public final class Menu {
                 seller.setSeller(login.cpf());
                 stay = showRepeatedly(client.session().isManager() ? manager : seller);
             }
-        } catch (Dialog.EndOfInput e) {
+        } catch (UserPrompter.EndOfInput e) {
             dialog.show("");
         }
         dialog.showMessage("menu.bye");
     }
 
     /** Shows a menu repeatedly. Returns true if the session has ended and a new login may follow. */
-    private boolean showRepeatedly(Screen screen) throws Dialog.EndOfInput {
+    private boolean showRepeatedly(Screen screen) throws UserPrompter.EndOfInput {
         while (true) {
             try {
                 if (!screen.show()) {
                     return false;
                 }
-            } catch (Dialog.BackToMenu e) {
+            } catch (UserPrompter.BackToMenu e) {
                 // The user cancelled a question, so the loop shows the menu again.
             } catch (SalesException e) {
                 dialog.show(dialog.texts().formatReason(e));

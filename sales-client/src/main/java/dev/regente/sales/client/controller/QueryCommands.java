@@ -23,7 +23,11 @@ public final class QueryCommands {
 
     /** The options that select sales. */
     static class Selection {
-        @Option(names = "--cpf", paramLabel = "CPF", converter = Converters.Cpf.class, description = "The seller.")
+        @Option(
+                names = "--cpf",
+                paramLabel = "CPF",
+                converter = OptionConverters.Cpf.class,
+                description = "The seller.")
         private String cpf;
 
         @Option(names = "--store", paramLabel = "ID", description = "The store, as listed by 'stores'.")
@@ -35,14 +39,14 @@ public final class QueryCommands {
         @Option(
                 names = "--from",
                 paramLabel = "DAY",
-                converter = Converters.Day.class,
+                converter = OptionConverters.Day.class,
                 description = "First day of the period, like 31/01/2023 or 2023-01-31.")
         private String from;
 
         @Option(
                 names = "--to",
                 paramLabel = "DAY",
-                converter = Converters.Day.class,
+                converter = OptionConverters.Day.class,
                 description = "Last day of the period, inclusive.")
         private String to;
     }

@@ -3,10 +3,10 @@ package dev.regente.sales.client.controller;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.regente.sales.client.model.Outcome;
+import dev.regente.sales.client.model.FailureOutcome;
 import dev.regente.sales.client.model.SalesException;
+import dev.regente.sales.client.view.LocalizedMessages;
 import dev.regente.sales.client.view.Terminal;
-import dev.regente.sales.client.view.Texts;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Optional;
@@ -75,7 +75,7 @@ public abstract class SalesAction implements Callable<Integer> {
      * Returns whether a failed command may have been carried out. A command overrides this method if it knows more than
      * the exception does.
      */
-    Outcome determineOutcome(SalesException e) {
+    FailureOutcome determineOutcome(SalesException e) {
         return e.outcome();
     }
 
@@ -111,7 +111,7 @@ public abstract class SalesAction implements Callable<Integer> {
     }
 
     /** Returns the messages in the selected language. */
-    protected final Texts texts() {
+    protected final LocalizedMessages texts() {
         return options().texts();
     }
 
@@ -126,8 +126,8 @@ public abstract class SalesAction implements Callable<Integer> {
             return Optional.empty();
         }
         try {
-            return Optional.of(new Dialog(terminal(), texts()).confirm(question, arguments));
-        } catch (Dialog.EndOfInput e) {
+            return Optional.of(new UserPrompter(terminal(), texts()).confirm(question, arguments));
+        } catch (UserPrompter.EndOfInput e) {
             return Optional.empty();
         }
     }

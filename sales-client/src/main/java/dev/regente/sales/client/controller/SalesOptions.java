@@ -6,10 +6,10 @@ import dev.regente.sales.client.model.RetryPolicy;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.SessionFile;
-import dev.regente.sales.client.model.Trust;
+import dev.regente.sales.client.model.TrustedAuthorities;
+import dev.regente.sales.client.view.LocalizedMessages;
 import dev.regente.sales.client.view.SystemTerminal;
 import dev.regente.sales.client.view.Terminal;
-import dev.regente.sales.client.view.Texts;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ public final class SalesOptions {
             split = ",",
             scope = ScopeType.INHERIT,
             paramLabel = "URL",
-            converter = Converters.Server.class,
+            converter = OptionConverters.Server.class,
             defaultValue = "${env:REGENTE_SERVERS}",
             description =
                     "One or more nodes of the cluster, separated by commas; the others are discovered. Default: $REGENTE_SERVERS, else those"
@@ -42,7 +42,7 @@ public final class SalesOptions {
             names = "--lang",
             scope = ScopeType.INHERIT,
             paramLabel = "pt|en",
-            converter = Converters.Language.class,
+            converter = OptionConverters.Language.class,
             description = "The language of messages (default: the system's language).")
     private Locale language;
 
@@ -65,7 +65,7 @@ public final class SalesOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "TIME",
             defaultValue = "30s",
-            converter = Converters.DurationConverter.class,
+            converter = OptionConverters.DurationConverter.class,
             description =
                     "How long to retry a request while no server can handle it, as during a failover (default: 30s).")
     private Duration deadline;
@@ -80,11 +80,11 @@ public final class SalesOptions {
             names = "--ca",
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            converter = Converters.Authority.class,
+            converter = OptionConverters.Authority.class,
             defaultValue = "${env:REGENTE_CA}",
             description = "A PEM file with the CA certificates to trust for"
                     + " https://. Default: $REGENTE_CA, else those that Java trusts.")
-    private Trust trust;
+    private TrustedAuthorities trust;
 
     private Terminal terminal;
 
@@ -97,8 +97,8 @@ public final class SalesOptions {
         this.terminal = terminal;
     }
 
-    Texts texts() {
-        return new Texts(language == null ? Locale.getDefault() : language);
+    LocalizedMessages texts() {
+        return new LocalizedMessages(language == null ? Locale.getDefault() : language);
     }
 
     boolean isJsonOutput() {
@@ -200,6 +200,6 @@ public final class SalesOptions {
                 RetryPolicy.withDeadline(deadline),
                 texts().locale(),
                 insecure,
-                trust == null ? Trust.ofDefaultTrustStore() : trust);
+                trust == null ? TrustedAuthorities.ofDefaultTrustStore() : trust);
     }
 }

@@ -1,12 +1,12 @@
 package dev.regente.sales.client.controller;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.regente.sales.client.model.Outcome;
+import dev.regente.sales.client.model.FailureOutcome;
 import dev.regente.sales.client.model.Receipt;
 import dev.regente.sales.client.model.Sale;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.file.model.SaleDetails;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.AmountParser;
 import java.util.Set;
 import java.util.UUID;
 import picocli.CommandLine.Command;
@@ -28,7 +28,7 @@ public final class SellCommand extends SalesAction.Change {
     @Option(
             names = "--date",
             paramLabel = "DAY",
-            converter = Converters.Day.class,
+            converter = OptionConverters.Day.class,
             description = "The date of the sale (default: today).")
     private String date;
 
@@ -74,7 +74,7 @@ public final class SellCommand extends SalesAction.Change {
                 .recordSale(new Sale(
                         id,
                         store,
-                        Money.normalizeUserInput(amount).orElse(amount),
+                        AmountParser.normalizeUserInput(amount).orElse(amount),
                         date,
                         new SaleDetails(returned, original, payment, customer)));
         ObjectNode result = newJsonObject();
@@ -85,16 +85,16 @@ public final class SellCommand extends SalesAction.Change {
     }
 
     @Override
-    Outcome determineOutcome(SalesException e) {
-        return idGiven && !DECISIVE_REASONS.contains(e.reason()) ? Outcome.UNKNOWN : e.outcome();
+    FailureOutcome determineOutcome(SalesException e) {
+        return idGiven && !DECISIVE_REASONS.contains(e.reason()) ? FailureOutcome.UNKNOWN : e.outcome();
     }
 
     @Override
     String formatHint(SalesException e) {
-        if (e.outcome() == Outcome.UNKNOWN) {
+        if (e.outcome() == FailureOutcome.UNKNOWN) {
             return "; " + texts().formatMessage("hint.repeat", id);
         }
-        return determineOutcome(e) == Outcome.UNKNOWN ? "; " + texts().formatMessage("hint.earlier", id) : "";
+        return determineOutcome(e) == FailureOutcome.UNKNOWN ? "; " + texts().formatMessage("hint.earlier", id) : "";
     }
 
     @Override

@@ -1,11 +1,11 @@
 package dev.regente.sales.client.controller;
 
-import dev.regente.sales.client.model.Outcome;
+import dev.regente.sales.client.model.FailureOutcome;
 import dev.regente.sales.client.model.Receipt;
 import dev.regente.sales.client.model.Sale;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.file.model.Place;
+import dev.regente.sales.file.model.CatalogEntry;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -25,14 +25,14 @@ final class SellerScreen implements Menu.Screen {
     private static final int TOO_MANY_REQUESTS = 429;
 
     private final SalesClient client;
-    private final Dialog dialog;
+    private final UserPrompter dialog;
     private String seller;
     private Sale pending;
 
     /** Whether the response to an attempt was lost: the pending sale may be recorded, even if later attempts failed. */
     private boolean mayBeRecorded;
 
-    SellerScreen(SalesClient client, Dialog dialog) {
+    SellerScreen(SalesClient client, UserPrompter dialog) {
         this.client = client;
         this.dialog = dialog;
     }
@@ -50,16 +50,16 @@ final class SellerScreen implements Menu.Screen {
     }
 
     @Override
-    public boolean show() throws SalesException, Dialog.EndOfInput {
+    public boolean show() throws SalesException, UserPrompter.EndOfInput {
         if (pending != null) {
             dialog.showMessage("menu.seller.pending");
         } else {
-            List<Place> stores = client.fetchStores();
+            List<CatalogEntry> stores = client.fetchStores();
             if (stores.isEmpty()) {
                 dialog.showMessage("menu.none.store");
                 return false;
             }
-            Optional<Place> store = dialog.choose("menu.stores", stores);
+            Optional<CatalogEntry> store = dialog.choose("menu.stores", stores);
             if (store.isEmpty()) {
                 return false;
             }
@@ -80,7 +80,7 @@ final class SellerScreen implements Menu.Screen {
      * Records the pending sale, and offers to send it again after a failure of the servers. Returns false if the user
      * gives up.
      */
-    private boolean sendPendingSale() throws SalesException, Dialog.EndOfInput {
+    private boolean sendPendingSale() throws SalesException, UserPrompter.EndOfInput {
         while (true) {
             try {
                 Receipt receipt = client.recordSale(pending);
@@ -90,15 +90,17 @@ final class SellerScreen implements Menu.Screen {
                 pending = null;
                 return true;
             } catch (SalesException e) {
-                mayBeRecorded |= e.outcome() == Outcome.UNKNOWN;
+                mayBeRecorded |= e.outcome() == FailureOutcome.UNKNOWN;
                 if (e.kind() == SalesException.Kind.SESSION_ENDED) {
                     throw e;
                 }
                 // Only a rejection of the sale itself proves that no earlier attempt recorded it.
                 boolean decided = e.kind() == SalesException.Kind.REFUSED && e.status() != TOO_MANY_REQUESTS;
-                dialog.show(dialog.texts().formatFailure(mayBeRecorded && !decided ? Outcome.UNKNOWN : e.outcome(), e));
-                boolean canRepeat =
-                        e.outcome() == Outcome.UNKNOWN || RETRIED.contains(e.kind()) || e.status() == TOO_MANY_REQUESTS;
+                dialog.show(dialog.texts()
+                        .formatFailure(mayBeRecorded && !decided ? FailureOutcome.UNKNOWN : e.outcome(), e));
+                boolean canRepeat = e.outcome() == FailureOutcome.UNKNOWN
+                        || RETRIED.contains(e.kind())
+                        || e.status() == TOO_MANY_REQUESTS;
                 if (!canRepeat || !confirmRetry()) {
                     pending = null;
                     return false;
@@ -107,7 +109,7 @@ final class SellerScreen implements Menu.Screen {
         }
     }
 
-    private boolean confirmRetry() throws Dialog.EndOfInput {
+    private boolean confirmRetry() throws UserPrompter.EndOfInput {
         dialog.showMessage("hint.repeat.menu");
         return dialog.confirm("prompt.repeat");
     }

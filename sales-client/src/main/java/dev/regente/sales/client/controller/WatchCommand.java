@@ -6,7 +6,7 @@ import dev.regente.sales.client.model.EventStream;
 import dev.regente.sales.client.model.NodeAddress;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.file.text.TextSanitizer;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -98,11 +98,11 @@ public final class WatchCommand extends SalesAction {
         }
 
         private String formatElectionEvent(JsonNode data) {
-            String kind = SafeText.of(data.path("kind").asText(""));
+            String kind = TextSanitizer.of(data.path("kind").asText(""));
             if (kind.equals("explain") && !explain) {
                 return "";
             }
-            String text = SafeText.of(data.path("text").asText(""));
+            String text = TextSanitizer.of(data.path("text").asText(""));
             boolean leaderless = kind.equals("leader") && !data.hasNonNull("node");
             String told = texts().formatElectionEvent(
                             leaderless ? "leaderless" : kind,
@@ -115,9 +115,9 @@ public final class WatchCommand extends SalesAction {
             return texts().formatMessage(
                             data.path("voided").asBoolean() ? "watch.void" : "watch.sale",
                             texts().formatMoney(data.path("amount").asText()),
-                            SafeText.of(data.path("store").asText("")),
-                            SafeText.of(data.path("seller").asText("")),
-                            SafeText.of(data.path("id").asText("")));
+                            TextSanitizer.of(data.path("store").asText("")),
+                            TextSanitizer.of(data.path("seller").asText("")),
+                            TextSanitizer.of(data.path("id").asText("")));
         }
 
         @Override
@@ -145,7 +145,7 @@ public final class WatchCommand extends SalesAction {
         try {
             return MOMENT.format(Instant.parse(iso).atZone(ZoneId.systemDefault()));
         } catch (DateTimeParseException e) {
-            return SafeText.of(iso);
+            return TextSanitizer.of(iso);
         }
     }
 }

@@ -51,7 +51,7 @@ public final class EventStream implements AutoCloseable {
     private volatile boolean closed;
     private volatile InputStream openStream;
 
-    EventStream(NodeList nodes, String token, Predicate<NodeAddress> maySendSecrets, Trust trust) {
+    EventStream(NodeList nodes, String token, Predicate<NodeAddress> maySendSecrets, TrustedAuthorities trust) {
         this.http = trust.createHttpClient();
         this.nodes = nodes;
         this.token = token;

@@ -1,8 +1,8 @@
 package dev.regente.sales.client.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.regente.sales.file.ExportedSales;
 import dev.regente.sales.file.SaleBatch;
+import dev.regente.sales.file.SalesExportReader;
 import dev.regente.sales.file.model.BadLine;
 import dev.regente.sales.file.model.SaleRow;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ public final class ExportMerger {
     }
 
     /** Merges one line. A missing sale may be buffered until {@link #flush} is called. */
-    public void add(ExportedSales.Entry entry) throws SalesException {
+    public void add(SalesExportReader.Entry entry) throws SalesException {
         SaleRow row = entry.sale();
         RecordedSale sale = findRecordedSale(row);
         if (sale == null && entry.voided()) {
@@ -157,7 +157,7 @@ public final class ExportMerger {
 
     private void removeRefusedSales(SalesException e) throws SalesException {
         List<SaleRow> refused = new ArrayList<>();
-        for (Fault fault : e.faults()) {
+        for (RejectedSale fault : e.faults()) {
             if (fault.place() >= 0 && fault.place() < batch.size()) {
                 refused.add(batch.get(fault.place()));
                 reportDifference(batch.get(fault.place()), fault.reason(), fault.detail());

@@ -2,7 +2,7 @@ package dev.regente.sales.client.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.sales.file.RecordedSales;
-import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.file.text.TextSanitizer;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,7 +25,7 @@ public record RemoteRecordedSales(SalesClient client, IntConsumer progress) impl
     @Override
     public Optional<String> findImportedFileName(UUID id) throws SalesException {
         return client.findResource("/api/imports/" + id)
-                .map(found -> SafeText.of(found.path("file").asText("")));
+                .map(found -> TextSanitizer.of(found.path("file").asText("")));
     }
 
     @Override

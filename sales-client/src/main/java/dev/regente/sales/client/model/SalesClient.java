@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.file.SaleBatch;
-import dev.regente.sales.file.model.Place;
+import dev.regente.sales.file.model.CatalogEntry;
 import dev.regente.sales.file.model.SaleDetails;
-import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.file.text.TextSanitizer;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -29,13 +29,13 @@ public final class SalesClient {
     private static final Duration STATUS_TIMEOUT = Duration.ofMillis(1500);
 
     private final NodeList nodes;
-    private final Trust trust;
-    private final ClusterHttp http;
+    private final TrustedAuthorities trust;
+    private final ClusterHttpClient http;
     private volatile Session session;
 
     /** Creates a client that uses the JVM's default trust store. */
     public SalesClient(NodeList nodes, RetryPolicy retries, Locale language, boolean plainHttpAllowed) {
-        this(nodes, retries, language, plainHttpAllowed, Trust.ofDefaultTrustStore());
+        this(nodes, retries, language, plainHttpAllowed, TrustedAuthorities.ofDefaultTrustStore());
     }
 
     /**
@@ -45,10 +45,11 @@ public final class SalesClient {
      * @param plainHttpAllowed whether passwords and sessions may be sent unencrypted to other machines
      * @param trust the accepted certificate authorities
      */
-    public SalesClient(NodeList nodes, RetryPolicy retries, Locale language, boolean plainHttpAllowed, Trust trust) {
+    public SalesClient(
+            NodeList nodes, RetryPolicy retries, Locale language, boolean plainHttpAllowed, TrustedAuthorities trust) {
         this.nodes = nodes;
         this.trust = trust;
-        this.http = new ClusterHttp(nodes, retries, language, plainHttpAllowed, trust);
+        this.http = new ClusterHttpClient(nodes, retries, language, plainHttpAllowed, trust);
     }
 
     /**
@@ -81,7 +82,7 @@ public final class SalesClient {
     public Session login(String cpf, String password) throws SalesException {
         ObjectNode body = newJsonObject().put("cpf", cpf).put("password", password);
         // If a lost response leads to a second session, the unused one expires.
-        JsonNode answer = http.send(new Request("POST", "/api/session", body, null, false, false))
+        JsonNode answer = http.send(new ApiRequest("POST", "/api/session", body, null, false, false))
                 .body();
         String token = answer.path("token").asText("");
         String role = answer.path("role").asText("");
@@ -89,7 +90,7 @@ public final class SalesClient {
             throw SalesException.notDone(
                     SalesException.Kind.BAD_REPLY, nodes.first().toString(), "token, role");
         }
-        session = new Session(token, SafeText.of(answer.path("name").asText("")), role);
+        session = new Session(token, TextSanitizer.of(answer.path("name").asText("")), role);
         discoverNodes();
         return session;
     }
@@ -98,7 +99,7 @@ public final class SalesClient {
     public void logOut() throws SalesException {
         String token = requireToken();
         session = null;
-        http.send(new Request("DELETE", "/api/session", null, token, false, false));
+        http.send(new ApiRequest("DELETE", "/api/session", null, token, false, false));
     }
 
     /** Fetches the cluster's member list and adds its nodes to the known nodes. Does nothing if no node responds. */
@@ -111,28 +112,28 @@ public final class SalesClient {
     }
 
     /** Fetches all stores from the server. */
-    public List<Place> fetchStores() throws SalesException {
+    public List<CatalogEntry> fetchStores() throws SalesException {
         return fetchPlaces("/api/stores", "stores");
     }
 
-    public List<Place> fetchChains() throws SalesException {
+    public List<CatalogEntry> fetchChains() throws SalesException {
         return fetchPlaces("/api/chains", "chains");
     }
 
     /** Fetches all sellers. Their ids are their CPFs. Managers only. */
-    public List<Place> fetchSellers() throws SalesException {
+    public List<CatalogEntry> fetchSellers() throws SalesException {
         return fetchPlaces("/api/users?role=seller", "users");
     }
 
-    private List<Place> fetchPlaces(String path, String field) throws SalesException {
+    private List<CatalogEntry> fetchPlaces(String path, String field) throws SalesException {
         JsonNode answer = get(path);
         JsonNode list = answer.isArray() ? answer : answer.path(field);
-        List<Place> found = new ArrayList<>();
+        List<CatalogEntry> found = new ArrayList<>();
         for (JsonNode item : list) {
             String id = field.equals("users")
                     ? item.path("cpf").asText()
                     : item.path("id").asText();
-            found.add(new Place(id, SafeText.of(item.path("name").asText(id))));
+            found.add(new CatalogEntry(id, TextSanitizer.of(item.path("name").asText(id))));
         }
         return found;
     }
@@ -150,7 +151,7 @@ public final class SalesClient {
                 .put("payment", details.payment())
                 .put("customer", details.customer())
                 .removeNulls();
-        ClusterHttp.Reply reply = http.send(Request.forRecordingSales("/api/sales", body, requireToken()));
+        ClusterHttpClient.Reply reply = http.send(ApiRequest.forRecordingSales("/api/sales", body, requireToken()));
         return new Receipt(reply.status() == 200, reply.body());
     }
 
@@ -168,7 +169,7 @@ public final class SalesClient {
             body.put("import", importId.toString()).put("file", file);
         }
         body.putPOJO("sales", batch.toRequestFields());
-        ClusterHttp.Reply reply = http.send(Request.forRecordingSales("/api/batches", body, requireToken()));
+        ClusterHttpClient.Reply reply = http.send(ApiRequest.forRecordingSales("/api/batches", body, requireToken()));
         // If the response to an earlier attempt was lost, that attempt most likely recorded the batch, so it does not
         // count as repeated.
         return new Receipt(reply.status() == 200 && !reply.lostBefore(), reply.body());
@@ -280,7 +281,8 @@ public final class SalesClient {
 
     /** Creates an account for a seller; needs no session. */
     public JsonNode signUp(String cpf, String name, int birthYear, String password) throws SalesException {
-        return http.send(Request.forWrite("/api/users", buildUserBody(cpf, name, birthYear, password, "seller"), null))
+        return http.send(ApiRequest.forWrite(
+                        "/api/users", buildUserBody(cpf, name, birthYear, password, "seller"), null))
                 .body();
     }
 
@@ -324,7 +326,7 @@ public final class SalesClient {
                 views.add(new NodeStatus(node, fetchClusterViewFrom(node, STATUS_TIMEOUT), null));
             } catch (IOException e) {
                 views.add(new NodeStatus(
-                        node, null, SafeText.of(Objects.requireNonNullElse(e.getMessage(), "no connection"))));
+                        node, null, TextSanitizer.of(Objects.requireNonNullElse(e.getMessage(), "no connection"))));
             } catch (InterruptedException e) {
                 throw SalesException.interrupted();
             }
@@ -371,11 +373,11 @@ public final class SalesClient {
     }
 
     private JsonNode get(String path) throws SalesException {
-        return http.send(Request.forRead(path, requireToken())).body();
+        return http.send(ApiRequest.forRead(path, requireToken())).body();
     }
 
     private JsonNode post(String path, JsonNode body) throws SalesException {
-        return http.send(Request.forWrite(path, body, requireToken())).body();
+        return http.send(ApiRequest.forWrite(path, body, requireToken())).body();
     }
 
     private String requireToken() throws SalesException {

@@ -1,6 +1,6 @@
 package dev.regente.sales.client.model;
 
-import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.file.text.TextSanitizer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -92,18 +92,18 @@ public final class SalesException extends Exception {
     }
 
     private final Kind kind;
-    private final Outcome outcome;
+    private final FailureOutcome outcome;
     private final int status;
     private final String reason;
     private final List<String> arguments;
-    private final transient List<Fault> faults;
+    private final transient List<RejectedSale> faults;
 
     /**
      * Creates a failure without a message key from the server.
      *
      * @param status the HTTP status, or 0 if the failure is not a response
      */
-    public SalesException(Kind kind, Outcome outcome, int status, String... arguments) {
+    public SalesException(Kind kind, FailureOutcome outcome, int status, String... arguments) {
         this(kind, outcome, status, "", List.of(arguments), List.of());
     }
 
@@ -112,7 +112,13 @@ public final class SalesException extends Exception {
      *
      * @param reason the server's error code, or an empty string; the view uses it to translate the last argument
      */
-    SalesException(Kind kind, Outcome outcome, int status, String reason, List<String> arguments, List<Fault> faults) {
+    SalesException(
+            Kind kind,
+            FailureOutcome outcome,
+            int status,
+            String reason,
+            List<String> arguments,
+            List<RejectedSale> faults) {
         super(kind + " " + outcome.code() + (status == 0 ? "" : " " + status) + " " + String.join(", ", arguments));
         this.kind = kind;
         this.outcome = outcome;
@@ -124,7 +130,7 @@ public final class SalesException extends Exception {
 
     /** Creates the exception for an operation that was not carried out. */
     public static SalesException notDone(Kind kind, String... arguments) {
-        return new SalesException(kind, Outcome.NOT_DONE, 0, arguments);
+        return new SalesException(kind, FailureOutcome.NOT_DONE, 0, arguments);
     }
 
     /**
@@ -138,7 +144,7 @@ public final class SalesException extends Exception {
 
     /** Creates the exception for a file that cannot be read or written. */
     public static SalesException unusableFile(Path file, IOException why) {
-        return notDone(Kind.FILE, file.toString(), SafeText.of(String.valueOf(why.getMessage())));
+        return notDone(Kind.FILE, file.toString(), TextSanitizer.of(String.valueOf(why.getMessage())));
     }
 
     /** Returns a copy with a different kind and different arguments, but the same outcome and status. */
@@ -154,7 +160,7 @@ public final class SalesException extends Exception {
         return kind;
     }
 
-    public Outcome outcome() {
+    public FailureOutcome outcome() {
         return outcome;
     }
 
@@ -168,7 +174,7 @@ public final class SalesException extends Exception {
     }
 
     /** Returns the errors of the individual sales in a rejected batch. The list is empty for all other requests. */
-    public List<Fault> faults() {
+    public List<RejectedSale> faults() {
         return faults;
     }
 

@@ -3,7 +3,7 @@ package dev.regente.sales.client.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.ImportAnswers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Stores import layouts: the import options ({@link Answers}) that a user saved for all files with the same headings.
+ * Stores import layouts: the import options ({@link ImportAnswers}) that a user saved for all files with the same headings.
  * Each layout is one JSON file, which is replaced atomically.
  */
 public record SavedLayouts(Path directory) {
@@ -36,14 +36,14 @@ public record SavedLayouts(Path directory) {
      */
     public Path pathFor(List<String> headings) {
         String key = headings.stream()
-                .map(Answers::comparisonKey)
+                .map(ImportAnswers::comparisonKey)
                 .collect(Collectors.joining("\n"))
                 .stripTrailing();
         return directory.resolve(UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)) + ".json");
     }
 
     /** Returns the import options saved for the given headings, or empty if there are none. */
-    public Optional<Answers> find(List<String> headings) throws SalesException {
+    public Optional<ImportAnswers> find(List<String> headings) throws SalesException {
         Path file = pathFor(headings);
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -52,14 +52,14 @@ public record SavedLayouts(Path directory) {
             JsonNode answers = JSON.readTree(in.readNBytes(MAX_BYTES)).required("answers");
             List<String> texts = new ArrayList<>();
             answers.forEach(answer -> texts.add(answer.asText()));
-            return Optional.of(Answers.NONE.withAdded(texts));
+            return Optional.of(ImportAnswers.NONE.withAdded(texts));
         } catch (IOException | IllegalArgumentException e) {
             throw SalesException.notDone(SalesException.Kind.LAYOUT_DAMAGED, file.toString());
         }
     }
 
     /** Saves import options for the given headings, replacing any that were saved earlier. */
-    public void save(List<String> headings, Answers answers) throws SalesException {
+    public void save(List<String> headings, ImportAnswers answers) throws SalesException {
         ObjectNode layout = JSON.createObjectNode();
         headings.forEach(layout.putArray("headings")::add);
         answers.toTexts().forEach(layout.putArray("answers")::add);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.file.text.TextSanitizer;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
@@ -163,7 +163,7 @@ public final class SessionFile {
     private SalesException createSessionFileError(Exception e) {
         String message = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         boolean damaged = e instanceof JsonProcessingException;
-        String reason = damaged ? "the file is damaged: delete it and log in again" : SafeText.of(message);
+        String reason = damaged ? "the file is damaged: delete it and log in again" : TextSanitizer.of(message);
         return SalesException.notDone(SalesException.Kind.SESSION_FILE, file.toString(), reason);
     }
 }

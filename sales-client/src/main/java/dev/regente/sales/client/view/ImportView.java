@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.file.FileSummary;
 import dev.regente.sales.file.FileSummary.Sum;
 import dev.regente.sales.file.SalesFile;
-import dev.regente.sales.file.model.Catalog;
 import dev.regente.sales.file.model.ColumnBreakdown;
-import dev.regente.sales.file.text.SafeText;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
+import dev.regente.sales.file.text.TextSanitizer;
+import dev.regente.sales.table.UnusableFileException;
 import java.math.BigDecimal;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Formats what the user sees about a file before it is imported: the summary of its sales, or why it is unusable. */
-public record ImportView(Texts texts) {
+public record ImportView(LocalizedMessages texts) {
     private static final int MAX_STORES = 30;
 
     /** Returns the translated message that explains why a file cannot be imported. */
-    public String formatUnusableFile(UnusableFile e) {
+    public String formatUnusableFile(UnusableFileException e) {
         List<String> arguments = new ArrayList<>(e.arguments());
         switch (e.reason()) {
             case "file-columns", "file-date" ->
@@ -38,12 +38,13 @@ public record ImportView(Texts texts) {
      * Formats the number, period and total of the sales, overall and by store, followed by notes on the file's format
      * and on sales that are already recorded.
      */
-    public String formatSummary(String file, FileSummary summary, Catalog catalog, List<ColumnBreakdown> breakdowns) {
+    public String formatSummary(
+            String file, FileSummary summary, StoreAndSellerCatalog catalog, List<ColumnBreakdown> breakdowns) {
         List<String> lines = new ArrayList<>();
         if (summary.overallTotals().count() == 0) {
-            lines.add(texts.formatMessage("import.none", SafeText.of(file)));
+            lines.add(texts.formatMessage("import.none", TextSanitizer.of(file)));
         } else {
-            lines.add(formatSum(SafeText.of(file), summary.overallTotals()));
+            lines.add(formatSum(TextSanitizer.of(file), summary.overallTotals()));
             for (Map.Entry<String, Sum> store : summary.totalsByStore().entrySet()) {
                 if (lines.size() > MAX_STORES) {
                     lines.add("  "

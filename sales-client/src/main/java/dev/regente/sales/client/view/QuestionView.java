@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * Formats the questions that the user must answer about an ambiguous file before it is imported. Each choice is shown
  * with its number of lines, its total and the command-line options that select the choice.
  */
-public record QuestionView(Texts texts) {
+public record QuestionView(LocalizedMessages texts) {
     private static final Pattern PLAIN_WORD = Pattern.compile("[\\w=./-]+");
 
     /** Matches characters that a shell would expand inside double quotes. */

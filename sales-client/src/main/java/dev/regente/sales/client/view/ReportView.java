@@ -3,7 +3,7 @@ package dev.regente.sales.client.view;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.sales.client.model.NodeStatus;
 import dev.regente.sales.client.model.ReportQuery;
-import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.file.text.TextSanitizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats responses of the server as text for people. */
-public record ReportView(Texts texts) {
+public record ReportView(LocalizedMessages texts) {
 
     /** Formats a report: a count and total, or the winners (all of them in a tie) and the ranking. */
     public String formatReport(ReportQuery.Kind kind, JsonNode answer) {
@@ -70,7 +70,7 @@ public record ReportView(Texts texts) {
     }
 
     private static String readSafeText(JsonNode object, String field) {
-        return SafeText.of(object.path(field).asText(""));
+        return TextSanitizer.of(object.path(field).asText(""));
     }
 
     private String formatMoney(JsonNode object, String field) {
@@ -156,8 +156,8 @@ public record ReportView(Texts texts) {
 
     private String formatNode(NodeStatus view) {
         JsonNode cluster = view.cluster();
-        String self = SafeText.of(cluster.path("self").asText("?"));
-        String leader = SafeText.of(cluster.path("leader").asText("null"));
+        String self = TextSanitizer.of(cluster.path("self").asText("?"));
+        String leader = TextSanitizer.of(cluster.path("leader").asText("null"));
         boolean leads = self.equals(leader);
         String role = leader.equals("null")
                 ? texts.formatMessage("status.leaderless")
@@ -193,7 +193,7 @@ public record ReportView(Texts texts) {
         JsonNode end = cluster.path("certificateEnd");
         if (end.isTextual()) {
             text.append(texts.formatMessage(
-                    "status.certificate", SafeText.of(end.asText().split("T", 2)[0])));
+                    "status.certificate", TextSanitizer.of(end.asText().split("T", 2)[0])));
         }
         for (String problem : List.of("noVote", "trouble")) {
             if (cluster.path(problem).isTextual()) {

@@ -1,8 +1,8 @@
 package dev.regente.sales.file.id;
 
-import dev.regente.sales.table.Cache;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
+import dev.regente.sales.table.CellValueCache;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.Table;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  */
 public final class SaleIdGenerator {
     private static final int MAX_IRREGULAR_BYTES = 1 << 20;
-    private static final Map<Field, Integer> MAX_LENGTHS = Map.of(Field.PRODUCT, 100, Field.NOTE, 200);
+    private static final Map<SaleField, Integer> MAX_LENGTHS = Map.of(SaleField.PRODUCT, 100, SaleField.NOTE, 200);
     private static final List<DateTimeFormatter> DAYS = List.of(
             DateTimeFormatter.ofPattern("uuuu-MM-dd").withResolverStyle(ResolverStyle.STRICT),
             DateTimeFormatter.ofPattern("dd/MM/uuuu").withResolverStyle(ResolverStyle.STRICT),
@@ -47,7 +47,7 @@ public final class SaleIdGenerator {
 
     public static final Pattern VALID_ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
-    private final Columns columns;
+    private final ColumnMapping columns;
     private final MessageDigest regular = newSha256Digest();
     private final MessageDigest overflowDigest = newSha256Digest();
     /** The digest of the columns that sale ids do not depend on, such as the receipt number. */
@@ -59,14 +59,14 @@ public final class SaleIdGenerator {
     private String firstPosition;
     private Digests digests;
     private final ByteArrayOutputStream irregular = new ByteArrayOutputStream();
-    private final Cache<String> amounts = new Cache<>(SaleIdGenerator::normalizeAmount);
-    private final Cache<String> days = new Cache<>(SaleIdGenerator::normalizeDate);
-    private final Cache<String> sellers = new Cache<>(text -> text.replaceAll("[\\s.-]", ""));
+    private final CellValueCache<String> amounts = new CellValueCache<>(SaleIdGenerator::normalizeAmount);
+    private final CellValueCache<String> days = new CellValueCache<>(SaleIdGenerator::normalizeDate);
+    private final CellValueCache<String> sellers = new CellValueCache<>(text -> text.replaceAll("[\\s.-]", ""));
     private boolean overflowed;
     private int regularLines;
     private int irregularLines;
 
-    public SaleIdGenerator(Columns columns) {
+    public SaleIdGenerator(ColumnMapping columns) {
         this.columns = columns;
     }
 
@@ -178,7 +178,7 @@ public final class SaleIdGenerator {
      * format.
      */
     private boolean appendIfRegular(List<String> cells) {
-        for (Field field : Field.ID_FIELDS) {
+        for (SaleField field : SaleField.ID_FIELDS) {
             String cell = columns.textForId(field, cells);
             String text = cell.indexOf('\'') < 0 ? cell : cell.replaceAll("(^|;)'('*[=+@-])", "$1$2");
             if (text.length() > MAX_LENGTHS.getOrDefault(field, Integer.MAX_VALUE)) {
@@ -198,7 +198,7 @@ public final class SaleIdGenerator {
             }
             content.append(plain).append('\0');
         }
-        return !columns.textForId(Field.VOIDED, cells).equals("yes");
+        return !columns.textForId(SaleField.VOIDED, cells).equals("yes");
     }
 
     private static String normalizeAmount(String text) {

@@ -1,6 +1,6 @@
 package dev.regente.sales.file.model;
 
-import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ParsedDate;
 import java.nio.charset.Charset;
 import java.time.ZoneId;
@@ -28,17 +28,17 @@ public record ImportOptions(
         String seller,
         ZoneId zone,
         Map<String, String> renamed,
-        Answers answers) {
+        ImportAnswers answers) {
     /** No options: everything is detected from the file. */
     public static final ImportOptions NONE = new ImportOptions(null, null, null, null, null);
 
     /** Creates options that use this machine's time zone. */
     public ImportOptions(String sheet, Charset encoding, ParsedDate.Order order, String store, String seller) {
-        this(sheet, encoding, order, store, seller, ZoneId.systemDefault(), Map.of(), Answers.NONE);
+        this(sheet, encoding, order, store, seller, ZoneId.systemDefault(), Map.of(), ImportAnswers.NONE);
     }
 
     /** Returns a copy whose answers are replaced by {@code given}. */
-    public ImportOptions withAnswers(Answers given) {
+    public ImportOptions withAnswers(ImportAnswers given) {
         return new ImportOptions(sheet, encoding, order, store, seller, zone, renamed, given);
     }
 

@@ -1,10 +1,10 @@
 package dev.regente.sales.file.parse;
 
-import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Answers.Meaning;
-import dev.regente.sales.table.Cache;
+import dev.regente.sales.table.CellValueCache;
 import dev.regente.sales.table.ColumnLabels;
-import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.ImportAnswers;
+import dev.regente.sales.table.ImportAnswers.Meaning;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,12 +19,12 @@ import java.util.Set;
 public final class CellValueRules {
     private final Map<Integer, Map<String, Meaning>> byColumn = new HashMap<>();
     private final Set<Integer> coveredColumns = new HashSet<>();
-    private final Cache<String> keys = new Cache<>(Answers::comparisonKey);
-    private final Cache<ValueCategory> categories = new Cache<>(ValueCategory::of);
+    private final CellValueCache<String> keys = new CellValueCache<>(ImportAnswers::comparisonKey);
+    private final CellValueCache<ValueCategory> categories = new CellValueCache<>(ValueCategory::of);
 
-    CellValueRules(Columns columns, Answers answers) {
+    CellValueRules(ColumnMapping columns, ImportAnswers answers) {
         Map<String, Integer> indexes = new HashMap<>();
-        for (Answers.Value value : answers.valueMeanings()) {
+        for (ImportAnswers.Value value : answers.valueMeanings()) {
             int index = indexes.computeIfAbsent(value.column(), label -> ColumnLabels.find(columns.header(), label));
             byColumn.computeIfAbsent(index, any -> new HashMap<>()).put(value.value(), value.meaning());
             if (categorize(value.value()) != ValueCategory.NOTHING && !ValueCategory.mentionsClosing(value.value())) {
@@ -54,14 +54,14 @@ public final class CellValueRules {
         Meaning meaning = meanings.get(keys.apply(text));
         boolean isOther = meaning == null
                 && (categorize(text) == ValueCategory.UNKNOWN || categorize(text) == ValueCategory.MOVEMENT);
-        return isOther ? meanings.get(Answers.OTHER_VALUES) : meaning;
+        return isOther ? meanings.get(ImportAnswers.OTHER_VALUES) : meaning;
     }
 
     /** Returns how the user wants a line to be treated, or null if no answer applies to any of its cells. */
     public Meaning findMeaning(List<String> cells) {
         Meaning found = null;
         for (int column : byColumn.keySet()) {
-            Meaning meaning = findMeaning(column, Columns.cellAt(cells, column));
+            Meaning meaning = findMeaning(column, ColumnMapping.cellAt(cells, column));
             found = meaning != null && (found == null || meaning.compareTo(found) > 0) ? meaning : found;
         }
         return found;

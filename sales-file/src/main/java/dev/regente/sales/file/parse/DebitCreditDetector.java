@@ -1,8 +1,8 @@
 package dev.regente.sales.file.parse;
 
-import dev.regente.sales.table.Cache;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
+import dev.regente.sales.table.CellValueCache;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.TextNormalizer;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,18 +32,18 @@ final class DebitCreditDetector {
 
     private static final Pattern EXTRAS = Pattern.compile("[.()]|(?<=^\\w) ?[-=:].*");
 
-    private final Cache<String> plain = new Cache<>(DebitCreditDetector::normalize);
+    private final CellValueCache<String> plain = new CellValueCache<>(DebitCreditDetector::normalize);
     private final Map<Integer, Set<String>> texts = new HashMap<>();
 
-    DebitCreditDetector(Columns columns) {
+    DebitCreditDetector(ColumnMapping columns) {
         columns.unknownColumns().forEach(index -> texts.put(index, new HashSet<>()));
-        columns.indexes(Field.KIND).forEach(index -> texts.put(index, new HashSet<>()));
+        columns.indexes(SaleField.KIND).forEach(index -> texts.put(index, new HashSet<>()));
     }
 
     /** Adds the cells of one line. A column cannot be an indicator column once it has more than two distinct values. */
     void add(List<String> cells) {
         texts.entrySet().removeIf(column -> {
-            String text = Columns.cellAt(cells, column.getKey());
+            String text = ColumnMapping.cellAt(cells, column.getKey());
             return !text.isEmpty()
                     && column.getValue().add(plain.apply(text))
                     && column.getValue().size() > 2;

@@ -1,11 +1,11 @@
 package dev.regente.sales.file.parse;
 
-import dev.regente.sales.table.Answers.Meaning;
-import dev.regente.sales.table.Cache;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.CellValueCache;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.ImportAnswers.Meaning;
 import dev.regente.sales.table.ParsedDate;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.TextNormalizer;
 import java.math.BigDecimal;
 import java.time.ZoneId;
@@ -126,17 +126,17 @@ public final class EntryClassifier {
     private static final Pattern BALANCE = Pattern.compile(
             "(?iu)(saldo (anterior|inicial|final|do|del|em|atual)|(opening|closing) balance|tarifa)\\b.*");
 
-    private final Columns columns;
+    private final ColumnMapping columns;
     private final boolean cards;
-    private final Cache<Status> statuses = new Cache<>(Status::of);
-    private final Cache<Kind> kinds = new Cache<>(Kind::of);
-    private final Cache<Boolean> returnTexts = new Cache<>(
+    private final CellValueCache<Status> statuses = new CellValueCache<>(Status::of);
+    private final CellValueCache<Kind> kinds = new CellValueCache<>(Kind::of);
+    private final CellValueCache<Boolean> returnTexts = new CellValueCache<>(
             text -> RETURN_TEXT.matcher(TextNormalizer.normalize(text)).matches());
 
-    private final Cache<Boolean> balances =
-            new Cache<>(text -> BALANCE.matcher(text).matches());
+    private final CellValueCache<Boolean> balances =
+            new CellValueCache<>(text -> BALANCE.matcher(text).matches());
 
-    EntryClassifier(Columns columns) {
+    EntryClassifier(ColumnMapping columns) {
         this.columns = columns;
         cards = columns.hasCardColumns();
     }
@@ -162,7 +162,7 @@ public final class EntryClassifier {
     }
 
     private Kind entryKind(List<String> cells) {
-        return kinds.apply(columns.cellText(Field.KIND, cells));
+        return kinds.apply(columns.cellText(SaleField.KIND, cells));
     }
 
     /**
@@ -171,7 +171,7 @@ public final class EntryClassifier {
      * @param meaning how the user asked to treat the line, or null if no import option applies to it
      */
     BigDecimal computeSignedAmount(BigDecimal amount, List<String> cells, FileFormat format, Meaning meaning)
-            throws InvalidLine {
+            throws InvalidLineException {
         rejectCancelledOrUnpaid(cells);
         BigDecimal remaining = subtractRefund(amount, cells, format);
         if (remaining.compareTo(amount) == 0) {
@@ -185,31 +185,32 @@ public final class EntryClassifier {
         return sign < 0 && remaining.signum() > 0 ? remaining.negate() : remaining;
     }
 
-    private void rejectCancelledOrUnpaid(List<String> cells) throws InvalidLine {
-        String text = columns.cellText(Field.STATUS, cells);
+    private void rejectCancelledOrUnpaid(List<String> cells) throws InvalidLineException {
+        String text = columns.cellText(SaleField.STATUS, cells);
         Status status = statuses.apply(text);
         if (entryKind(cells) == Kind.CANCELLED || (status.reversed() && !status.partly())) {
             throw voidedError();
         }
-        if (status.reversed() && columns.cellText(Field.REFUNDED, cells).isEmpty()) {
+        if (status.reversed() && columns.cellText(SaleField.REFUNDED, cells).isEmpty()) {
             throw partlyRefundedError(text);
         }
-        if (columns.has(Field.PAID) && normalizeValues(Field.PAID, cells).anyMatch(this::isUnpaid)) {
-            throw new InvalidLine(VOIDED, "this sale was not paid");
+        if (columns.has(SaleField.PAID)
+                && normalizeValues(SaleField.PAID, cells).anyMatch(this::isUnpaid)) {
+            throw new InvalidLineException(VOIDED, "this sale was not paid");
         }
     }
 
-    private void rejectIfVoided(List<String> cells) throws InvalidLine {
-        String written = columns.cellText(Field.VOIDED, cells);
+    private void rejectIfVoided(List<String> cells) throws InvalidLineException {
+        String written = columns.cellText(SaleField.VOIDED, cells);
         if (NO.contains(written)) {
             return;
         }
-        for (String word : normalizeValues(Field.VOIDED, cells).toList()) {
+        for (String word : normalizeValues(SaleField.VOIDED, cells).toList()) {
             if (isYes(word)) {
                 throw voidedError();
             }
             if (!isNoOrZero(word)) {
-                throw new InvalidLine(
+                throw new InvalidLineException(
                         "bad-voided-word",
                         "cannot tell from {} whether this sale was voided: write yes or no",
                         written);
@@ -218,7 +219,7 @@ public final class EntryClassifier {
     }
 
     /** Returns the normalized values of a field in one line. There are several if the field has several columns. */
-    private Stream<String> normalizeValues(Field field, List<String> cells) {
+    private Stream<String> normalizeValues(SaleField field, List<String> cells) {
         String written = columns.cellText(field, cells);
         return written.isEmpty()
                 ? Stream.empty()
@@ -239,25 +240,26 @@ public final class EntryClassifier {
         return (NO.contains(word) && !word.equals("-")) || statuses.apply(word).reversed();
     }
 
-    public static InvalidLine voidedError() {
-        return new InvalidLine(VOIDED, "this sale was voided");
+    public static InvalidLineException voidedError() {
+        return new InvalidLineException(VOIDED, "this sale was voided");
     }
 
-    static InvalidLine partlyRefundedError(String value) {
-        return new InvalidLine(
+    static InvalidLineException partlyRefundedError(String value) {
+        return new InvalidLineException(
                 PARTIAL_REFUND, "this sale was partly refunded: write the remaining amount instead", value);
     }
 
-    private BigDecimal subtractRefund(BigDecimal amount, List<String> cells, FileFormat format) throws InvalidLine {
-        String written = columns.cellText(Field.REFUNDED, cells);
+    private BigDecimal subtractRefund(BigDecimal amount, List<String> cells, FileFormat format)
+            throws InvalidLineException {
+        String written = columns.cellText(SaleField.REFUNDED, cells);
         if (isNoOrZero(written) || amount.signum() < 0) {
             return amount;
         }
         // A column headed "refunded" may hold either amounts or yes/no flags.
-        List<String> flags = normalizeValues(Field.VOIDED, cells)
+        List<String> flags = normalizeValues(SaleField.VOIDED, cells)
                 .filter(EntryClassifier::isYes)
                 .toList();
-        List<String> sums = normalizeValues(Field.REFUNDED, cells)
+        List<String> sums = normalizeValues(SaleField.REFUNDED, cells)
                 .filter(word -> !isNoOrZero(word) && !flags.contains(word))
                 .toList();
         if (sums.isEmpty()) {
@@ -265,7 +267,7 @@ public final class EntryClassifier {
         }
         BigDecimal refunded = (sums.size() > 1
                         ? Optional.<BigDecimal>empty()
-                        : Money.parse(sums.get(0), format.decimals()))
+                        : AmountParser.parse(sums.get(0), format.decimals()))
                 .map(BigDecimal::abs)
                 .orElseThrow(() -> partlyRefundedError(written));
         if (refunded.compareTo(amount) == 0) {
@@ -278,23 +280,24 @@ public final class EntryClassifier {
     }
 
     /** Returns -1 for a return, 1 for a sale, and 0 if no column indicates either. */
-    private int determineSign(List<String> cells, FileFormat format) throws InvalidLine {
+    private int determineSign(List<String> cells, FileFormat format) throws InvalidLineException {
         Kind kind = entryKind(cells);
         boolean payments = cards || format.typesArePayments();
         if (kind == Kind.DOUBTFUL || (kind == Kind.DEBIT && !payments)) {
-            throw unclearKindError(columns.cellText(Field.KIND, cells));
+            throw unclearKindError(columns.cellText(SaleField.KIND, cells));
         }
         if (kind == Kind.OTHER_ENTRY) {
-            throw new InvalidLine("no-sale", "{} is neither a sale nor a return", columns.cellText(Field.KIND, cells));
+            throw new InvalidLineException(
+                    "no-sale", "{} is neither a sale nor a return", columns.cellText(SaleField.KIND, cells));
         }
-        String side = DebitCreditDetector.normalize(columns.cellText(Field.SIDE, cells));
+        String side = DebitCreditDetector.normalize(columns.cellText(SaleField.SIDE, cells));
         if (side.isEmpty() || payments) {
             return kind == Kind.RETURN ? -1 : kind == Kind.SALE ? 1 : 0;
         }
         boolean debit = DEBIT.matcher(side).matches();
         boolean contradicts = kind == (debit ? Kind.SALE : Kind.RETURN);
         if (contradicts || !(debit || CREDIT.matcher(side).matches())) {
-            throw unclearKindError(columns.cellText(Field.SIDE, cells));
+            throw unclearKindError(columns.cellText(SaleField.SIDE, cells));
         }
         return debit ? -1 : 1;
     }
@@ -304,23 +307,23 @@ public final class EntryClassifier {
      * a sale.
      */
     private void rejectIfTextSuggestsNonSale(List<String> cells, boolean isSale, boolean isRefunded, FileFormat format)
-            throws InvalidLine {
+            throws InvalidLineException {
         for (Map.Entry<Integer, String> out : format.debitMarkers().entrySet()) {
-            String text = Columns.cellAt(cells, out.getKey());
+            String text = ColumnMapping.cellAt(cells, out.getKey());
             if (DebitCreditDetector.normalize(text).equals(out.getValue())) {
                 throw unclearKindError(text);
             }
         }
-        for (Field field : List.of(Field.PRODUCT, Field.NOTE)) {
+        for (SaleField field : List.of(SaleField.PRODUCT, SaleField.NOTE)) {
             String text = columns.cellText(field, cells);
             if (!isSale && returnTexts.apply(text)) {
                 throw unclearKindError(text);
             }
         }
         for (int index : columns.unknownColumns()) {
-            String text = Columns.cellAt(cells, index);
+            String text = ColumnMapping.cellAt(cells, index);
             if (columns.hasInstalmentAmounts() && LATER_INSTALMENT.matcher(text).matches()) {
-                throw new InvalidLine(
+                throw new InvalidLineException(
                         "instalment",
                         "{} is a later instalment: the full amount of the sale is counted at the first instalment",
                         text);
@@ -329,7 +332,7 @@ public final class EntryClassifier {
                 throw unclearKindError(text);
             }
             if (TextNormalizer.beginsWithLetter(text) && balances.apply(text)) {
-                throw new InvalidLine("no-sale", "{} is neither a sale nor a return", text);
+                throw new InvalidLineException("no-sale", "{} is neither a sale nor a return", text);
             }
             if (TextNormalizer.beginsWithLetter(text)
                     && ((!isSale && returnTexts.apply(text))
@@ -341,7 +344,8 @@ public final class EntryClassifier {
         }
     }
 
-    private static InvalidLine unclearKindError(String text) {
-        return new InvalidLine(UNCLEAR, "cannot tell from {} whether this line is a sale, a return, or neither", text);
+    private static InvalidLineException unclearKindError(String text) {
+        return new InvalidLineException(
+                UNCLEAR, "cannot tell from {} whether this line is a sale, a return, or neither", text);
     }
 }

@@ -1,6 +1,6 @@
 package dev.regente.sales.file.parse;
 
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.AmountParser;
 import dev.regente.sales.table.ParsedDate;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +24,7 @@ public record FileFormat(
         ParsedDate.Order order,
         boolean hasDates,
         boolean carriesDatesDown,
-        Money.Decimals decimals,
+        AmountParser.Decimals decimals,
         int fields,
         boolean typesArePayments,
         Set<Integer> repeatedTables,
@@ -32,9 +32,17 @@ public record FileFormat(
         Map<Integer, Long> orders) {
     /** The most common format, which is assumed until the file shows otherwise. */
     public static final FileFormat DEFAULT = new FileFormat(
-            ParsedDate.Order.DAY_FIRST, true, false, Money.Decimals.COMMA, 0, false, Set.of(), Map.of(), Map.of());
+            ParsedDate.Order.DAY_FIRST,
+            true,
+            false,
+            AmountParser.Decimals.COMMA,
+            0,
+            false,
+            Set.of(),
+            Map.of(),
+            Map.of());
 
-    public FileFormat withDecimals(Money.Decimals other) {
+    public FileFormat withDecimals(AmountParser.Decimals other) {
         return new FileFormat(
                 order,
                 hasDates,

@@ -1,10 +1,10 @@
 package dev.regente.sales.file.parse;
 
-import dev.regente.sales.file.text.SafeText;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.file.text.TextSanitizer;
+import dev.regente.sales.table.AmountParser;
 import dev.regente.sales.table.ParsedDate;
 import dev.regente.sales.table.TableFile;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.table.UnusableFileException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,10 +54,11 @@ public final class FormatDetector {
         fields = Math.min(fields, cells.size());
         debitMarkers.add(cells);
         typesArePayments |= isPayment;
-        Money.Decimals decimals =
-                workbook && amount.indexOf(',') < 0 ? Money.Decimals.UNKNOWN : Money.detectDecimalSeparator(amount);
-        commas |= decimals == Money.Decimals.COMMA;
-        points |= decimals == Money.Decimals.POINT;
+        AmountParser.Decimals decimals = workbook && amount.indexOf(',') < 0
+                ? AmountParser.Decimals.UNKNOWN
+                : AmountParser.detectDecimalSeparator(amount);
+        commas |= decimals == AmountParser.Decimals.COMMA;
+        points |= decimals == AmountParser.Decimals.POINT;
         firstHasDate |= !hasLines && !day.isEmpty();
         hasLines = true;
         if (day.isEmpty()) {
@@ -84,12 +85,13 @@ public final class FormatDetector {
      *
      * @param chosen the order of day and month given by the user, or null to detect it
      * @param repeatedTables the first lines of tables that repeat the sales above them
-     * @throws UnusableFile if day and month could be swapped and nothing shows their order
+     * @throws UnusableFileException if day and month could be swapped and nothing shows their order
      */
     public FileFormat buildFormat(ParsedDate.Order chosen, Set<Integer> repeatedTables, Map<Integer, Long> orders)
-            throws UnusableFile {
-        Money.Decimals decimals =
-                commas == points ? Money.Decimals.UNKNOWN : commas ? Money.Decimals.COMMA : Money.Decimals.POINT;
+            throws UnusableFileException {
+        AmountParser.Decimals decimals = commas == points
+                ? AmountParser.Decimals.UNKNOWN
+                : commas ? AmountParser.Decimals.COMMA : AmountParser.Decimals.POINT;
         boolean hasDates = !last.isEmpty();
         boolean carriesDatesDown = hasDates && firstHasDate && hasBlankDates && !hasRepeatedDates;
         ParsedDate.Order order = chosen != null ? chosen : detectDateOrder();
@@ -105,13 +107,14 @@ public final class FormatDetector {
                 orders);
     }
 
-    private ParsedDate.Order detectDateOrder() throws UnusableFile {
+    private ParsedDate.Order detectDateOrder() throws UnusableFileException {
         if (hasRealDates && !hasDayAboveTwelve && onlyDayFirst != null) {
             // A spreadsheet that expects the month first converts 02/11 to 11 February, but keeps 13/11 as text.
-            throw new UnusableFile("file-days-swapped", SafeText.of(onlyDayFirst));
+            throw new UnusableFileException("file-days-swapped", TextSanitizer.of(onlyDayFirst));
         }
         if (onlyDayFirst != null && onlyMonthFirst != null) {
-            throw new UnusableFile("file-days-mixed", SafeText.of(onlyDayFirst), SafeText.of(onlyMonthFirst));
+            throw new UnusableFileException(
+                    "file-days-mixed", TextSanitizer.of(onlyDayFirst), TextSanitizer.of(onlyMonthFirst));
         }
         if (onlyDayFirst != null || onlyMonthFirst != null || ambiguous == null) {
             return onlyMonthFirst != null ? ParsedDate.Order.MONTH_FIRST : ParsedDate.Order.DAY_FIRST;
@@ -120,6 +123,6 @@ public final class FormatDetector {
         if (commas || (semicolons && !points)) {
             return ParsedDate.Order.DAY_FIRST;
         }
-        throw new UnusableFile(DAYS_UNCLEAR, SafeText.of(ambiguous));
+        throw new UnusableFileException(DAYS_UNCLEAR, TextSanitizer.of(ambiguous));
     }
 }

@@ -1,9 +1,9 @@
 package dev.regente.sales.file.parse;
 
 import dev.regente.sales.file.text.HashedTextMap;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.SaleField;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -20,8 +20,8 @@ import java.util.TreeMap;
 public final class LateRefundMatcher {
     private record Order(long total, SortedMap<Long, Integer> linesByDay) {}
 
-    private final Columns columns;
-    private final Money.Decimals decimals;
+    private final ColumnMapping columns;
+    private final AmountParser.Decimals decimals;
     /** The day on which each order number was first seen. */
     private final HashedTextMap firstDays = new HashedTextMap();
     /** For each order number and total, its first line encoded as {@code 2 * lineNumber + (hasRefund ? 1 : 0)}. */
@@ -37,7 +37,7 @@ public final class LateRefundMatcher {
      */
     private int reusedNumbers;
 
-    public LateRefundMatcher(Columns columns, Money.Decimals decimals) {
+    public LateRefundMatcher(ColumnMapping columns, AmountParser.Decimals decimals) {
         this.columns = columns;
         this.decimals = decimals;
     }
@@ -46,8 +46,9 @@ public final class LateRefundMatcher {
     long parseRefundCents(List<String> cells) {
         return columns.hasNetAmounts()
                 ? 0
-                : Math.abs(Money.toCents(Money.parse(columns.cellText(Field.REFUNDED, cells), decimals)
-                        .orElse(BigDecimal.ZERO)));
+                : Math.abs(
+                        AmountParser.toCents(AmountParser.parse(columns.cellText(SaleField.REFUNDED, cells), decimals)
+                                .orElse(BigDecimal.ZERO)));
     }
 
     /**
@@ -58,7 +59,7 @@ public final class LateRefundMatcher {
      */
     public void add(String number, String groupKey, long total, List<String> cells, int firstLine) {
         int dayStart = groupKey.lastIndexOf('\n') + 1;
-        long day = columns.has(Field.REFUNDED) && columns.has(Field.DATE)
+        long day = columns.has(SaleField.REFUNDED) && columns.has(SaleField.DATE)
                 ? parseDayNumber(groupKey.substring(dayStart))
                 : 0;
         if (day == 0) {

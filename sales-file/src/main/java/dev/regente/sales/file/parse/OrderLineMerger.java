@@ -1,11 +1,11 @@
 package dev.regente.sales.file.parse;
 
 import dev.regente.sales.file.text.HashedTextMap;
-import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.AmountParser;
 import dev.regente.sales.table.ColumnLabels;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.ImportAnswers;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.Table;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -50,7 +50,7 @@ public final class OrderLineMerger {
      * @param isGuess true if it is uncertain whether this line repeats the order total or is another item with the same
      *     amount
      */
-    public record Item(int first, Table.Line whole, InvalidLine fault, boolean isGuess) {}
+    public record Item(int first, Table.Line whole, InvalidLineException fault, boolean isGuess) {}
 
     /** The state of an order that has a refund, a cancellation or an error on some line. Amounts are in cents. */
     private static final class Order {
@@ -82,7 +82,7 @@ public final class OrderLineMerger {
         }
     }
 
-    private final Columns columns;
+    private final ColumnMapping columns;
     private final FileFormat format;
     private final SaleParser parser;
     /** The index of the order number column, or -1 if each line is a sale of its own. */
@@ -110,21 +110,21 @@ public final class OrderLineMerger {
      */
     private boolean hasItemAmounts;
 
-    public OrderLineMerger(Columns columns, Answers answers, FileFormat format, SaleParser parser) {
+    public OrderLineMerger(ColumnMapping columns, ImportAnswers answers, FileFormat format, SaleParser parser) {
         this.columns = columns;
         this.format = format;
         this.parser = parser;
         firstLines = answers.orderNumberColumn().isPresent() ? new HashedTextMap() : null;
         laterRefunds = new LateRefundMatcher(columns, format.decimals());
-        paymentDateColumn = ColumnFinder.findPaymentDateColumn(columns);
-        boolean isOpen = !answers.hasOrderAnswer() && columns.has(Field.ORDER);
+        paymentDateColumn = OrderColumnFinder.findPaymentDateColumn(columns);
+        boolean isOpen = !answers.hasOrderAnswer() && columns.has(SaleField.ORDER);
         mergesRepeats = isOpen && columns.hasOrderTotals();
         suspectsRepeats = isOpen && !mergesRepeats && columns.mayHaveOrderTotals();
         column = answers.orderNumberColumn()
                 .map(label -> ColumnLabels.find(columns.header(), label))
                 .orElseGet(() -> !columns.hasTotals()
                         ? -1
-                        : ColumnFinder.findOrderNumberColumns(columns).stream()
+                        : OrderColumnFinder.findOrderNumberColumns(columns).stream()
                                 .findFirst()
                                 .orElse(
                                         columns.unknownColumns().contains(0)
@@ -140,14 +140,14 @@ public final class OrderLineMerger {
      */
     public Item add(Table.Line line, LocalDate dateAbove) {
         parser.setLine(line);
-        String number = column < 0 ? "" : Columns.cellAt(line.cells(), column);
+        String number = column < 0 ? "" : ColumnMapping.cellAt(line.cells(), column);
         if (number.isEmpty()) {
             firstLineOfOrder = null;
             return null;
         }
         boolean hasNumberAbove =
-                firstLineOfOrder != null && number.equals(Columns.cellAt(firstLineOfOrder.cells(), column));
-        boolean lacksAmount = parser.fieldText(Field.AMOUNT).isEmpty();
+                firstLineOfOrder != null && number.equals(ColumnMapping.cellAt(firstLineOfOrder.cells(), column));
+        boolean lacksAmount = parser.fieldText(SaleField.AMOUNT).isEmpty();
         Table.Line whole = hasNumberAbove ? inheritCells(line) : line;
         parser.setLine(whole);
         Item item = add(whole, number, parser.buildGroupKey(format, dateAbove), lacksAmount);
@@ -158,25 +158,26 @@ public final class OrderLineMerger {
     private Table.Line inheritCells(Table.Line line) {
         List<String> cells = new ArrayList<>(line.cells());
         List<Integer> shared = new ArrayList<>(columns.tillColumns());
-        Stream.of(Field.STORE, Field.DATE, Field.AMOUNT)
-                .filter(field -> columns.cellText(field, cells).isEmpty() && !(field == Field.AMOUNT && hasItemAmounts))
+        Stream.of(SaleField.STORE, SaleField.DATE, SaleField.AMOUNT)
+                .filter(field ->
+                        columns.cellText(field, cells).isEmpty() && !(field == SaleField.AMOUNT && hasItemAmounts))
                 .forEach(field -> shared.addAll(columns.indexes(field)));
         shared.add(paymentDateColumn);
         shared.removeIf(
                 index -> index < 0 || index >= cells.size() || !cells.get(index).isEmpty());
-        shared.forEach(index -> cells.set(index, Columns.cellAt(firstLineOfOrder.cells(), index)));
+        shared.forEach(index -> cells.set(index, ColumnMapping.cellAt(firstLineOfOrder.cells(), index)));
         return new Table.Line(line.number(), cells, line.text(), line.fault());
     }
 
     private Item add(Table.Line line, String number, String storeAndDay, boolean lacksAmount) {
         String place = number + '\n' + storeAndDay;
-        long total = Money.toCents(
+        long total = AmountParser.toCents(
                 columns.parseAmount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO));
-        InvalidLine fault = null;
+        InvalidLineException fault = null;
         long remaining = total;
         try {
-            remaining = Money.toCents(parser.parseLineAmount(format));
-        } catch (InvalidLine e) {
+            remaining = AmountParser.toCents(parser.parseLineAmount(format));
+        } catch (InvalidLineException e) {
             fault = e;
         }
         long refund = laterRefunds.parseRefundCents(line.cells());
@@ -218,12 +219,12 @@ public final class OrderLineMerger {
      * status does not contradict a cancellation on another line of its order.
      */
     private long encodeLine(Table.Line line) {
-        boolean hasStatus = !columns.has(Field.STATUS)
-                || !columns.cellText(Field.STATUS, line.cells()).isEmpty();
+        boolean hasStatus = !columns.has(SaleField.STATUS)
+                || !columns.cellText(SaleField.STATUS, line.cells()).isEmpty();
         return 2L * line.number() + (hasStatus ? 1 : 0);
     }
 
-    private void updateOrder(Table.Line line, long first, long total, long refund, InvalidLine fault) {
+    private void updateOrder(Table.Line line, long first, long total, long refund, InvalidLineException fault) {
         int number = (int) (first / 2);
         boolean isFirst = number == line.number();
         Order order = orders.get(number);
@@ -253,8 +254,9 @@ public final class OrderLineMerger {
     private boolean isPriceOfItem(Table.Line line, long refund) {
         return columns.unknownColumns().stream()
                 .filter(columns::isPrice)
-                .flatMap(index -> Money.parse(Columns.cellAt(line.cells(), index), format.decimals()).stream())
-                .anyMatch(price -> Money.toCents(price) == refund);
+                .flatMap(index ->
+                        AmountParser.parse(ColumnMapping.cellAt(line.cells(), index), format.decimals()).stream())
+                .anyMatch(price -> AmountParser.toCents(price) == refund);
     }
 
     /**

@@ -1,18 +1,18 @@
 package dev.regente.sales.file.parse;
 
 import dev.regente.sales.file.id.SaleIdGenerator;
-import dev.regente.sales.file.model.Catalog;
 import dev.regente.sales.file.model.ImportOptions;
 import dev.regente.sales.file.model.SaleDetails;
 import dev.regente.sales.file.model.SaleRow;
-import dev.regente.sales.file.text.CsvLine;
-import dev.regente.sales.file.text.SafeText;
-import dev.regente.sales.table.Answers.Meaning;
-import dev.regente.sales.table.Cache;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
+import dev.regente.sales.file.text.CsvEscaper;
+import dev.regente.sales.file.text.TextSanitizer;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.CellValueCache;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.ImportAnswers.Meaning;
 import dev.regente.sales.table.ParsedDate;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.Table;
 import dev.regente.sales.table.TableFile;
 import dev.regente.sales.table.TextNormalizer;
@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Converts one line of a file to a sale, or throws {@link InvalidLine} with the reason. Call {@link #setLine} before
+ * Converts one line of a file to a sale, or throws {@link InvalidLineException} with the reason. Call {@link #setLine} before
  * the other methods.
  */
 public final class SaleParser {
@@ -48,11 +48,11 @@ public final class SaleParser {
     private static final Pattern SPACES = Pattern.compile("\\s++");
 
     /** Fields that never contain an amount. */
-    private static final Set<Field> NON_NUMERIC_FIELDS =
-            Set.of(Field.PAYMENT, Field.CUSTOMER, Field.STATUS, Field.KIND);
+    private static final Set<SaleField> NON_NUMERIC_FIELDS =
+            Set.of(SaleField.PAYMENT, SaleField.CUSTOMER, SaleField.STATUS, SaleField.KIND);
 
     /** Fields that may contain an amount, such as the change that a customer got. */
-    private static final Set<Field> FREE_TEXT_FIELDS = Set.of(Field.PRODUCT, Field.NOTE);
+    private static final Set<SaleField> FREE_TEXT_FIELDS = Set.of(SaleField.PRODUCT, SaleField.NOTE);
 
     private static final Pattern EXPONENT = Pattern.compile("(\\d)[.,](\\d+)[eE]\\+(\\d{1,2})");
 
@@ -60,17 +60,17 @@ public final class SaleParser {
     private static final String DAMAGED_CODE = ".*\\d[.,]?[eE]\\+\\d{2}.*";
 
     private final TableFile file;
-    private final Columns columns;
-    private final Catalog catalog;
+    private final ColumnMapping columns;
+    private final StoreAndSellerCatalog catalog;
     private final ImportOptions options;
-    private final Cache<Optional<ParsedDate>> days;
-    private final Cache<Optional<String>> stores;
-    private final Cache<Optional<String>> sellers;
+    private final CellValueCache<Optional<ParsedDate>> days;
+    private final CellValueCache<Optional<String>> stores;
+    private final CellValueCache<Optional<String>> sellers;
 
     /** The latest valid date: tomorrow, because the servers may be in a later time zone. */
     private final LocalDate latestDate;
 
-    private final Cache<String> currencies = new Cache<>(Money::normalizeCurrency);
+    private final CellValueCache<String> currencies = new CellValueCache<>(AmountParser::normalizeCurrency);
 
     private final EntryClassifier kinds;
     private Table.Line line;
@@ -82,7 +82,7 @@ public final class SaleParser {
      */
     private String currency;
 
-    public SaleParser(TableFile file, Catalog catalog, ImportOptions options) {
+    public SaleParser(TableFile file, StoreAndSellerCatalog catalog, ImportOptions options) {
         this.file = file;
         this.columns = file.columns();
         this.catalog = catalog;
@@ -92,10 +92,11 @@ public final class SaleParser {
         meanings = new CellValueRules(columns, options.answers());
         currency = options.answers().skipsQuestions() ? "" : options.answers().currency();
         boolean utc = columns.hasTimesInUtc();
-        days = new Cache<>(text -> ParsedDate.parseCell(
+        days = new CellValueCache<>(text -> ParsedDate.parseCell(
                 utc ? ParsedDate.appendUtcIfUnzoned(text) : text, file.uses1904Dates(), options.zone()));
-        stores = new Cache<>(name -> catalog.findStore(options.answers().resolveStore(name)));
-        sellers = new Cache<>(catalog::findSeller);
+        stores =
+                new CellValueCache<>(name -> catalog.findStore(options.answers().resolveStore(name)));
+        sellers = new CellValueCache<>(catalog::findSeller);
     }
 
     /** Sets the line to parse. */
@@ -104,9 +105,9 @@ public final class SaleParser {
     }
 
     /** Returns the text of a field, without the apostrophes that an export puts before formulas. */
-    public String fieldText(Field field) {
+    public String fieldText(SaleField field) {
         String text = columns.cellText(field, line.cells());
-        return text.indexOf('\'') < 0 ? text : CsvLine.unescape(text, file.isSemicolonSeparated());
+        return text.indexOf('\'') < 0 ? text : CsvEscaper.unescape(text, file.isSemicolonSeparated());
     }
 
     public EntryClassifier entryClassifier() {
@@ -127,7 +128,7 @@ public final class SaleParser {
      * @param dateAbove the date to use if the line has no date, or null to let the server use its current date
      * @param id the id to use if the line has no id
      */
-    public SaleRow parse(FileFormat format, LocalDate dateAbove, String id) throws InvalidLine {
+    public SaleRow parse(FileFormat format, LocalDate dateAbove, String id) throws InvalidLineException {
         checkFields(format);
         Long remaining = format.orders().get(line.number());
         if (meanings.findMeaning(line.cells()) == Meaning.SKIP
@@ -136,29 +137,29 @@ public final class SaleParser {
         }
         String store = parseStore();
         BigDecimal amount = remaining == null ? parseLineAmount(format) : resolveOrderAmount(remaining, format);
-        String given = fieldText(Field.ID);
+        String given = fieldText(SaleField.ID);
         if (!given.isEmpty() && !SaleIdGenerator.VALID_ID.matcher(given).matches()) {
-            throw new InvalidLine(
+            throw new InvalidLineException(
                     "bad-id",
                     "{} is not a valid id: use up to 64 letters, digits, dots, hyphens or underscores",
                     given);
         }
-        String original = fieldText(Field.ORIGINAL);
+        String original = fieldText(SaleField.ORIGINAL);
         if (original.length() > ID_LIMIT) {
-            throw new InvalidLine(
+            throw new InvalidLineException(
                     "bad-id",
                     "{} is not a valid id: use up to 64 letters, digits, dots, hyphens or underscores",
                     original);
         }
         if (!original.isEmpty() && amount.signum() > 0) {
-            throw new InvalidLine(
+            throw new InvalidLineException(
                     "no-return", "the line refers to an original sale, but is not a return (its amount is positive)");
         }
         SaleDetails details = new SaleDetails(
                 amount.signum() < 0,
                 original.isEmpty() ? null : original,
-                shorten(readAsSingleLine(Field.PAYMENT), PAYMENT_LIMIT),
-                shorten(readAsSingleLine(Field.CUSTOMER), CUSTOMER_LIMIT));
+                shorten(readAsSingleLine(SaleField.PAYMENT), PAYMENT_LIMIT),
+                shorten(readAsSingleLine(SaleField.CUSTOMER), CUSTOMER_LIMIT));
         return new SaleRow(
                 line.number(),
                 given.isEmpty() ? id : given,
@@ -166,13 +167,13 @@ public final class SaleParser {
                 amount.toPlainString(),
                 parseSaleDate(format, dateAbove),
                 parseSeller(),
-                readTextWithinLimit(Field.PRODUCT, PRODUCT_LIMIT),
-                readTextWithinLimit(Field.NOTE, NOTE_LIMIT),
+                readTextWithinLimit(SaleField.PRODUCT, PRODUCT_LIMIT),
+                readTextWithinLimit(SaleField.NOTE, NOTE_LIMIT),
                 line.text(),
                 details);
     }
 
-    private void checkFields(FileFormat format) throws InvalidLine {
+    private void checkFields(FileFormat format) throws InvalidLineException {
         if (line.fault() != null) {
             String detail =
                     switch (line.fault()) {
@@ -181,19 +182,20 @@ public final class SaleParser {
                         case "line-cut" -> "the file ends in the middle of this line";
                         default -> "a quote is not closed";
                     };
-            throw new InvalidLine(line.fault().equals("line-open-quote") ? "line-quotes" : line.fault(), detail);
+            throw new InvalidLineException(
+                    line.fault().equals("line-open-quote") ? "line-quotes" : line.fault(), detail);
         }
         List<String> cells = line.cells();
         int width = columns.header().size();
         if (isAmountShifted(format)) {
-            throw new InvalidLine(
+            throw new InvalidLineException(
                     "line-fields", "a separator inside a text seems to have moved the amount: put the text in quotes");
         }
         boolean more = cells.size() > width
                 && ((!file.isWorkbook() && cells.size() > format.fields())
                         || cells.subList(width, cells.size()).stream().anyMatch(cell -> !cell.isEmpty()));
         if (more || cells.size() <= columns.lastRequiredIndex()) {
-            throw new InvalidLine(
+            throw new InvalidLineException(
                     "line-fields",
                     cells.size() + " fields, not " + width
                             + " (an amount with a comma needs quotes, or semicolons between"
@@ -203,38 +205,39 @@ public final class SaleParser {
 
     /** Returns whether a separator inside a text seems to have moved the amount to the next column. */
     private boolean isAmountShifted(FileFormat format) {
-        String after = columns.textAfter(Field.AMOUNT, line.cells());
+        String after = columns.textAfter(SaleField.AMOUNT, line.cells());
         if (file.isWorkbook()
                 || !TextNormalizer.hasDigit(after, '0')
                 || !CENTS.matcher(after).matches()) {
             return false;
         }
-        Optional<Field> next = columns.fieldAfter(Field.AMOUNT);
+        Optional<SaleField> next = columns.fieldAfter(SaleField.AMOUNT);
         // Two of three signs are enough: the next column holds free text, the line has extra fields, and the supposed
         // amount has no cents.
         int fields = Math.min(columns.header().size(), format.fields());
         long signs = Stream.of(
                         next.filter(FREE_TEXT_FIELDS::contains).isPresent(),
                         line.cells().size() > fields,
-                        !CENTS.matcher(fieldText(Field.AMOUNT)).matches())
+                        !CENTS.matcher(fieldText(SaleField.AMOUNT)).matches())
                 .filter(sign -> sign)
                 .count();
         return signs > 1 || next.filter(NON_NUMERIC_FIELDS::contains).isPresent();
     }
 
-    private String parseStore() throws InvalidLine {
-        String written = fieldText(Field.STORE);
+    private String parseStore() throws InvalidLineException {
+        String written = fieldText(SaleField.STORE);
         if (written.isEmpty() && options.store() != null) {
             written = options.store();
         }
         if (written.isEmpty()) {
-            throw new InvalidLine("bad-store", "the store is missing");
+            throw new InvalidLineException("bad-store", "the store is missing");
         }
         Optional<String> found = stores.apply(written);
-        String name = found.isPresent() ? written : SafeText.of(written);
-        String id = found.orElseThrow(() -> new InvalidLine("unknown-store", "there is no store " + name, name));
+        String name = found.isPresent() ? written : TextSanitizer.of(written);
+        String id =
+                found.orElseThrow(() -> new InvalidLineException("unknown-store", "there is no store " + name, name));
         if (id.isEmpty()) {
-            throw new InvalidLine(
+            throw new InvalidLineException(
                     "ambiguous-store",
                     "there is more than one store " + name + ": give its id, as 'stores' lists it",
                     name);
@@ -244,11 +247,11 @@ public final class SaleParser {
 
     /** Returns a key made of the line's store, till and date. Order numbers are unique only within such a group. */
     public String buildGroupKey(FileFormat format, LocalDate dateAbove) {
-        String day = fieldText(Field.DATE);
+        String day = fieldText(SaleField.DATE);
         List<String> till = columns.tillColumns().stream()
-                .map(index -> Columns.cellAt(line.cells(), index))
+                .map(index -> ColumnMapping.cellAt(line.cells(), index))
                 .toList();
-        return fieldText(Field.STORE)
+        return fieldText(SaleField.STORE)
                 + till
                 + '\n'
                 + (day.isEmpty()
@@ -259,20 +262,21 @@ public final class SaleParser {
                                 .orElse(day));
     }
 
-    private static InvalidLine skippedError() {
-        return new InvalidLine(EntryClassifier.SKIPPED, "this line is skipped because it matches a --skip option");
+    private static InvalidLineException skippedError() {
+        return new InvalidLineException(
+                EntryClassifier.SKIPPED, "this line is skipped because it matches a --skip option");
     }
 
-    private BigDecimal resolveOrderAmount(long cents, FileFormat format) throws InvalidLine {
+    private BigDecimal resolveOrderAmount(long cents, FileFormat format) throws InvalidLineException {
         if (cents == OrderLineMerger.VOIDED) {
             throw EntryClassifier.voidedError();
         }
         if (cents != OrderLineMerger.UNCLEAR) {
-            return Money.fromCents(cents);
+            return AmountParser.fromCents(cents);
         }
         try {
             parseLineAmount(format);
-        } catch (InvalidLine e) {
+        } catch (InvalidLineException e) {
             if (!e.reason().equals(EntryClassifier.VOIDED)) {
                 throw e;
             }
@@ -281,12 +285,12 @@ public final class SaleParser {
     }
 
     /** Returns the amount of the current line alone, ignoring other lines of its order. It is negative for a return. */
-    BigDecimal parseLineAmount(FileFormat format) throws InvalidLine {
+    BigDecimal parseLineAmount(FileFormat format) throws InvalidLineException {
         Meaning meaning = meanings.findMeaning(line.cells());
         if (meaning == Meaning.SKIP) {
             throw skippedError();
         }
-        String written = fieldText(Field.AMOUNT);
+        String written = fieldText(SaleField.AMOUNT);
         Optional<BigDecimal> read = columns.parseAmount(line.cells(), format.decimals());
         BigDecimal amount = read.orElse(BigDecimal.ZERO);
         if (read.isPresent() && amount.signum() == 0) {
@@ -294,8 +298,8 @@ public final class SaleParser {
             // probably a typing error.
             boolean isItem =
                     line.cells().stream().filter(cell -> !cell.isEmpty()).count() > 2
-                            || !fieldText(Field.PRODUCT).isEmpty();
-            throw new InvalidLine(
+                            || !fieldText(SaleField.PRODUCT).isEmpty();
+            throw new InvalidLineException(
                     isItem ? EntryClassifier.ZERO_AMOUNT : "bad-amount",
                     "{} is not a valid amount: a sale cannot be zero",
                     written);
@@ -307,68 +311,71 @@ public final class SaleParser {
             boolean doubtful =
                     amount.signum() != 0 || THREE_DECIMALS.matcher(written).matches();
             throw doubtful
-                    ? new InvalidLine(
+                    ? new InvalidLineException(
                             "unclear-amount",
                             "{} is ambiguous: the separator could mark thousands or decimals. Write it like 1234.00",
                             written)
-                    : new InvalidLine("bad-amount", "{} is not an amount like 199.90", written);
+                    : new InvalidLineException("bad-amount", "{} is not an amount like 199.90", written);
         }
-        String other = currencies.apply(fieldText(Field.CURRENCY));
+        String other = currencies.apply(fieldText(SaleField.CURRENCY));
         currency = currency.isEmpty() ? other : currency;
         if (!other.isEmpty() && !other.equals(currency)) {
-            throw new InvalidLine("other-currency", "{} is not the currency of the shop", fieldText(Field.CURRENCY));
+            throw new InvalidLineException(
+                    "other-currency", "{} is not the currency of the shop", fieldText(SaleField.CURRENCY));
         }
         return kinds.computeSignedAmount(
                 amount, meaning == null ? line.cells() : meanings.withoutAnsweredValues(line.cells()), format, meaning);
     }
 
-    private static InvalidLine otherCurrencyError(String written) {
-        return new InvalidLine(
+    private static InvalidLineException otherCurrencyError(String written) {
+        return new InvalidLineException(
                 "other-currency",
                 "{} is in another currency: convert it to the shop's currency and write only the number",
                 written);
     }
 
-    private String parseSaleDate(FileFormat format, LocalDate dateAbove) throws InvalidLine {
-        String written = fieldText(Field.DATE);
+    private String parseSaleDate(FileFormat format, LocalDate dateAbove) throws InvalidLineException {
+        String written = fieldText(SaleField.DATE);
         if (written.isEmpty()) {
             if (dateAbove == null && format.hasDates()) {
-                throw new InvalidLine("no-date", "this line has no date, though other lines have one");
+                throw new InvalidLineException("no-date", "this line has no date, though other lines have one");
             }
             return dateAbove == null ? null : dateAbove.toString();
         }
         LocalDate day = parseDate(written)
                 .flatMap(read -> read.resolve(format.order()))
-                .orElseThrow(() -> new InvalidLine("bad-date", "{} is not a valid date", written));
+                .orElseThrow(() -> new InvalidLineException("bad-date", "{} is not a valid date", written));
         if (day.isAfter(latestDate)) {
-            throw new InvalidLine("future-date", "the date " + day + " is in the future", written);
+            throw new InvalidLineException("future-date", "the date " + day + " is in the future", written);
         }
         return day.toString();
     }
 
-    private String parseSeller() throws InvalidLine {
-        String written = expandExponent(TextNormalizer.truncate(fieldText(Field.SELLER)));
+    private String parseSeller() throws InvalidLineException {
+        String written = expandExponent(TextNormalizer.truncate(fieldText(SaleField.SELLER)));
         if (written.isEmpty() && options.seller() != null) {
             written = options.seller();
         }
         if (written.isEmpty()) {
             if (catalog.needsSeller()) {
-                throw new InvalidLine("no-seller", "the seller is missing");
+                throw new InvalidLineException("no-seller", "the seller is missing");
             }
             return null;
         }
         Optional<String> found = sellers.apply(written);
-        String name = found.isPresent() ? written : SafeText.of(written);
+        String name = found.isPresent() ? written : TextSanitizer.of(written);
         if (hasSpreadsheetDamage(written)) {
-            throw new InvalidLine(
+            throw new InvalidLineException(
                     "damaged-seller",
                     "a spreadsheet turned the seller's CPF into the rounded number " + name
                             + ": format the column as text",
                     name);
         }
-        String cpf = found.orElseThrow(() -> new InvalidLine("unknown-seller", "there is no seller " + name, name));
+        String cpf =
+                found.orElseThrow(() -> new InvalidLineException("unknown-seller", "there is no seller " + name, name));
         if (cpf.isEmpty()) {
-            throw new InvalidLine("ambiguous-seller", "there is more than one seller " + name + ": give the CPF", name);
+            throw new InvalidLineException(
+                    "ambiguous-seller", "there is more than one seller " + name + ": give the CPF", name);
         }
         return cpf;
     }
@@ -387,16 +394,16 @@ public final class SaleParser {
                 : written;
     }
 
-    private String readTextWithinLimit(Field field, int limit) throws InvalidLine {
+    private String readTextWithinLimit(SaleField field, int limit) throws InvalidLineException {
         String text = readAsSingleLine(field);
         if (text.length() > limit) {
             String name = field.name().toLowerCase(Locale.ROOT);
-            throw new InvalidLine("bad-" + name, "the " + name + " is longer than " + limit + " characters");
+            throw new InvalidLineException("bad-" + name, "the " + name + " is longer than " + limit + " characters");
         }
         return text.isEmpty() ? null : text;
     }
 
-    private String readAsSingleLine(Field field) {
+    private String readAsSingleLine(SaleField field) {
         String text = fieldText(field);
         return hasControlCharacter(text)
                 ? SPACES.matcher(text)

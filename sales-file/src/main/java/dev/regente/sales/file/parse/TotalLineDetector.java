@@ -1,11 +1,11 @@
 package dev.regente.sales.file.parse;
 
-import dev.regente.sales.file.model.Catalog;
 import dev.regente.sales.file.model.SaleVisitor;
-import dev.regente.sales.file.text.SafeText;
-import dev.regente.sales.table.Cache;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
+import dev.regente.sales.file.text.TextSanitizer;
+import dev.regente.sales.table.CellValueCache;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.Table;
 import dev.regente.sales.table.TextNormalizer;
 import java.math.BigDecimal;
@@ -40,19 +40,19 @@ public final class TotalLineDetector {
             + "(?:jan|fev|feb|mar|abr|apr|mai|may|jun|jul|ago|aug|set|sep|out|oct|nov|dez|dec)\\p{L}*)\\b|"
             + "r\\$|\\d++))++[ :=.,()]*");
 
-    private final Columns columns;
-    private final Catalog catalog;
-    private final Cache<Boolean> stores;
+    private final ColumnMapping columns;
+    private final StoreAndSellerCatalog catalog;
+    private final CellValueCache<Boolean> stores;
     private BigDecimal sum = BigDecimal.ZERO;
     private BigDecimal sinceTotal = BigDecimal.ZERO;
     private int sales;
     /** Whether some sale has cells other than its date and amount. */
     private boolean hasMoreCells;
 
-    public TotalLineDetector(Columns columns, Catalog catalog) {
+    public TotalLineDetector(ColumnMapping columns, StoreAndSellerCatalog catalog) {
         this.columns = columns;
         this.catalog = catalog;
-        stores = new Cache<>(catalog::hasStore);
+        stores = new CellValueCache<>(catalog::hasStore);
     }
 
     /** Adds a sale to the running sums with which total lines are compared. */
@@ -60,7 +60,7 @@ public final class TotalLineDetector {
         sum = sum.add(amount);
         sinceTotal = sinceTotal.add(amount);
         sales++;
-        int others = columns.cellText(Field.DATE, line.cells()).isEmpty() ? 1 : 2;
+        int others = columns.cellText(SaleField.DATE, line.cells()).isEmpty() ? 1 : 2;
         hasMoreCells = hasMoreCells
                 || line.cells().stream().filter(cell -> !cell.isEmpty()).count() > others;
     }
@@ -75,7 +75,7 @@ public final class TotalLineDetector {
         }
         BigDecimal amount = columns.parseAmount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO);
         boolean matchesSum = amount.signum() != 0 && (amount.compareTo(sum) == 0 || amount.compareTo(sinceTotal) == 0);
-        if (!matchesSum && stores.apply(columns.cellText(Field.STORE, line.cells()))) {
+        if (!matchesSum && stores.apply(columns.cellText(SaleField.STORE, line.cells()))) {
             return Kind.SALE;
         }
         List<String> filled = new ArrayList<>(line.cells());
@@ -95,8 +95,8 @@ public final class TotalLineDetector {
         if (filled.size() == 1
                 && (filled.get(0).indexOf(' ') > 0 || RepeatedTableDetector.isOtherTableTitle(filled.get(0)))
                 && !catalog.isStorePrefix(filled.get(0))
-                && columns.cellText(Field.AMOUNT, line.cells()).isEmpty()) {
-            visitor.onNote("left-out", line.number(), SafeText.of(filled.get(0)));
+                && columns.cellText(SaleField.AMOUNT, line.cells()).isEmpty()) {
+            visitor.onNote("left-out", line.number(), TextSanitizer.of(filled.get(0)));
             return Kind.SENTENCE;
         }
         return Kind.SALE;
@@ -111,11 +111,12 @@ public final class TotalLineDetector {
         if (matchesSum && filled.stream().anyMatch(cell -> isTotalLabel(cell, false))) {
             return true;
         }
-        String store = columns.cellText(Field.STORE, cells);
+        String store = columns.cellText(SaleField.STORE, cells);
         if (!store.isEmpty() && (stores.apply(store) || !isTotalLabel(store, true))) {
             return false;
         }
-        List<String> sale = Stream.of(store, columns.cellText(Field.DATE, cells), columns.cellText(Field.SELLER, cells))
+        List<String> sale = Stream.of(
+                        store, columns.cellText(SaleField.DATE, cells), columns.cellText(SaleField.SELLER, cells))
                 .filter(cell -> !cell.isEmpty())
                 .toList();
         // A product may have a name such as "Total Flex", so a text that merely starts with "total" needs more

@@ -4,13 +4,13 @@ import dev.regente.sales.file.model.ColumnBreakdown;
 import dev.regente.sales.file.model.ImportOptions;
 import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.file.parse.CellValueRules;
-import dev.regente.sales.file.parse.InvalidLine;
+import dev.regente.sales.file.parse.InvalidLineException;
 import dev.regente.sales.file.parse.OrderLineMerger;
-import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ImportQuestion;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.Table;
 import dev.regente.sales.table.TextNormalizer;
 import java.io.IOException;
@@ -52,14 +52,14 @@ public final class AmbiguityDetector {
      */
     public record Entry(List<String> cells, long written, SaleRow row, long counted, String groupKey, int order) {}
 
-    private final Columns columns;
-    private final Answers answers;
+    private final ColumnMapping columns;
+    private final ImportAnswers answers;
     private final AmountColumnDetector amounts;
     private final UnknownValueDetector values;
     private final OrderTotalDetector orders;
     private final ClosingLineDetector closings;
     private final UnpaidOrderDetector payments;
-    private final Money.Decimals decimals;
+    private final AmountParser.Decimals decimals;
     /** The default store for lines that name none, or null. */
     private final String store;
 
@@ -68,7 +68,8 @@ public final class AmbiguityDetector {
     private int sales;
     private long cents;
 
-    public AmbiguityDetector(Columns columns, ImportOptions options, CellValueRules meanings, Money.Decimals decimals) {
+    public AmbiguityDetector(
+            ColumnMapping columns, ImportOptions options, CellValueRules meanings, AmountParser.Decimals decimals) {
         this.columns = columns;
         answers = options.answers();
         store = options.store();
@@ -81,7 +82,7 @@ public final class AmbiguityDetector {
         orders = new OrderTotalDetector(columns, unknown, decimals);
         closings = new ClosingLineDetector(columns, unknown, meanings);
         payments = new UnpaidOrderDetector(columns, meanings);
-        detectCurrency(IN_HEADING, columns.heading(Field.AMOUNT));
+        detectCurrency(IN_HEADING, columns.heading(SaleField.AMOUNT));
     }
 
     /** Adds a line above the headings, such as "All amounts in USD". */
@@ -98,7 +99,7 @@ public final class AmbiguityDetector {
 
     /** Adds a line that is imported as a sale. */
     public void addSale(Table.Line line, String groupKey, boolean beginsOrder, SaleRow row) {
-        long counted = Money.toCents(new BigDecimal(row.amount()));
+        long counted = AmountParser.toCents(new BigDecimal(row.amount()));
         Entry entry = new Entry(
                 line.cells(), parseWrittenCents(line.cells()), row, counted, groupKey, beginsOrder ? line.number() : 0);
         sales++;
@@ -111,16 +112,16 @@ public final class AmbiguityDetector {
     }
 
     /** Adds a line that is not imported, with the reason. */
-    public void addExcludedLine(Table.Line line, String groupKey, boolean beginsOrder, InvalidLine reason) {
+    public void addExcludedLine(Table.Line line, String groupKey, boolean beginsOrder, InvalidLineException reason) {
         Entry entry = new Entry(
                 line.cells(), parseWrittenCents(line.cells()), null, 0, groupKey, beginsOrder ? line.number() : 0);
         values.add(entry, reason, false);
         if (OrderLineMerger.REFUND_REASONS.contains(reason.reason())) {
             orders.add(entry, true);
         }
-        String name = Answers.toDisplayText(columns.cellText(Field.STORE, line.cells()));
+        String name = ImportAnswers.toDisplayText(columns.cellText(SaleField.STORE, line.cells()));
         if (reason.reason().equals("unknown-store") || reason.reason().equals("ambiguous-store")) {
-            addUnknownStore(name, Money.fromCents(entry.written()));
+            addUnknownStore(name, AmountParser.fromCents(entry.written()));
         }
     }
 
@@ -141,7 +142,7 @@ public final class AmbiguityDetector {
      *     its full total remains
      * @param cause the error in this line that makes the amount of its order unknown, or null
      */
-    public void addAdditionalItem(Table.Line line, int first, Long remaining, InvalidLine cause) {
+    public void addAdditionalItem(Table.Line line, int first, Long remaining, InvalidLineException cause) {
         long written = parseWrittenCents(line.cells());
         if (remaining == null || remaining > 0 || cause != null) {
             long counted = cause != null ? 0 : remaining == null ? written : remaining;
@@ -155,7 +156,7 @@ public final class AmbiguityDetector {
     }
 
     private long parseWrittenCents(List<String> cells) {
-        return Money.toCents(columns.parseAmount(cells, decimals).orElse(BigDecimal.ZERO));
+        return AmountParser.toCents(columns.parseAmount(cells, decimals).orElse(BigDecimal.ZERO));
     }
 
     public AmountColumnDetector amountDetector() {
@@ -164,16 +165,16 @@ public final class AmbiguityDetector {
 
     /** Returns the sum of the sales. */
     public BigDecimal total() {
-        return Money.fromCents(cents);
+        return AmountParser.fromCents(cents);
     }
 
     /** Returns all questions about the file. Call it after the last line has been added. */
     public List<ImportQuestion> findQuestions(OptionPreview preview) throws IOException {
         List<ImportQuestion> found =
                 new ArrayList<>(amounts.findQuestion(preview).stream().toList());
-        if (statedCurrency != null && sales > 0 && !columns.has(Field.CURRENCY)) {
+        if (statedCurrency != null && sales > 0 && !columns.has(SaleField.CURRENCY)) {
             ImportQuestion.Choice all = new ImportQuestion.Choice(
-                    statedCurrency, sales, Money.fromCents(cents), List.of("currency=" + statedCurrency));
+                    statedCurrency, sales, AmountParser.fromCents(cents), List.of("currency=" + statedCurrency));
             found.add(new ImportQuestion(ImportQuestion.Kind.CURRENCY, "", true, List.of(all)));
         }
         found.addAll(values.findQuestions());
@@ -208,7 +209,7 @@ public final class AmbiguityDetector {
         return choices.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ImportQuestion(
-                        ImportQuestion.Kind.STORE, columns.label(columns.firstIndex(Field.STORE)), false, choices));
+                        ImportQuestion.Kind.STORE, columns.label(columns.firstIndex(SaleField.STORE)), false, choices));
     }
 
     /**
@@ -217,13 +218,13 @@ public final class AmbiguityDetector {
      */
     public List<ImportQuestion.Choice> explainDifference(BigDecimal expected, OptionPreview preview)
             throws IOException {
-        long excess = cents - Money.toCents(expected);
+        long excess = cents - AmountParser.toCents(expected);
         List<ImportQuestion.Choice> found = new ArrayList<>(preview.evaluate(values.findAnswersThatSubtract(excess)));
         found.addAll(preview.evaluate(orders.listCandidateAnswers()));
         found.addAll(preview.evaluate(amounts.listAllCandidates()));
         found.removeIf(choice -> choice.sum().compareTo(expected) != 0);
         amounts.findUnusedColumns().stream()
-                .filter(column -> Math.abs(Money.toCents(column.sum())) == Math.abs(excess))
+                .filter(column -> Math.abs(AmountParser.toCents(column.sum())) == Math.abs(excess))
                 .forEach(found::add);
         return found;
     }

@@ -1,13 +1,13 @@
 package dev.regente.sales.file.question;
 
 import dev.regente.sales.file.question.OptionPreview.Candidate;
-import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.AmountParser;
 import dev.regente.sales.table.ColumnLabels;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
-import dev.regente.sales.table.Headings;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.HeadingPatterns;
+import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ImportQuestion;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.SaleField;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -90,16 +90,16 @@ public final class AmountColumnDetector {
         }
     }
 
-    private final Columns columns;
-    private final Money.Decimals decimals;
+    private final ColumnMapping columns;
+    private final AmountParser.Decimals decimals;
     private final ColumnSums chosen;
     private final UnitPriceDetector unitPrices;
     private final List<ColumnSums> others = new ArrayList<>();
 
-    AmountColumnDetector(Columns columns, List<Integer> unknown, Money.Decimals decimals) {
+    AmountColumnDetector(ColumnMapping columns, List<Integer> unknown, AmountParser.Decimals decimals) {
         this.columns = columns;
         this.decimals = decimals;
-        chosen = new ColumnSums(columns.firstIndex(Field.AMOUNT));
+        chosen = new ColumnSums(columns.firstIndex(SaleField.AMOUNT));
         unitPrices = new UnitPriceDetector(columns, decimals);
         for (int index : unknown) {
             if (!columns.isQuantity(index)
@@ -116,16 +116,16 @@ public final class AmountColumnDetector {
         chosen.add(entry.written(), entry);
         unitPrices.add(entry);
         for (ColumnSums column : others) {
-            String text = Columns.cellAt(entry.cells(), column.index);
+            String text = ColumnMapping.cellAt(entry.cells(), column.index);
             if (text.isEmpty() || text.equals("-") || column.texts > Math.max(MAX_TEXTS, column.lines)) {
                 continue;
             }
-            BigDecimal amount = Money.parse(text, decimals).orElse(null);
+            BigDecimal amount = AmountParser.parse(text, decimals).orElse(null);
             if (amount == null) {
                 column.texts++;
             } else if (amount.signum() != 0) {
                 column.hasCents |= text.indexOf(',') >= 0 || text.indexOf('.') >= 0;
-                column.add(Money.toCents(amount), entry);
+                column.add(AmountParser.toCents(amount), entry);
             }
         }
     }
@@ -168,14 +168,16 @@ public final class AmountColumnDetector {
      */
     static List<Candidate> listCandidates(List<String> names, List<String> labels, int index) {
         String label = labels.get(index);
-        Candidate plain = new Candidate(label, Answers.assignColumnRole(Field.AMOUNT, label));
+        Candidate plain = new Candidate(label, ImportAnswers.assignColumnRole(SaleField.AMOUNT, label));
         String name = names.get(index);
-        boolean mayBePrice = (Headings.isPrice(name) || name.matches("valor|value|amount")) && !name.contains("total");
-        int quantityColumn = Headings.findQuantityColumn(names);
+        boolean mayBePrice =
+                (HeadingPatterns.isPrice(name) || name.matches("valor|value|amount")) && !name.contains("total");
+        int quantityColumn = HeadingPatterns.findQuantityColumn(names);
         return mayBePrice && quantityColumn >= 0
                 ? List.of(
                         plain,
-                        new Candidate(label + " × " + labels.get(quantityColumn), Answers.assignUnitPriceColumn(label)))
+                        new Candidate(
+                                label + " × " + labels.get(quantityColumn), ImportAnswers.assignUnitPriceColumn(label)))
                 : List.of(plain);
     }
 
@@ -194,7 +196,7 @@ public final class AmountColumnDetector {
         return Stream.concat(
                 Stream.of(chosen.index),
                 columns.unknownColumns().stream()
-                        .filter(index -> Field.AMOUNT.hasName(columns.normalizedHeading(index))));
+                        .filter(index -> SaleField.AMOUNT.hasName(columns.normalizedHeading(index))));
     }
 
     /** Returns the columns that may hold the sale amount. If there are too many, only the most likely ones are kept. */
@@ -227,9 +229,9 @@ public final class AmountColumnDetector {
      */
     public boolean isChoiceIrrelevant(OptionPreview preview) throws IOException {
         List<Candidate> open = listCandidates(findColumnsWithAmountHeading());
-        boolean hasNet = open.stream()
-                .anyMatch(column ->
-                        GROSS_OR_NET.matcher(Headings.normalize(column.text())).find());
+        boolean hasNet = open.stream().anyMatch(column -> GROSS_OR_NET
+                .matcher(HeadingPatterns.normalize(column.text()))
+                .find());
         List<ImportQuestion.Choice> choices = preview.evaluate(open);
         return choices.isEmpty() || (hasNet && choices.size() == open.size() && OptionPreview.haveSameResult(choices));
     }
@@ -248,7 +250,7 @@ public final class AmountColumnDetector {
     Optional<ImportQuestion> findQuestion(OptionPreview preview) throws IOException {
         boolean isNet =
                 columns.hasNetAmounts() && findMoneyColumns().stream().anyMatch(column -> headingMatches(FEE, column));
-        boolean isAmbiguous = !columns.isAssignedByUser(Field.AMOUNT)
+        boolean isAmbiguous = !columns.isAssignedByUser(SaleField.AMOUNT)
                 && (isNet
                         || unitPrices.hasUnitPrices()
                         || !findAlternativeColumns().isEmpty());
@@ -269,12 +271,12 @@ public final class AmountColumnDetector {
         List<ColumnSums> moneyColumns = findMoneyColumns();
         return others.stream()
                 .filter(column -> moneyColumns.contains(column)
-                        || (column.lines > column.texts && headingMatches(Headings.OTHER_SUM, column)))
+                        || (column.lines > column.texts && headingMatches(HeadingPatterns.OTHER_SUM, column)))
                 .filter(column -> column.lines != chosen.lines || column.larger + column.smaller > 0)
                 .sorted(Comparator.comparing(
                         column -> !columns.normalizedHeading(column.index).contains("total")))
                 .map(column -> new ImportQuestion.Choice(
-                        columns.label(column.index), column.lines, Money.fromCents(column.signed), List.of()))
+                        columns.label(column.index), column.lines, AmountParser.fromCents(column.signed), List.of()))
                 .toList();
     }
 

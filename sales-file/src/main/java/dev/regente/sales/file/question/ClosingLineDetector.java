@@ -2,13 +2,13 @@ package dev.regente.sales.file.question;
 
 import dev.regente.sales.file.parse.CellValueRules;
 import dev.regente.sales.file.parse.ValueCategory;
-import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Answers.Meaning;
-import dev.regente.sales.table.Cache;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.CellValueCache;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.ImportAnswers;
+import dev.regente.sales.table.ImportAnswers.Meaning;
 import dev.regente.sales.table.ImportQuestion;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.TextNormalizer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -58,20 +58,25 @@ final class ClosingLineDetector {
         private long salesOfShift;
     }
 
-    private final Columns columns;
+    private final ColumnMapping columns;
     private final CellValueRules meanings;
     private final List<Integer> textColumns;
-    private final Cache<Boolean> closingWords = new Cache<>(ValueCategory::mentionsClosing);
+    private final CellValueCache<Boolean> closingWords = new CellValueCache<>(ValueCategory::mentionsClosing);
     private final Map<String, DayTotals> openDays = new LinkedHashMap<>();
     private final Map<Label, LabelStats> labels = new LinkedHashMap<>();
     private int daysWithSeveralSales;
     private long allSales;
 
-    ClosingLineDetector(Columns columns, List<Integer> unknown, CellValueRules meanings) {
+    ClosingLineDetector(ColumnMapping columns, List<Integer> unknown, CellValueRules meanings) {
         this.columns = columns;
         this.meanings = meanings;
         textColumns = Stream.concat(
-                        Stream.of(Field.PRODUCT, Field.KIND, Field.NOTE, Field.CUSTOMER, Field.PAYMENT)
+                        Stream.of(
+                                        SaleField.PRODUCT,
+                                        SaleField.KIND,
+                                        SaleField.NOTE,
+                                        SaleField.CUSTOMER,
+                                        SaleField.PAYMENT)
                                 .flatMap(field -> columns.indexes(field).stream()),
                         unknown.stream())
                 .toList();
@@ -84,7 +89,7 @@ final class ClosingLineDetector {
         boolean isSum = cents == day.salesOfShift || cents == day.sales || cents == allSales;
         boolean isClosing = false;
         for (int column : textColumns) {
-            String text = TextNormalizer.truncate(Columns.cellAt(entry.cells(), column));
+            String text = TextNormalizer.truncate(ColumnMapping.cellAt(entry.cells(), column));
             boolean hasClosingWord = TextNormalizer.beginsWithLetter(text) && closingWords.apply(text);
             Label label = new Label(column, text);
             LabelStats lines = hasClosingWord ? getOrCreateStats(label) : labels.get(label);
@@ -126,7 +131,7 @@ final class ClosingLineDetector {
             return;
         }
         for (int column : textColumns) {
-            String text = TextNormalizer.truncate(Columns.cellAt(total.cells(), column));
+            String text = TextNormalizer.truncate(ColumnMapping.cellAt(total.cells(), column));
             LabelStats lines = text.isEmpty() || TextNormalizer.beginsWithLetter(text)
                     ? getOrCreateStats(new Label(column, text))
                     : null;
@@ -159,11 +164,12 @@ final class ClosingLineDetector {
                 if (label.column() != column || !mayMarkClosingLines(label, lines)) {
                     continue;
                 }
-                String value = Answers.toDisplayText(label.text());
+                String value = ImportAnswers.toDisplayText(label.text());
                 List<String> answers =
                         List.of(Meaning.SALE.formatAnswer(heading, value), Meaning.SKIP.formatAnswer(heading, value));
                 if (closingWords.apply(label.text())) {
-                    choices.add(new ImportQuestion.Choice(value, lines.count, Money.fromCents(lines.cents), answers));
+                    choices.add(new ImportQuestion.Choice(
+                            value, lines.count, AmountParser.fromCents(lines.cents), answers));
                 } else if (!isAnswered) {
                     // The statistics miss earlier lines with this label, and ordinary sales may have it too. Reading
                     // the file again with these lines skipped gives their exact count and total.
@@ -172,7 +178,7 @@ final class ClosingLineDetector {
                         int count = sales - rest.lines();
                         if (count < 2 * lines.daySums) {
                             choices.add(new ImportQuestion.Choice(
-                                    value, count, Money.fromCents(cents).subtract(rest.sum()), answers));
+                                    value, count, AmountParser.fromCents(cents).subtract(rest.sum()), answers));
                         }
                     }
                 }

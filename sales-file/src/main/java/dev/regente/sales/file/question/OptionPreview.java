@@ -1,19 +1,19 @@
 package dev.regente.sales.file.question;
 
 import dev.regente.sales.file.model.BadLine;
-import dev.regente.sales.file.model.Catalog;
 import dev.regente.sales.file.model.ImportOptions;
 import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.file.model.SaleVisitor;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
 import dev.regente.sales.file.text.HashedTextList;
-import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.AmountParser;
 import dev.regente.sales.table.ColumnLabels;
 import dev.regente.sales.table.FileContent;
-import dev.regente.sales.table.Headings;
+import dev.regente.sales.table.HeadingPatterns;
+import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ImportQuestion;
 import dev.regente.sales.table.ImportQuestion.Choice;
-import dev.regente.sales.table.Money;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -26,12 +26,13 @@ import java.util.regex.Pattern;
  * file. This class reads the file with a candidate answer, exactly as the import would, and reports the number and
  * total of the resulting sales, so that the user can compare the choices.
  */
-public record OptionPreview(FileContent content, ImportOptions options, Catalog catalog, Reader reader) {
+public record OptionPreview(FileContent content, ImportOptions options, StoreAndSellerCatalog catalog, Reader reader) {
     /** Reads a file with the given options, without looking for questions or generating ids. */
     public interface Reader {
         /** Reads the file and returns the visitor that received its sales. */
         <V extends SaleVisitor<RuntimeException>> V read(
-                FileContent content, ImportOptions options, Catalog catalog, Supplier<V> visitors) throws IOException;
+                FileContent content, ImportOptions options, StoreAndSellerCatalog catalog, Supplier<V> visitors)
+                throws IOException;
     }
 
     /** The maximum number of options to preview, because each preview reads the whole file. */
@@ -49,7 +50,7 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
 
     private static final class Total implements SaleVisitor<RuntimeException> {
         private int lines;
-        private BigDecimal sum = Money.fromCents(0);
+        private BigDecimal sum = AmountParser.fromCents(0);
 
         @Override
         public void onSale(SaleRow row) {
@@ -88,13 +89,13 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
             try {
                 // "sale" and "return" may just confirm the default. To see whether any line has the cell value that the
                 // answer names, test whether skipping such lines changes the result.
-                Answers other = answer.matches("(?s)(sale|return)=.*")
+                ImportAnswers other = answer.matches("(?s)(sale|return)=.*")
                         ? options.answers().withAdded(List.of("skip" + answer.substring(answer.indexOf('='))))
                         : options.answers().without(answer);
                 if (hashResult(options.withAnswers(other)) == withAll) {
                     found.add(answer);
                 }
-            } catch (UnusableFile e) {
+            } catch (UnusableFileException e) {
                 // The file cannot be read without this answer, so the answer has an effect. Only a timeout is rethrown.
                 content.limits().checkDeadline();
             }
@@ -128,7 +129,7 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
                 ImportOptions answered = options.withAnswers(options.answers().withAdded(List.of(candidate.answer())));
                 Total total = reader.read(content, answered, catalog, Total::new);
                 choices.add(candidate.toChoice(total.lines, total.sum));
-            } catch (UnusableFile | IllegalArgumentException e) {
+            } catch (UnusableFileException | IllegalArgumentException e) {
                 // The file cannot be read with this answer, so it is not offered. Only a timeout is rethrown.
                 content.limits().checkDeadline();
             }
@@ -142,7 +143,7 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
      */
     public List<ImportQuestion> buildAmountColumnQuestion(List<String> headings) throws IOException {
         List<String> labels = ColumnLabels.createLabels(headings);
-        List<String> names = headings.stream().map(Headings::normalize).toList();
+        List<String> names = headings.stream().map(HeadingPatterns::normalize).toList();
         List<Candidate> candidates = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             if (AmountColumnDetector.isMoneyHeading(names.get(i))) {

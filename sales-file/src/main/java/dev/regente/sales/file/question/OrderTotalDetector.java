@@ -1,13 +1,13 @@
 package dev.regente.sales.file.question;
 
-import dev.regente.sales.file.parse.ColumnFinder;
 import dev.regente.sales.file.parse.LateRefundMatcher;
+import dev.regente.sales.file.parse.OrderColumnFinder;
 import dev.regente.sales.file.text.HashedTextMap;
-import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ImportQuestion;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.TextNormalizer;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -67,8 +67,8 @@ final class OrderTotalDetector {
         }
     }
 
-    private final Columns columns;
-    private final Money.Decimals decimals;
+    private final ColumnMapping columns;
+    private final AmountParser.Decimals decimals;
     private final List<CandidateColumn> candidates = new ArrayList<>();
     private final List<Integer> unknown;
     private final List<Integer> prices;
@@ -83,18 +83,18 @@ final class OrderTotalDetector {
     private AmbiguityDetector.Entry last;
     private int entries;
 
-    OrderTotalDetector(Columns columns, List<Integer> unknown, Money.Decimals decimals) {
+    OrderTotalDetector(ColumnMapping columns, List<Integer> unknown, AmountParser.Decimals decimals) {
         this.columns = columns;
         this.unknown = unknown;
         this.decimals = decimals;
-        amountColumn = columns.firstIndex(Field.AMOUNT);
+        amountColumn = columns.firstIndex(SaleField.AMOUNT);
         quantityColumn =
                 unknown.stream().filter(columns::isQuantity).findFirst().orElse(-1);
         prices = unknown.stream().filter(columns::isPrice).toList();
         instalments = isAboutInstalment(amountColumn)
                 ? List.of()
                 : unknown.stream().filter(this::isAboutInstalment).toList();
-        List<Integer> named = ColumnFinder.findOrderNumberColumns(columns);
+        List<Integer> named = OrderColumnFinder.findOrderNumberColumns(columns);
         named.stream()
                 .limit(MAX_NAMED_COLUMNS)
                 .forEach(index -> candidates.add(new CandidateColumn(index, new LateRefundMatcher(columns, decimals))));
@@ -121,7 +121,7 @@ final class OrderTotalDetector {
         }
         all.stream()
                 .findFirst()
-                .ifPresent(first -> all.add(new OptionPreview.Candidate(first.text(), Answers.EACH_LINE)));
+                .ifPresent(first -> all.add(new OptionPreview.Candidate(first.text(), ImportAnswers.EACH_LINE)));
         return all;
     }
 
@@ -136,7 +136,7 @@ final class OrderTotalDetector {
         }
         entries++;
         for (CandidateColumn column : candidates) {
-            String number = Columns.cellAt(entry.cells(), column.index);
+            String number = ColumnMapping.cellAt(entry.cells(), column.index);
             if (column.isRuledOut || !TextNormalizer.hasDigit(number, '1')) {
                 continue;
             }
@@ -167,7 +167,7 @@ final class OrderTotalDetector {
      */
     private long comparePreviousItem(CandidateColumn column, String number, AmbiguityDetector.Entry entry) {
         if (last == null
-                || !number.equals(Columns.cellAt(last.cells(), column.index))
+                || !number.equals(ColumnMapping.cellAt(last.cells(), column.index))
                 || !last.groupKey().equals(entry.groupKey())) {
             return 0;
         }
@@ -176,29 +176,29 @@ final class OrderTotalDetector {
     }
 
     private boolean differsFromPreviousItem(AmbiguityDetector.Entry entry) {
-        if (instalments.stream()
-                .anyMatch(index -> !Columns.cellAt(entry.cells(), index).equals(Columns.cellAt(last.cells(), index)))) {
+        if (instalments.stream().anyMatch(index -> !ColumnMapping.cellAt(entry.cells(), index)
+                .equals(ColumnMapping.cellAt(last.cells(), index)))) {
             return true;
         }
-        if (columns.has(Field.PRODUCT)) {
-            return !columns.cellText(Field.PRODUCT, last.cells())
-                    .equals(columns.cellText(Field.PRODUCT, entry.cells()));
+        if (columns.has(SaleField.PRODUCT)) {
+            return !columns.cellText(SaleField.PRODUCT, last.cells())
+                    .equals(columns.cellText(SaleField.PRODUCT, entry.cells()));
         }
         return unknown.stream().anyMatch(index -> {
-            String text = Columns.cellAt(entry.cells(), index);
-            return TextNormalizer.beginsWithLetter(text) && !text.equals(Columns.cellAt(last.cells(), index));
+            String text = ColumnMapping.cellAt(entry.cells(), index);
+            return TextNormalizer.beginsWithLetter(text) && !text.equals(ColumnMapping.cellAt(last.cells(), index));
         });
     }
 
     private String quantity(AmbiguityDetector.Entry entry) {
-        return quantityColumn < 0 ? "1" : Columns.cellAt(entry.cells(), quantityColumn);
+        return quantityColumn < 0 ? "1" : ColumnMapping.cellAt(entry.cells(), quantityColumn);
     }
 
     private boolean isPriceTimesQuantity(AmbiguityDetector.Entry entry) {
-        BigDecimal quantity = Money.parse(quantity(entry), decimals).orElse(BigDecimal.ONE);
+        BigDecimal quantity = AmountParser.parse(quantity(entry), decimals).orElse(BigDecimal.ONE);
         return prices.stream()
-                .flatMap(index -> Money.parse(Columns.cellAt(entry.cells(), index), decimals).stream())
-                .anyMatch(price -> Money.toCents(price.multiply(quantity)) == entry.written());
+                .flatMap(index -> AmountParser.parse(ColumnMapping.cellAt(entry.cells(), index), decimals).stream())
+                .anyMatch(price -> AmountParser.toCents(price.multiply(quantity)) == entry.written());
     }
 
     /**
@@ -221,7 +221,7 @@ final class OrderTotalDetector {
                 String label = columns.label(column.index);
                 List<ImportQuestion.Choice> choices = preview.evaluateIncludingEmpty(List.of(
                         new OptionPreview.Candidate("once", "once-per=" + label),
-                        new OptionPreview.Candidate("each", Answers.EACH_LINE)));
+                        new OptionPreview.Candidate("each", ImportAnswers.EACH_LINE)));
                 boolean stops = hasLaterRefunds || (isDetected && column.repeats > column.refused);
                 boolean isOpen = !OptionPreview.haveSameResult(choices);
                 return isOpen

@@ -1,10 +1,10 @@
 package dev.regente.sales.file.question;
 
-import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
-import dev.regente.sales.table.Headings;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.HeadingPatterns;
+import dev.regente.sales.table.ImportAnswers;
+import dev.regente.sales.table.SaleField;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -23,8 +23,8 @@ final class UnitPriceDetector {
 
     private record Sale(BigDecimal quantity, long cents) {}
 
-    private final Columns columns;
-    private final Money.Decimals decimals;
+    private final ColumnMapping columns;
+    private final AmountParser.Decimals decimals;
     private final int quantityColumn;
     private final int productColumn;
     private final Map<String, Sale> lastSales = new HashMap<>();
@@ -35,12 +35,13 @@ final class UnitPriceDetector {
     /** The number of times that a product's quantity and amount both changed. */
     private int otherAmounts;
 
-    UnitPriceDetector(Columns columns, Money.Decimals decimals) {
+    UnitPriceDetector(ColumnMapping columns, AmountParser.Decimals decimals) {
         this.columns = columns;
         this.decimals = decimals;
-        quantityColumn = columns.hasUnitPrices() ? -1 : Headings.findQuantityColumn(columns.normalizedHeadings());
-        productColumn = columns.has(Field.PRODUCT)
-                ? columns.firstIndex(Field.PRODUCT)
+        quantityColumn =
+                columns.hasUnitPrices() ? -1 : HeadingPatterns.findQuantityColumn(columns.normalizedHeadings());
+        productColumn = columns.has(SaleField.PRODUCT)
+                ? columns.firstIndex(SaleField.PRODUCT)
                 : columns.unknownColumns().stream()
                         .filter(index -> index != quantityColumn
                                 && PRODUCT.matcher(columns.normalizedHeading(index))
@@ -54,8 +55,8 @@ final class UnitPriceDetector {
         if (quantityColumn < 0 || productColumn < 0 || entry.counted() < 0) {
             return;
         }
-        String product = Answers.toDisplayText(Columns.cellAt(entry.cells(), productColumn));
-        BigDecimal quantity = Money.parseQuantity(Columns.cellAt(entry.cells(), quantityColumn), decimals)
+        String product = ImportAnswers.toDisplayText(ColumnMapping.cellAt(entry.cells(), productColumn));
+        BigDecimal quantity = AmountParser.parseQuantity(ColumnMapping.cellAt(entry.cells(), quantityColumn), decimals)
                 .orElse(BigDecimal.ZERO);
         boolean hasRoom = lastSales.size() < MAX_PRODUCTS || lastSales.containsKey(product);
         if (product.isEmpty() || quantity.signum() <= 0 || !hasRoom) {
@@ -77,10 +78,10 @@ final class UnitPriceDetector {
      * quantities.
      */
     List<OptionPreview.Candidate> listCandidates() {
-        String label = columns.label(columns.firstIndex(Field.AMOUNT));
+        String label = columns.label(columns.firstIndex(SaleField.AMOUNT));
         return quantityColumn < 0
                 ? List.of()
                 : List.of(new OptionPreview.Candidate(
-                        label + " × " + columns.label(quantityColumn), Answers.assignUnitPriceColumn(label)));
+                        label + " × " + columns.label(quantityColumn), ImportAnswers.assignUnitPriceColumn(label)));
     }
 }

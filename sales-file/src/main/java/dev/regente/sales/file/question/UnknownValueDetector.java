@@ -3,15 +3,15 @@ package dev.regente.sales.file.question;
 import dev.regente.sales.file.model.ColumnBreakdown;
 import dev.regente.sales.file.parse.CellValueRules;
 import dev.regente.sales.file.parse.EntryClassifier;
-import dev.regente.sales.file.parse.InvalidLine;
+import dev.regente.sales.file.parse.InvalidLineException;
 import dev.regente.sales.file.parse.ValueCategory;
 import dev.regente.sales.file.text.HashedTextMap;
-import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Answers.Meaning;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.ImportAnswers;
+import dev.regente.sales.table.ImportAnswers.Meaning;
 import dev.regente.sales.table.ImportQuestion;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.TextNormalizer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -112,7 +112,7 @@ final class UnknownValueDetector {
         }
     }
 
-    private final Columns columns;
+    private final ColumnMapping columns;
     private final CellValueRules meanings;
     private final String currency;
     private final Map<Integer, ColumnStats> tracked = new TreeMap<>();
@@ -121,18 +121,18 @@ final class UnknownValueDetector {
 
     private int sales;
 
-    UnknownValueDetector(Columns columns, List<Integer> unknown, CellValueRules meanings, String currency) {
+    UnknownValueDetector(ColumnMapping columns, List<Integer> unknown, CellValueRules meanings, String currency) {
         this.columns = columns;
         this.meanings = meanings;
         this.currency = currency;
         unknown.forEach(index -> trackColumn(index, isAboutRefunds(index) ? Topic.REFUNDS : Topic.UNKNOWN));
-        columns.indexes(Field.STATUS)
+        columns.indexes(SaleField.STATUS)
                 .forEach(index -> trackColumn(index, isAboutRefunds(index) ? Topic.REFUNDS : Topic.STATUSES));
-        columns.indexes(Field.PRODUCT).forEach(index -> trackColumn(index, Topic.DESCRIPTIONS));
-        columns.indexes(Field.PAID).forEach(index -> trackColumn(index, Topic.PAYMENTS));
-        columns.indexes(Field.PAYMENT).forEach(index -> trackColumn(index, Topic.PAYMENTS));
-        columns.indexes(Field.KIND).forEach(index -> trackColumn(index, Topic.KINDS));
-        columns.indexes(Field.CURRENCY).forEach(index -> trackColumn(index, Topic.CURRENCIES));
+        columns.indexes(SaleField.PRODUCT).forEach(index -> trackColumn(index, Topic.DESCRIPTIONS));
+        columns.indexes(SaleField.PAID).forEach(index -> trackColumn(index, Topic.PAYMENTS));
+        columns.indexes(SaleField.PAYMENT).forEach(index -> trackColumn(index, Topic.PAYMENTS));
+        columns.indexes(SaleField.KIND).forEach(index -> trackColumn(index, Topic.KINDS));
+        columns.indexes(SaleField.CURRENCY).forEach(index -> trackColumn(index, Topic.CURRENCIES));
     }
 
     private void trackColumn(int index, Topic topic) {
@@ -152,7 +152,7 @@ final class UnknownValueDetector {
      * @param isAdditionalItem whether the line continues an order. If so, a status, type or refund text is counted only
      *     at its first occurrence in the order
      */
-    void add(AmbiguityDetector.Entry entry, InvalidLine reason, boolean isAdditionalItem) {
+    void add(AmbiguityDetector.Entry entry, InvalidLineException reason, boolean isAdditionalItem) {
         sales += reason == null ? 1 : 0;
         int cause = reason != null && ANSWERABLE.contains(reason.reason())
                 ? findColumnWithValue(reason.value(), entry.cells())
@@ -173,7 +173,7 @@ final class UnknownValueDetector {
             if (!isOfInterest && column.index != cause) {
                 continue;
             }
-            String text = Columns.cellAt(entry.cells(), column.index);
+            String text = ColumnMapping.cellAt(entry.cells(), column.index);
             boolean isAboutOrder =
                     column.topic.isTypeOrStatus() || column.topic == Topic.REFUNDS || column.index == cause;
             boolean isNew = !isAboutOrder
@@ -200,9 +200,10 @@ final class UnknownValueDetector {
     }
 
     private int findColumnWithValue(String value, List<String> cells) {
-        String wanted = Answers.comparisonKey(value);
+        String wanted = ImportAnswers.comparisonKey(value);
         for (int i = 0; i < Math.min(cells.size(), columns.header().size()); i++) {
-            if (!cells.get(i).isEmpty() && Answers.comparisonKey(cells.get(i)).equals(wanted)) {
+            if (!cells.get(i).isEmpty()
+                    && ImportAnswers.comparisonKey(cells.get(i)).equals(wanted)) {
                 return i;
             }
         }
@@ -235,7 +236,7 @@ final class UnknownValueDetector {
                 return null;
             }
             if (!isCause && (category == ValueCategory.UNKNOWN || category == ValueCategory.MOVEMENT)) {
-                text = Answers.OTHER_VALUES;
+                text = ImportAnswers.OTHER_VALUES;
             } else if (column.values.size() >= 2 * MAX_VALUES) {
                 return null;
             }
@@ -274,7 +275,7 @@ final class UnknownValueDetector {
             List<Meaning> possible = lines.sum < 0 && lines.positive == 0
                     ? List.of(Meaning.RETURN, Meaning.SKIP)
                     : List.of(Meaning.values());
-            String value = Answers.toDisplayText(lines.text);
+            String value = ImportAnswers.toDisplayText(lines.text);
             choices.add(toChoice(
                     lines,
                     open.contains(lines)
@@ -307,7 +308,7 @@ final class UnknownValueDetector {
         for (ColumnStats column : tracked.values()) {
             String label = columns.label(column.index);
             for (ValueStats lines : column.values.values()) {
-                String value = Answers.toDisplayText(lines.text);
+                String value = ImportAnswers.toDisplayText(lines.text);
                 Meaning meaning = lines.countedSum == cents
                         ? Meaning.SKIP
                         : lines.countedSum + Math.abs(lines.sum) == cents
@@ -411,7 +412,7 @@ final class UnknownValueDetector {
     }
 
     private boolean isCurrencyColumn(ColumnStats column, List<ValueStats> values) {
-        if (column.topic != Topic.UNKNOWN || columns.has(Field.CURRENCY) || values.isEmpty()) {
+        if (column.topic != Topic.UNKNOWN || columns.has(SaleField.CURRENCY) || values.isEmpty()) {
             return column.topic == Topic.CURRENCIES;
         }
         return CURRENCY_HEADING.matcher(columns.normalizedHeading(column.index)).find()
@@ -426,17 +427,17 @@ final class UnknownValueDetector {
         boolean isOpen = false;
         boolean stops = sales == 0;
         for (ValueStats lines : values) {
-            String code = Money.normalizeCurrency(lines.text);
+            String code = AmountParser.normalizeCurrency(lines.text);
             boolean isOther =
                     !code.isEmpty() && !code.equals(currency) && meanings.findMeaning(column.index, lines.text) == null;
-            String value = Answers.toDisplayText(lines.text);
+            String value = ImportAnswers.toDisplayText(lines.text);
             choices.add(toChoice(
                     lines,
                     isOther
                             ? List.of(
                                     Meaning.SKIP.formatAnswer(label, value),
                                     "currency=" + value,
-                                    Answers.assignColumnRole(null, label))
+                                    ImportAnswers.assignColumnRole(null, label))
                             : List.of()));
             isOpen |= isOther;
             stops |= isOther && lines.counted > 0;
@@ -454,12 +455,12 @@ final class UnknownValueDetector {
         int open = lines.counted + lines.refused;
         return open > 0
                 ? new ImportQuestion.Choice(
-                        Answers.toDisplayText(lines.text),
+                        ImportAnswers.toDisplayText(lines.text),
                         open,
-                        Money.fromCents(lines.countedSum + lines.refusedSum),
+                        AmountParser.fromCents(lines.countedSum + lines.refusedSum),
                         answers)
                 : new ImportQuestion.Choice(
-                        Answers.toDisplayText(lines.text), lines.all, Money.fromCents(lines.sum), answers);
+                        ImportAnswers.toDisplayText(lines.text), lines.all, AmountParser.fromCents(lines.sum), answers);
     }
 
     /**
@@ -480,9 +481,9 @@ final class UnknownValueDetector {
             if (isFew && hasWords && isUnknown && found.size() < MAX_BREAKDOWNS) {
                 List<ImportQuestion.Choice> sums = values.stream()
                         .map(lines -> new ImportQuestion.Choice(
-                                Answers.toDisplayText(lines.text),
+                                ImportAnswers.toDisplayText(lines.text),
                                 lines.counted,
-                                Money.fromCents(lines.countedSum),
+                                AmountParser.fromCents(lines.countedSum),
                                 List.of()))
                         .toList();
                 found.add(new ColumnBreakdown(columns.label(column.index), sums));

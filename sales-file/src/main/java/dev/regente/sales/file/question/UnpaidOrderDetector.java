@@ -1,14 +1,14 @@
 package dev.regente.sales.file.question;
 
 import dev.regente.sales.file.parse.CellValueRules;
-import dev.regente.sales.file.parse.ColumnFinder;
+import dev.regente.sales.file.parse.OrderColumnFinder;
 import dev.regente.sales.file.parse.ValueCategory;
-import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Answers.Meaning;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
+import dev.regente.sales.table.AmountParser;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.ImportAnswers;
+import dev.regente.sales.table.ImportAnswers.Meaning;
 import dev.regente.sales.table.ImportQuestion;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.TextNormalizer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +23,7 @@ final class UnpaidOrderDetector {
     /** Statuses that do not say whether an order is paid. */
     private static final Pattern OPEN = Pattern.compile("|(em )?abert[oa]|open|nov[oa]|new");
 
-    private final Columns columns;
+    private final ColumnMapping columns;
     private final CellValueRules meanings;
     private final int column;
     /** The lines without a payment date, grouped by the cell's content, such as an empty text or a dash. */
@@ -32,10 +32,10 @@ final class UnpaidOrderDetector {
     private boolean hasDates;
     private boolean hasUnexplained;
 
-    UnpaidOrderDetector(Columns columns, CellValueRules meanings) {
+    UnpaidOrderDetector(ColumnMapping columns, CellValueRules meanings) {
         this.columns = columns;
         this.meanings = meanings;
-        column = ColumnFinder.findPaymentDateColumn(columns);
+        column = OrderColumnFinder.findPaymentDateColumn(columns);
     }
 
     /** Adds a line that is imported as a sale. */
@@ -43,17 +43,17 @@ final class UnpaidOrderDetector {
         if (column < 0) {
             return;
         }
-        String text = Columns.cellAt(entry.cells(), column);
+        String text = ColumnMapping.cellAt(entry.cells(), column);
         if (TextNormalizer.hasDigit(text, '1')) {
             hasDates |= text.length() > 1;
         } else if (meanings.categorize(text) == ValueCategory.NOTHING && undated.size() < MAX_VALUES) {
-            String value = Answers.toDisplayText(text);
+            String value = ImportAnswers.toDisplayText(text);
             List<String> answers = List.of(
                     Meaning.SALE.formatAnswer(columns.label(column), value),
                     Meaning.SKIP.formatAnswer(columns.label(column), value));
             undated.merge(
                     value,
-                    new ImportQuestion.Choice(value, 1, Money.fromCents(entry.counted()), answers),
+                    new ImportQuestion.Choice(value, 1, AmountParser.fromCents(entry.counted()), answers),
                     (old, one) -> new ImportQuestion.Choice(
                             value, old.lines() + 1, old.sum().add(one.sum()), answers));
             hasUnexplained = hasUnexplained || (entry.counted() > 0 && !isPaymentStatusKnown(entry.cells()));
@@ -62,11 +62,11 @@ final class UnpaidOrderDetector {
 
     /** Returns whether another column, or an import option, shows if the order in the given cells was paid. */
     private boolean isPaymentStatusKnown(List<String> cells) {
-        boolean saysPaid = !columns.indexes(Field.PAID).contains(column)
-                && !columns.cellText(Field.PAID, cells).isEmpty();
+        boolean saysPaid = !columns.indexes(SaleField.PAID).contains(column)
+                && !columns.cellText(SaleField.PAID, cells).isEmpty();
         return saysPaid
                 || meanings.findMeaning(cells) != null
-                || !OPEN.matcher(TextNormalizer.normalize(columns.cellText(Field.STATUS, cells)))
+                || !OPEN.matcher(TextNormalizer.normalize(columns.cellText(SaleField.STATUS, cells)))
                         .matches();
     }
 

@@ -1,7 +1,7 @@
 package dev.regente.sales.http.access;
 
 import dev.regente.sales.domain.Role;
-import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.exchange.RouteTable;
 import dev.regente.sales.http.node.RouteContext;
@@ -16,7 +16,7 @@ import java.util.function.IntPredicate;
  */
 public final class AccountLimits {
     /** The limit on one client's wrong passwords: a burst of 30, then 10 per minute. */
-    public static final Rate WRONG_PASSWORDS = new Rate(10 / 60.0, 30);
+    public static final RateLimit WRONG_PASSWORDS = new RateLimit(10 / 60.0, 30);
 
     /**
      * The maximum concurrent password checks per client. The limit is so low that one client cannot fill the queue of
@@ -30,7 +30,7 @@ public final class AccountLimits {
     private final Optional<TokenBuckets<String>> newAccounts;
     private final ConcurrentMap<String, Integer> hashing = new ConcurrentHashMap<>();
 
-    public AccountLimits(RouteContext services, ClientIdentifier clients, Optional<Rate> newAccounts) {
+    public AccountLimits(RouteContext services, ClientIdentifier clients, Optional<RateLimit> newAccounts) {
         this.services = services;
         this.clients = clients;
         this.newAccounts = newAccounts.map(TokenBuckets::new);
@@ -52,7 +52,7 @@ public final class AccountLimits {
         return exchange -> (isManager(exchange) ? route : limited).answer(exchange);
     }
 
-    private boolean isManager(Exchange exchange) {
+    private boolean isManager(ClientExchange exchange) {
         return exchange.findSessionTokenHash()
                 .flatMap(services::findSessionUser)
                 .filter(user -> user.role() == Role.MANAGER)

@@ -1,6 +1,6 @@
 package dev.regente.sales.http.access;
 
-import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.routing.RequestForwarder;
 import dev.regente.sales.log.SalesLog;
 import java.net.InetAddress;
@@ -20,7 +20,7 @@ public record ClientIdentifier(SalesLog log, List<AddressRange> proxies) {
      * Returns whether another node of the cluster forwarded the request. That node has already applied the client's
      * limits.
      */
-    boolean isForwardedByNode(Exchange exchange) {
+    boolean isForwardedByNode(ClientExchange exchange) {
         String secret = exchange.header(RequestForwarder.SECRET_HEADER);
         return secret != null
                 && secret.matches("[0-9a-f]{16}")
@@ -28,7 +28,7 @@ public record ClientIdentifier(SalesLog log, List<AddressRange> proxies) {
     }
 
     /** Returns the key that identifies the client: its IPv4 address, or the /64 network of its IPv6 address. */
-    public String identify(Exchange exchange) {
+    public String identify(ClientExchange exchange) {
         String client = exchange.remoteAddress();
         List<String> via = proxies.isEmpty() ? List.of() : exchange.headers("X-Forwarded-For");
         // Each proxy appends the address that it saw. Read from the end, because a client can forge the earlier

@@ -1,6 +1,6 @@
 package dev.regente.sales.http.access;
 
-import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.node.RouteContext;
 import java.net.URI;
@@ -49,7 +49,7 @@ public record OriginPolicy(RouteContext services) {
      *
      * @throws Problem with status 403 if the request is refused
      */
-    public void rejectForeignOrigin(Exchange exchange) {
+    public void rejectForeignOrigin(ClientExchange exchange) {
         if (services.demo().isPresent()) {
             checkIsLocal(extractHostName(exchange.header("Host")));
         }
@@ -86,7 +86,7 @@ public record OriginPolicy(RouteContext services) {
      * domain name proves nothing, because its owner can point it at this machine (DNS rebinding). So the host must be a
      * literal IP address, or a local name without a dot.
      */
-    private static boolean isSameOrigin(String origin, Exchange exchange) {
+    private static boolean isSameOrigin(String origin, ClientExchange exchange) {
         String authority = origin.replaceFirst("^https?://", "");
         boolean reliable =
                 origin.startsWith("https://") || isIpLiteral(extractHostName(authority)) || authority.indexOf('.') < 0;

@@ -3,7 +3,7 @@ package dev.regente.sales.http.access;
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import dev.regente.sales.domain.InvalidInput;
 import dev.regente.sales.http.exchange.Problem;
-import dev.regente.sales.log.Threads;
+import dev.regente.sales.log.DaemonThreads;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -43,7 +43,7 @@ public final class PasswordHasher implements AutoCloseable {
                 10,
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(MAX_QUEUED),
-                Threads.newDaemonFactory("passwords"));
+                DaemonThreads.newDaemonFactory("passwords"));
         threads.allowCoreThreadTimeOut(true);
     }
 

@@ -1,9 +1,9 @@
 package dev.regente.sales.http.access;
 
 import dev.regente.election.kernel.Value;
-import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
-import dev.regente.sales.http.node.Metrics;
+import dev.regente.sales.http.node.ServerMetrics;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
  * session tokens. Health checks are never rejected. Thread-safe.
  */
 public final class RateLimiter {
-    private final Metrics metrics;
+    private final ServerMetrics metrics;
     private final ClientIdentifier clients;
     private final Optional<TokenBuckets<Value.Bytes>> sessions;
     private final Optional<TokenBuckets<String>> addresses;
     private final Optional<TokenBuckets<String>> logins;
 
-    public RateLimiter(RequestLimits limits, ClientIdentifier clients, Metrics metrics) {
+    public RateLimiter(RequestLimits limits, ClientIdentifier clients, ServerMetrics metrics) {
         this.metrics = metrics;
         this.clients = clients;
         this.sessions = limits.session().map(TokenBuckets::new);
@@ -33,7 +33,7 @@ public final class RateLimiter {
      *
      * @throws Problem with status 429 if the client has exceeded a limit
      */
-    public void enforceLimits(Exchange exchange) {
+    public void enforceLimits(ClientExchange exchange) {
         String path = exchange.path();
         if (path.startsWith("/health/")) {
             return;

@@ -12,4 +12,7 @@ import java.util.Optional;
  * @param newAccount the limit for new accounts from one address, unless a manager creates them
  */
 public record RequestLimits(
-        Optional<Rate> session, Optional<Rate> address, Optional<Rate> login, Optional<Rate> newAccount) {}
+        Optional<RateLimit> session,
+        Optional<RateLimit> address,
+        Optional<RateLimit> login,
+        Optional<RateLimit> newAccount) {}

@@ -25,7 +25,7 @@ public final class TokenBuckets<K> {
         }
     };
 
-    public TokenBuckets(Rate rate) {
+    public TokenBuckets(RateLimit rate) {
         intervalNanos = rate.intervalNanos();
         toleranceNanos = intervalNanos * (rate.burst() - 1L);
     }

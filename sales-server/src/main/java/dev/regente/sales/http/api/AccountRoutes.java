@@ -11,15 +11,15 @@ import dev.regente.sales.domain.SalesState;
 import dev.regente.sales.domain.Session;
 import dev.regente.sales.domain.User;
 import dev.regente.sales.http.access.PasswordHasher;
-import dev.regente.sales.http.access.Rate;
+import dev.regente.sales.http.access.RateLimit;
 import dev.regente.sales.http.access.TokenBuckets;
-import dev.regente.sales.http.exchange.Caller;
-import dev.regente.sales.http.exchange.Exchange;
-import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.AuthenticatedUser;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.JsonBody;
 import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.exchange.QueryParameters;
 import dev.regente.sales.http.exchange.Reply;
+import dev.regente.sales.http.exchange.ResponseJson;
 import dev.regente.sales.http.exchange.RouteTable;
 import dev.regente.sales.http.node.RouteContext;
 import java.security.SecureRandom;
@@ -41,7 +41,8 @@ public final class AccountRoutes {
     private final SalesGateway api;
     private final PasswordHasher passwords;
     /** Failed logins for each CPF, from all clients together. An attempt counts as failed until it succeeds. */
-    private final TokenBuckets<Cpf> failedLogins = new TokenBuckets<>(new Rate(MAX_FAILURES / 300.0, MAX_FAILURES));
+    private final TokenBuckets<Cpf> failedLogins =
+            new TokenBuckets<>(new RateLimit(MAX_FAILURES / 300.0, MAX_FAILURES));
 
     private final SecureRandom random = new SecureRandom();
 
@@ -76,7 +77,7 @@ public final class AccountRoutes {
     }
 
     /** {@code POST /api/session {cpf, password}}: checks the password and opens a session. */
-    public CompletionStage<Reply> logIn(Exchange exchange) {
+    public CompletionStage<Reply> logIn(ClientExchange exchange) {
         JsonBody body = JsonBody.of(exchange, "cpf", "password");
         Cpf cpf = Cpf.parse(body.requireText("cpf"));
         String password = body.requireText("password");
@@ -142,16 +143,16 @@ public final class AccountRoutes {
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
         long now = api.nowMillis();
         long expires = now + services.sessionTtl().toMillis();
-        Session session = new Session(Caller.hashText(token), cpf, expires);
+        Session session = new Session(AuthenticatedUser.hashText(token), cpf, expires);
         return api.submit(new Command.OpenSession(session, now), Decision.SessionOpened.class)
                 .thenCompose(opened -> {
                     if (opened.user().passwordHash().equals(checkedHash)) {
-                        return CompletableFuture.completedFuture(Reply.ok(Json.newObject()
+                        return CompletableFuture.completedFuture(Reply.ok(ResponseJson.newObject()
                                 .put("token", token)
                                 .put("name", opened.user().name())
                                 .put("role", opened.user().role().code())
                                 .put("cpf", cpf.digits())
-                                .put("expires", Json.formatTime(expires))));
+                                .put("expires", ResponseJson.formatTime(expires))));
                     }
                     // The password changed during the login. A password change ends all sessions, so end the new one
                     // too.
@@ -169,17 +170,17 @@ public final class AccountRoutes {
      * {@code GET /api/session}: returns the logged-in user, and the current time in the time zone that the server uses
      * for the dates of sales.
      */
-    public CompletionStage<Reply> getCurrentUser(Exchange exchange) {
+    public CompletionStage<Reply> getCurrentUser(ClientExchange exchange) {
         return api.read(
                 exchange,
-                (view, caller) -> Reply.ok(Json.fromUser(caller.user()).put("now", services.formatNow())));
+                (view, caller) -> Reply.ok(ResponseJson.fromUser(caller.user()).put("now", services.formatNow())));
     }
 
     /** {@code DELETE /api/session}: ends the caller's session. */
-    public CompletionStage<Reply> logOut(Exchange exchange) {
+    public CompletionStage<Reply> logOut(ClientExchange exchange) {
         return api.authenticate(exchange)
                 .thenCompose(caller -> closeSession(caller.session()))
-                .thenApply(closed -> Reply.ok(Json.newObject().put("closed", true)));
+                .thenApply(closed -> Reply.ok(ResponseJson.newObject().put("closed", true)));
     }
 
     // ---- passwords
@@ -188,7 +189,7 @@ public final class AccountRoutes {
      * {@code POST /api/session/password {current, password}}: changes the caller's password and ends the caller's other
      * sessions.
      */
-    public CompletionStage<Reply> changePassword(Exchange exchange) {
+    public CompletionStage<Reply> changePassword(ClientExchange exchange) {
         JsonBody body = JsonBody.of(exchange, "current", "password");
         String current = body.requireText("current");
         String next = body.requireText("password");
@@ -204,7 +205,7 @@ public final class AccountRoutes {
      * {@code POST /api/users/{cpf}/password {password}}: lets a manager set a user's password, which also unlocks or
      * reopens the account.
      */
-    public CompletionStage<Reply> resetPassword(Exchange exchange) {
+    public CompletionStage<Reply> resetPassword(ClientExchange exchange) {
         Cpf cpf = Cpf.parse(exchange.pathParam("cpf"));
         String next = JsonBody.of(exchange, "password").requireText("password");
         PasswordHasher.checkLength(next);
@@ -226,13 +227,13 @@ public final class AccountRoutes {
                 .thenCompose(hash -> api.submit(
                         new Command.ChangePassword(cpf, hash, by, keep, api.nowMillis()),
                         Decision.PasswordChanged.class))
-                .thenApply(changed -> Reply.ok(Json.newObject().put("changed", true)));
+                .thenApply(changed -> Reply.ok(ResponseJson.newObject().put("changed", true)));
     }
 
     // ---- accounts
 
     /** {@code POST /api/users {cpf, name, birthYear, password, role}}: creates an account. */
-    public CompletionStage<Reply> register(Exchange exchange) {
+    public CompletionStage<Reply> register(ClientExchange exchange) {
         JsonBody body = JsonBody.of(exchange, "cpf", "name", "birthYear", "password", "role");
         Cpf cpf = Cpf.parse(body.requireText("cpf"));
         if (services.accounts().checkDigits() && !cpf.hasValidCheckDigits()) {
@@ -250,14 +251,14 @@ public final class AccountRoutes {
                                 new Command.RegisterUser(
                                         new User(cpf, name, birthYear, role, hash), by, api.nowMillis()),
                                 Decision.UserRegistered.class)))
-                .thenApply(registered -> new Reply(201, Json.fromUser(registered.user())));
+                .thenApply(registered -> new Reply(201, ResponseJson.fromUser(registered.user())));
     }
 
     /**
      * Returns the user who creates the account; empty for sellers who sign up themselves. Only managers create
      * managers.
      */
-    private CompletionStage<Optional<Cpf>> authenticateCreator(Exchange exchange, Role role) {
+    private CompletionStage<Optional<Cpf>> authenticateCreator(ClientExchange exchange, Role role) {
         boolean open = services.accounts().openRegistration();
         if (role == Role.SELLER && exchange.header("Authorization") == null) {
             if (!open) {
@@ -278,7 +279,7 @@ public final class AccountRoutes {
      * {@code POST /api/users/{cpf}/close}: ends the user's sessions and refuses logins until a manager sets a new
      * password.
      */
-    public CompletionStage<Reply> closeAccount(Exchange exchange) {
+    public CompletionStage<Reply> closeAccount(ClientExchange exchange) {
         Cpf cpf = Cpf.parse(exchange.pathParam("cpf"));
         return api.authenticateManager(exchange, "close an account")
                 .thenCompose(caller -> {
@@ -287,11 +288,11 @@ public final class AccountRoutes {
                             new Command.CloseAccount(cpf, Optional.of(caller.cpf()), api.nowMillis()),
                             Decision.AccountClosed.class);
                 })
-                .thenApply(closed -> Reply.ok(Json.fromUser(closed.user())));
+                .thenApply(closed -> Reply.ok(ResponseJson.fromUser(closed.user())));
     }
 
     /** {@code GET /api/users?role=}: lists accounts, for managers. */
-    public CompletionStage<Reply> listAccounts(Exchange exchange) {
+    public CompletionStage<Reply> listAccounts(ClientExchange exchange) {
         Role role = QueryParameters.of(exchange, "role")
                 .find("role")
                 .map(Role::parse)
@@ -299,6 +300,7 @@ public final class AccountRoutes {
         return api.readAsManager(
                 exchange,
                 "list the accounts",
-                view -> Reply.ok(Json.createObjectWithList("users", view.listUsers(role), Json::fromUser)));
+                view -> Reply.ok(
+                        ResponseJson.createObjectWithList("users", view.listUsers(role), ResponseJson::fromUser)));
     }
 }

@@ -14,13 +14,13 @@ import dev.regente.sales.domain.InvalidInput;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.domain.SalesState;
-import dev.regente.sales.http.exchange.Caller;
-import dev.regente.sales.http.exchange.Exchange;
-import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.AuthenticatedUser;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.JsonBody;
 import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.exchange.QueryParameters;
 import dev.regente.sales.http.exchange.Reply;
+import dev.regente.sales.http.exchange.ResponseJson;
 import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.log.SalesLog;
 import java.time.LocalDate;
@@ -48,7 +48,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
      * fields of {@code POST /api/sales}. A manager names the seller of each sale; a seller records only their own.
      * Batches with the same {@code import} can be voided together.
      */
-    public CompletionStage<Reply> recordBatch(Exchange exchange) {
+    public CompletionStage<Reply> recordBatch(ClientExchange exchange) {
         JsonBody body = JsonBody.of(exchange, "id", "sales", "import", "file");
         String id = InputValidation.checkId("id", body.requireText("id"));
         List<JsonBody> sales = body.requireList("sales", Command.RecordBatch.MAX_SALES, FIELDS);
@@ -80,7 +80,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
      * Allows only the owner of an import, and managers, to add batches to it. All sales of an import are listed and
      * voided together.
      */
-    private void checkMayAddTo(String importId, Caller caller) {
+    private void checkMayAddTo(String importId, AuthenticatedUser caller) {
         services.database()
                 .read(view -> view.findImport(importId))
                 .ifPresent(found -> caller.requireOwnerOrManager(found.by(), "add to another user's import"));
@@ -107,7 +107,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
     }
 
     private Command.RecordBatch parseBatch(
-            String id, List<JsonBody> bodies, Caller caller, Optional<Command.Source> source) {
+            String id, List<JsonBody> bodies, AuthenticatedUser caller, Optional<Command.Source> source) {
         LocalDate today = services.today();
         ArrayNode faults = JsonNodeFactory.instance.arrayNode();
         List<Sale> sales = new ArrayList<>();
@@ -134,7 +134,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
         return new Command.RecordBatch(id, hashContent(sales), sales, today, caller.cpf(), api.nowMillis(), source);
     }
 
-    private static Cpf resolveSeller(JsonBody body, Caller caller) {
+    private static Cpf resolveSeller(JsonBody body, AuthenticatedUser caller) {
         return body.readOptionalText("seller").map(Cpf::parse).orElseGet(() -> {
             if (caller.user().role() != Role.SELLER) {
                 throw Problem.of(400, "missing-field", "the field seller is missing");
@@ -167,22 +167,22 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
             }
             fields.forEach(field -> text.append(field).append('\n'));
         }
-        return Caller.hashText(text.toString());
+        return AuthenticatedUser.hashText(text.toString());
     }
 
     /** {@code GET /api/batches/{id}}: tells the client whether a batch was recorded. */
-    public CompletionStage<Reply> findBatch(Exchange exchange) {
+    public CompletionStage<Reply> findBatch(ClientExchange exchange) {
         return api.read(exchange, (view, caller) -> view.findBatch(exchange.pathParam("id"))
                 .map(batch -> Reply.ok(toJson(batch.id(), batch.recorded(), batch.repeated())))
                 .orElseThrow(() -> Problem.of(404, "unknown-batch", "there is no such batch")));
     }
 
     private static ObjectNode toJson(String id, int recorded, int repeated) {
-        return Json.newObject().put("id", id).put("recorded", recorded).put("repeated", repeated);
+        return ResponseJson.newObject().put("id", id).put("recorded", recorded).put("repeated", repeated);
     }
 
     private static ObjectNode toFaultJson(int place, String sale, String reason, String detail) {
-        return Json.newObject()
+        return ResponseJson.newObject()
                 .put("place", place)
                 .put("id", sale)
                 .put("reason", reason)
@@ -192,17 +192,17 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
     // ---- imports
 
     /** {@code GET /api/imports}: lists imports, the latest first, for managers. */
-    public CompletionStage<Reply> listImports(Exchange exchange) {
+    public CompletionStage<Reply> listImports(ClientExchange exchange) {
         QueryParameters.of(exchange);
         return api.readAsManager(
                 exchange,
                 "list the imports",
-                view -> Reply.ok(
-                        Json.createObjectWithList("imports", view.listImports(MAX_IMPORTS), BatchRoutes::toJson)));
+                view -> Reply.ok(ResponseJson.createObjectWithList(
+                        "imports", view.listImports(MAX_IMPORTS), BatchRoutes::toJson)));
     }
 
     /** {@code GET /api/imports/{id}}: returns an import and its total. */
-    public CompletionStage<Reply> findImport(Exchange exchange) {
+    public CompletionStage<Reply> findImport(ClientExchange exchange) {
         String id = exchange.pathParam("id");
         return api.read(exchange, (view, caller) -> {
             var found =
@@ -216,7 +216,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
      * {@code POST /api/imports/{id}/void {reason}}: voids a limited number of the import's remaining sales. The client
      * repeats the request as long as the response has {@code more: true}.
      */
-    public CompletionStage<Reply> voidImport(Exchange exchange) {
+    public CompletionStage<Reply> voidImport(ClientExchange exchange) {
         return changeImport(exchange, Command.VoidImport::new);
     }
 
@@ -225,7 +225,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
      * voided import. If the same sales were imported again in the meantime, the request must set {@code alike} to
      * confirm that it wants them counted twice.
      */
-    public CompletionStage<Reply> restoreImport(Exchange exchange) {
+    public CompletionStage<Reply> restoreImport(ClientExchange exchange) {
         String id = exchange.pathParam("id");
         boolean alike = JsonBody.of(exchange, "reason", "alike").readFlag("alike");
         return api.readAsManager(
@@ -248,7 +248,8 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
                 });
     }
 
-    private CompletionStage<Reply> changeImport(Exchange exchange, BiFunction<String, Sale.Voiding, Command> command) {
+    private CompletionStage<Reply> changeImport(
+            ClientExchange exchange, BiFunction<String, Sale.Voiding, Command> command) {
         String id = InputValidation.checkId("id", exchange.pathParam("id"));
         String reason = InputValidation.checkReason(
                 JsonBody.of(exchange, "reason", "alike").requireText("reason"));
@@ -256,19 +257,19 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
                 .thenCompose(caller -> api.submit(
                         command.apply(id, new Sale.Voiding(caller.cpf(), reason, api.nowMillis())),
                         Decision.ImportChanged.class))
-                .thenApply(done -> Reply.ok(Json.newObject()
+                .thenApply(done -> Reply.ok(ResponseJson.newObject()
                         .put("id", done.source())
                         .put("changed", done.changed())
                         .put("more", done.more())));
     }
 
     private static ObjectNode toJson(SalesView.ImportTotal each) {
-        ObjectNode answer = Json.newObject()
+        ObjectNode answer = ResponseJson.newObject()
                 .put("id", each.imported().id())
                 .put("file", each.imported().file())
                 .put("by", each.imported().by().digits())
-                .put("at", Json.formatTime(each.imported().atMillis()));
-        Json.addTotal(answer, each.total());
-        return Json.addVoiding(answer, each.imported().voided());
+                .put("at", ResponseJson.formatTime(each.imported().atMillis()));
+        ResponseJson.addTotal(answer, each.total());
+        return ResponseJson.addVoiding(answer, each.imported().voided());
     }
 }

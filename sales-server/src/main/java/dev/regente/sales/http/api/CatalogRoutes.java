@@ -5,10 +5,10 @@ import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.InputValidation;
 import dev.regente.sales.domain.Store;
-import dev.regente.sales.http.exchange.Exchange;
-import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.JsonBody;
 import dev.regente.sales.http.exchange.Reply;
+import dev.regente.sales.http.exchange.ResponseJson;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
@@ -16,31 +16,33 @@ import java.util.concurrent.CompletionStage;
 public record CatalogRoutes(SalesGateway api) {
 
     /** {@code GET /api/chains}: lists all chains. */
-    public CompletionStage<Reply> listChains(Exchange exchange) {
+    public CompletionStage<Reply> listChains(ClientExchange exchange) {
         return api.read(
                 exchange,
-                (view, caller) -> Reply.ok(Json.createObjectWithList("chains", view.listChains(), Json::fromChain)));
+                (view, caller) -> Reply.ok(
+                        ResponseJson.createObjectWithList("chains", view.listChains(), ResponseJson::fromChain)));
     }
 
     /** {@code GET /api/stores}: lists all stores. */
-    public CompletionStage<Reply> listStores(Exchange exchange) {
+    public CompletionStage<Reply> listStores(ClientExchange exchange) {
         return api.read(
                 exchange,
-                (view, caller) -> Reply.ok(Json.createObjectWithList("stores", view.listStores(), Json::fromStore)));
+                (view, caller) -> Reply.ok(
+                        ResponseJson.createObjectWithList("stores", view.listStores(), ResponseJson::fromStore)));
     }
 
     /** {@code POST /api/chains {id?, name}}: adds a chain. */
-    public CompletionStage<Reply> addChain(Exchange exchange) {
+    public CompletionStage<Reply> addChain(ClientExchange exchange) {
         JsonBody body = JsonBody.of(exchange, "id", "name");
         Chain chain = new Chain(parseOrGenerateId(body), InputValidation.checkName("name", body.requireText("name")));
         return api.authenticateManager(exchange, "add a chain")
                 .thenCompose(caller -> api.submit(
                         new Command.AddChain(chain, caller.cpf(), api.nowMillis()), Decision.ChainAdded.class))
-                .thenApply(added -> Reply.createdOrRepeated(added.repeat(), Json.fromChain(added.chain())));
+                .thenApply(added -> Reply.createdOrRepeated(added.repeat(), ResponseJson.fromChain(added.chain())));
     }
 
     /** {@code POST /api/stores {id?, name, cnpj, chain}}: adds a store. */
-    public CompletionStage<Reply> addStore(Exchange exchange) {
+    public CompletionStage<Reply> addStore(ClientExchange exchange) {
         JsonBody body = JsonBody.of(exchange, "id", "name", "cnpj", "chain");
         Store store = new Store(
                 parseOrGenerateId(body),
@@ -50,7 +52,7 @@ public record CatalogRoutes(SalesGateway api) {
         return api.authenticateManager(exchange, "add a store")
                 .thenCompose(caller -> api.submit(
                         new Command.AddStore(store, caller.cpf(), api.nowMillis()), Decision.StoreAdded.class))
-                .thenApply(added -> Reply.createdOrRepeated(added.repeat(), Json.fromStore(added.store())));
+                .thenApply(added -> Reply.createdOrRepeated(added.repeat(), ResponseJson.fromStore(added.store())));
     }
 
     /**

@@ -8,13 +8,13 @@ import dev.regente.sales.file.SaleBatch;
 import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.http.api.ImportRoutes.ParsedFile;
 import dev.regente.sales.http.api.ImportRoutes.PreviewOptions;
-import dev.regente.sales.http.exchange.Json;
 import dev.regente.sales.http.exchange.JsonBody;
+import dev.regente.sales.http.exchange.ResponseJson;
 import dev.regente.sales.table.ColumnLabels;
-import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Field;
+import dev.regente.sales.table.ColumnMapping;
 import dev.regente.sales.table.ImportQuestion;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.table.SaleField;
+import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +29,12 @@ final class ImportPreview {
 
     private ImportPreview() {}
 
-    static ObjectNode toJson(UnusableFile e) {
-        ObjectNode problem = Json.newObject().put("reason", e.reason()).put("messageKey", e.messageKey());
+    static ObjectNode toJson(UnusableFileException e) {
+        ObjectNode problem = ResponseJson.newObject().put("reason", e.reason()).put("messageKey", e.messageKey());
         e.arguments().forEach(problem.putArray("values")::add);
         e.headings().forEach(problem.putArray("headings")::add);
         ColumnLabels.createLabels(e.headings()).forEach(problem.putArray("labels")::add);
-        ObjectNode answer = Json.newObject().set("unusable", problem);
+        ObjectNode answer = ResponseJson.newObject().set("unusable", problem);
         addQuestions(answer, e.questions());
         return answer;
     }
@@ -63,16 +63,16 @@ final class ImportPreview {
 
     static ObjectNode toJson(ParsedFile found, PreviewOptions options) throws IOException {
         FileSummary summary = found.summary();
-        ObjectNode answer = addSum(Json.newObject(), summary.overallTotals());
-        answer.set("returns", addSum(Json.newObject(), summary.returnTotals()));
+        ObjectNode answer = addSum(ResponseJson.newObject(), summary.overallTotals());
+        answer.set("returns", addSum(ResponseJson.newObject(), summary.returnTotals()));
         ArrayNode stores = answer.putArray("stores");
         summary.totalsByStore()
                 .forEach((id, total) -> stores.add(addSum(
-                        Json.newObject()
+                        ResponseJson.newObject()
                                 .put("id", id)
                                 .put("name", found.catalog().storeName(id)),
                         total)));
-        Columns columns = found.file().columns();
+        ColumnMapping columns = found.file().columns();
         ArrayNode headings = answer.putArray("columns");
         for (int i = 0; i < columns.width(); i++) {
             headings.addObject()
@@ -81,7 +81,7 @@ final class ImportPreview {
                     .put(
                             "role",
                             columns.fieldAt(i)
-                                    .map(field -> field == Field.AMOUNT && columns.hasUnitPrices()
+                                    .map(field -> field == SaleField.AMOUNT && columns.hasUnitPrices()
                                             ? "unit-price"
                                             : field.name().toLowerCase(Locale.ROOT))
                                     .orElse(""));
@@ -126,7 +126,7 @@ final class ImportPreview {
         DuplicateFinder duplicates = found.summary().duplicateFinder();
         List<SaleRow> rows = new ArrayList<>();
         long[] characters = {0};
-        found.file().<UnusableFile>read(row -> {
+        found.file().<UnusableFileException>read(row -> {
             // A small workbook can repeat one long text in every row. Limit the response to the size that a text file
             // could cause.
             characters[0] += Stream.of(
@@ -139,7 +139,8 @@ final class ImportPreview {
                     .mapToInt(String::length)
                     .sum();
             if (characters[0] > ImportRoutes.MAX_FILE_BYTES) {
-                throw new UnusableFile("file-too-large", "unpacked", String.valueOf(ImportRoutes.MAX_FILE_BYTES));
+                throw new UnusableFileException(
+                        "file-too-large", "unpacked", String.valueOf(ImportRoutes.MAX_FILE_BYTES));
             }
             duplicates
                     .selectSaleToRecord(row.withoutText(), options.alsoAlike())

@@ -7,22 +7,22 @@ import dev.regente.sales.domain.InputValidation;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.file.FileSummary;
 import dev.regente.sales.file.SalesFile;
-import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.CatalogEntry;
 import dev.regente.sales.file.model.ImportOptions;
-import dev.regente.sales.file.model.Place;
-import dev.regente.sales.http.exchange.Caller;
-import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
+import dev.regente.sales.http.exchange.AuthenticatedUser;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.JsonBody;
 import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.exchange.QueryParameters;
 import dev.regente.sales.http.exchange.Reply;
 import dev.regente.sales.http.node.RouteContext;
-import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.AmountParser;
 import dev.regente.sales.table.FileContent;
-import dev.regente.sales.table.Limits;
-import dev.regente.sales.table.Money;
+import dev.regente.sales.table.FileReadLimits;
+import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ParsedDate;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -72,17 +72,17 @@ public final class ImportRoutes {
     record PreviewOptions(ImportOptions reading, String file, boolean alsoAlike, boolean sameIds, BigDecimal total) {}
 
     /** A parsed file with its summary. */
-    record ParsedFile(Catalog catalog, SalesFile file, FileSummary summary) {}
+    record ParsedFile(StoreAndSellerCatalog catalog, SalesFile file, FileSummary summary) {}
 
     /**
      * {@code POST
      * /api/import-preview?file=&sheet=&encoding=&order=&store=&seller=&zone=&columns=&answers=&alike=&ids=&total=} with
      * the file as body. {@code columns} is a JSON object that maps headings of the file to new names; an empty name
      * means that the column is ignored. {@code answers} is a JSON array of import options that resolve ambiguities in
-     * the file; see {@link Answers}. {@code ids=same} says that equal ids in this file and in other files denote the
+     * the file; see {@link ImportAnswers}. {@code ids=same} says that equal ids in this file and in other files denote the
      * same sale. {@code total} is the sum that the file must have.
      */
-    public CompletionStage<Reply> preview(Exchange exchange) {
+    public CompletionStage<Reply> preview(ClientExchange exchange) {
         PreviewOptions options = parseOptions(QueryParameters.of(
                 exchange,
                 "file",
@@ -107,24 +107,24 @@ public final class ImportRoutes {
     }
 
     /** The stores and sellers that the uploading user may record sales for, and whether that user is a manager. */
-    private record Uploader(Catalog catalog, boolean isManager) {}
+    private record Uploader(StoreAndSellerCatalog catalog, boolean isManager) {}
 
-    private static Uploader loadUploader(SalesView view, Caller caller) {
-        List<Place> stores = view.listStores().stream()
-                .map(store -> new Place(store.id(), store.name()))
+    private static Uploader loadUploader(SalesView view, AuthenticatedUser caller) {
+        List<CatalogEntry> stores = view.listStores().stream()
+                .map(store -> new CatalogEntry(store.id(), store.name()))
                 .toList();
-        List<Place> sellers = !caller.isManager()
+        List<CatalogEntry> sellers = !caller.isManager()
                 ? List.of()
                 : view.listUsers(Role.SELLER).stream()
                         .filter(user -> !user.isClosed())
-                        .map(user -> new Place(user.cpf().digits(), user.name()))
+                        .map(user -> new CatalogEntry(user.cpf().digits(), user.name()))
                         .toList();
-        return new Uploader(Catalog.of(stores, sellers), caller.isManager());
+        return new Uploader(StoreAndSellerCatalog.of(stores, sellers), caller.isManager());
     }
 
     /** Parses the file on a worker thread. Holds a database connection only while it looks for duplicates. */
-    private CompletionStage<Reply> preview(Exchange exchange, PreviewOptions options, Uploader uploader) {
-        Limits limits = Limits.forUpload(DEADLINE);
+    private CompletionStage<Reply> preview(ClientExchange exchange, PreviewOptions options, Uploader uploader) {
+        FileReadLimits limits = FileReadLimits.forUpload(DEADLINE);
         return CompletableFuture.supplyAsync(
                         () -> runUnchecked(() -> parseFile(FileContent.of(exchange.body(), limits), options, uploader)),
                         workers)
@@ -134,7 +134,7 @@ public final class ImportRoutes {
                                 () -> findDuplicates(found, options, new VisibleSales(view, caller, limits)))))
                 .thenApplyAsync(found -> Reply.ok(runUnchecked(() -> ImportPreview.toJson(found, options))), workers)
                 .exceptionally(failure -> {
-                    if (Problem.unwrapCause(failure) instanceof UnusableFile unusable) {
+                    if (Problem.unwrapCause(failure) instanceof UnusableFileException unusable) {
                         return Reply.ok(ImportPreview.toJson(unusable));
                     }
                     throw new CompletionException(Problem.unwrapCause(failure));
@@ -148,10 +148,10 @@ public final class ImportRoutes {
     private static <T> T runUnchecked(FileStep<T> step) {
         try {
             return step.run();
-        } catch (UnusableFile e) {
+        } catch (UnusableFileException e) {
             throw new CompletionException(e);
         } catch (IOException e) {
-            throw new CompletionException(new UnusableFile("file-workbook"));
+            throw new CompletionException(new UnusableFileException("file-workbook"));
         }
     }
 
@@ -166,7 +166,8 @@ public final class ImportRoutes {
             throw Problem.of(
                     400, "bad-columns", "the parameter columns may name at most " + MAX_NEW_NAMES + " columns");
         }
-        Answers answers = query.find("answers").map(ImportRoutes::parseAnswers).orElse(Answers.NONE);
+        ImportAnswers answers =
+                query.find("answers").map(ImportRoutes::parseAnswers).orElse(ImportAnswers.NONE);
         try {
             return new PreviewOptions(
                     new ImportOptions(
@@ -193,11 +194,11 @@ public final class ImportRoutes {
     }
 
     private static BigDecimal parseTotal(String text) {
-        return Money.parse(text, Money.Decimals.UNKNOWN)
+        return AmountParser.parse(text, AmountParser.Decimals.UNKNOWN)
                 .orElseThrow(() -> Problem.of(400, "bad-amount", "the parameter total must be an amount like 1234.50"));
     }
 
-    private static Answers parseAnswers(String text) {
+    private static ImportAnswers parseAnswers(String text) {
         try {
             List<String> texts = new ArrayList<>();
             JsonNode list = JsonBody.JSON.readTree(text);
@@ -205,7 +206,7 @@ public final class ImportRoutes {
                 throw new IllegalArgumentException("the value is not an array");
             }
             list.forEach(answer -> texts.add(answer.asText()));
-            return Answers.NONE.withAdded(texts);
+            return ImportAnswers.NONE.withAdded(texts);
         } catch (IOException e) {
             throw Problem.of(400, "bad-answers", "the parameter answers is not JSON");
         } catch (IllegalArgumentException e) {
@@ -225,7 +226,7 @@ public final class ImportRoutes {
     }
 
     private static ParsedFile findDuplicates(ParsedFile found, PreviewOptions options, VisibleSales recorded)
-            throws UnusableFile {
+            throws UnusableFileException {
         FileSummary summary = found.summary();
         summary.duplicateFinder()
                 .compareWithRecordedSales(

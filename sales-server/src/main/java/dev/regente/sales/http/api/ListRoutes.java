@@ -6,12 +6,12 @@ import dev.regente.sales.database.SalesData;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.InputValidation;
-import dev.regente.sales.http.exchange.Caller;
-import dev.regente.sales.http.exchange.Exchange;
-import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.AuthenticatedUser;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.exchange.QueryParameters;
 import dev.regente.sales.http.exchange.Reply;
+import dev.regente.sales.http.exchange.ResponseJson;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -46,7 +46,7 @@ public final class ListRoutes {
     }
 
     /** {@code GET /api/sales?from=&to=&seller=&store=&chain=&voided=&limit=&after=}: returns one page of sales. */
-    public CompletionStage<Reply> listSales(Exchange exchange) {
+    public CompletionStage<Reply> listSales(ClientExchange exchange) {
         QueryParameters query =
                 QueryParameters.of(exchange, "from", "to", "seller", "store", "chain", "voided", "limit", "after");
         SaleFilter filter = parseFilter(query);
@@ -55,7 +55,8 @@ public final class ListRoutes {
             List<SalesView.ListedSale> page = view.listSales(restrictToVisible(caller, filter), limit + 1);
             boolean more = page.size() > limit;
             List<SalesView.ListedSale> shown = more ? page.subList(0, limit) : page;
-            ObjectNode answer = Json.createObjectWithList("sales", shown, listed -> Json.fromSale(listed.sale()));
+            ObjectNode answer =
+                    ResponseJson.createObjectWithList("sales", shown, listed -> ResponseJson.fromSale(listed.sale()));
             return Reply.ok(answer.put("next", more ? formatCursor(shown.get(limit - 1)) : null));
         });
     }
@@ -64,7 +65,7 @@ public final class ListRoutes {
      * {@code GET /api/sales.csv?for=spreadsheet}: exports all matching sales as one CSV file. It accepts the same
      * filters as {@code GET /api/sales}.
      */
-    public CompletionStage<Reply> exportCsv(Exchange exchange) {
+    public CompletionStage<Reply> exportCsv(ClientExchange exchange) {
         QueryParameters query = QueryParameters.of(exchange, "from", "to", "seller", "store", "chain", "voided", "for");
         SaleFilter filter = parseFilter(query);
         SalesCsvWriter.Form form =
@@ -83,19 +84,19 @@ public final class ListRoutes {
      * {@code GET /api/audit?before=&limit=}: returns the audit trail, the latest entry first. Only managers may read
      * it.
      */
-    public CompletionStage<Reply> listAudit(Exchange exchange) {
+    public CompletionStage<Reply> listAudit(ClientExchange exchange) {
         QueryParameters query = QueryParameters.of(exchange, "before", "limit");
         long before = query.parseNumber("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
         int limit = parseLimit(query);
         return api.readAsManager(exchange, "read the audit trail", view -> {
             var lines = view.listAudit(before, limit);
             Long next = lines.size() < limit ? null : lines.get(limit - 1).index();
-            return Reply.ok(
-                    Json.createObjectWithList("audit", lines, Json::fromAudit).put("next", next));
+            return Reply.ok(ResponseJson.createObjectWithList("audit", lines, ResponseJson::fromAudit)
+                    .put("next", next));
         });
     }
 
-    private static SaleFilter restrictToVisible(Caller caller, SaleFilter filter) {
+    private static SaleFilter restrictToVisible(AuthenticatedUser caller, SaleFilter filter) {
         if (caller.isManager()) {
             return filter;
         }

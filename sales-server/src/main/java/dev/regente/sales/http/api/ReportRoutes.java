@@ -6,11 +6,11 @@ import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Period;
 import dev.regente.sales.domain.Role;
-import dev.regente.sales.http.exchange.Exchange;
-import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.exchange.QueryParameters;
 import dev.regente.sales.http.exchange.Reply;
+import dev.regente.sales.http.exchange.ResponseJson;
 import dev.regente.sales.http.routing.CoordinatorRouter;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ public record ReportRoutes(SalesGateway api) {
          * Parses the subject from the query. {@code filters} are the parameters that the report accepts in addition to
          * the period.
          */
-        static Subject parse(Exchange exchange, String... filters) {
+        static Subject parse(ClientExchange exchange, String... filters) {
             QueryParameters query = QueryParameters.of(
                     exchange,
                     Stream.concat(Stream.of(filters), Stream.of("from", "to")).toArray(String[]::new));
@@ -70,7 +70,7 @@ public record ReportRoutes(SalesGateway api) {
         calls.put("seller", createTotalReport("cpf", SalesView.Scope.SELLER));
         calls.put("store", createTotalReport("store", SalesView.Scope.STORE));
         calls.put("chain", createTotalReport("chain", SalesView.Scope.CHAIN));
-        calls.put("network", createReportWithTotal((view, all) -> Json.newObject()));
+        calls.put("network", createReportWithTotal((view, all) -> ResponseJson.newObject()));
         calls.put("best-seller", createReportWithTotal(ReportRoutes::rankSellers, "store", "chain"));
         calls.put("best-store", createReportWithTotal((view, all) -> toRankingJson(view.rankStores(all.period()))));
         calls.put("best-chain", createReportWithTotal((view, all) -> toRankingJson(view.rankChains(all.period()))));
@@ -91,8 +91,8 @@ public record ReportRoutes(SalesGateway api) {
             String id = query.requireText(parameter);
             Period period = query.parsePeriod();
             return runReport(exchange, view -> {
-                ObjectNode answer = Json.newObject().put(parameter, id).put("name", requireName(view, of, id));
-                return Json.addTotal(answer, period, view.sumSales(of, toTotalsKey(of, id), period));
+                ObjectNode answer = ResponseJson.newObject().put(parameter, id).put("name", requireName(view, of, id));
+                return ResponseJson.addTotal(answer, period, view.sumSales(of, toTotalsKey(of, id), period));
             });
         };
     }
@@ -107,7 +107,7 @@ public record ReportRoutes(SalesGateway api) {
             return runReport(exchange, view -> {
                 Subject found = asked.resolveIn(view);
                 SalesView.Total total = view.sumSales(found.of(), found.id(), found.period());
-                return Json.addTotal(details.apply(view, found), found.period(), total);
+                return ResponseJson.addTotal(details.apply(view, found), found.period(), total);
             });
         };
     }
@@ -117,15 +117,16 @@ public record ReportRoutes(SalesGateway api) {
      * out.
      */
     private CoordinatorRouter.Call createBreakdownReport(String list, SalesView.GroupBy by) {
-        BiFunction<SalesView, Subject, ObjectNode> lines = (view, subject) -> Json.createObjectWithList(
+        BiFunction<SalesView, Subject, ObjectNode> lines = (view, subject) -> ResponseJson.createObjectWithList(
                 list,
                 view.sumBy(by, subject.of(), subject.id(), subject.period(), MAX_LINES),
-                each -> Json.addTotal(Json.newObject().put("name", each.name()), each.total()));
+                each -> ResponseJson.addTotal(ResponseJson.newObject().put("name", each.name()), each.total()));
         return createReportWithTotal(lines, "seller", "store", "chain");
     }
 
     /** Returns the totals by day or month, of one seller, store or chain or of the whole business. */
-    private CompletionStage<Reply> reportTotalsOverTime(Exchange exchange, String list, String span, boolean byMonth) {
+    private CompletionStage<Reply> reportTotalsOverTime(
+            ClientExchange exchange, String list, String span, boolean byMonth) {
         Subject subject = Subject.parse(exchange, "seller", "store", "chain");
         Period period = byMonth ? extendToWholeMonths(subject.period()) : subject.period();
         return runReport(exchange, view -> {
@@ -140,14 +141,14 @@ public record ReportRoutes(SalesGateway api) {
             }
             long count = 0;
             long cents = 0;
-            ObjectNode answer = Json.newObject();
+            ObjectNode answer = ResponseJson.newObject();
             ArrayNode lines = answer.putArray(list);
             for (SalesView.PeriodTotal spanned : found) {
                 count += spanned.total().count();
                 cents += spanned.total().cents();
-                lines.add(Json.addTotal(Json.newObject().put(span, spanned.span()), spanned.total()));
+                lines.add(ResponseJson.addTotal(ResponseJson.newObject().put(span, spanned.span()), spanned.total()));
             }
-            return Json.addTotal(answer, period, new SalesView.Total(count, cents));
+            return ResponseJson.addTotal(answer, period, new SalesView.Total(count, cents));
         });
     }
 
@@ -156,7 +157,7 @@ public record ReportRoutes(SalesGateway api) {
         return new Period(period.from().withDayOfMonth(1), to.withDayOfMonth(to.lengthOfMonth()));
     }
 
-    private CompletionStage<Reply> runReport(Exchange exchange, Function<SalesView, ObjectNode> query) {
+    private CompletionStage<Reply> runReport(ClientExchange exchange, Function<SalesView, ObjectNode> query) {
         return api.readAsManager(exchange, "see reports", view -> Reply.ok(query.apply(view)));
     }
 
@@ -197,7 +198,7 @@ public record ReportRoutes(SalesGateway api) {
         List<SalesView.RankingRow> winners = ranking.stream()
                 .filter(r -> r.total().cents() == ranking.get(0).total().cents())
                 .toList();
-        return Json.createObjectWithList("winners", winners, Json::fromRankingRow)
-                .setAll(Json.createObjectWithList("ranking", ranking, Json::fromRankingRow));
+        return ResponseJson.createObjectWithList("winners", winners, ResponseJson::fromRankingRow)
+                .setAll(ResponseJson.createObjectWithList("ranking", ranking, ResponseJson::fromRankingRow));
     }
 }

@@ -8,19 +8,19 @@ import dev.regente.sales.domain.InputValidation;
 import dev.regente.sales.domain.InvalidInput;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.Sale;
-import dev.regente.sales.http.exchange.Exchange;
-import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.JsonBody;
 import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.exchange.Reply;
-import dev.regente.sales.http.node.Metrics;
+import dev.regente.sales.http.exchange.ResponseJson;
 import dev.regente.sales.http.node.RouteContext;
+import dev.regente.sales.http.node.ServerMetrics;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Routes that record, show and void (cancel) a sale. */
-public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metrics) {
+public record SaleRoutes(RouteContext services, SalesGateway api, ServerMetrics metrics) {
     private static final int MAX_PAYMENT = 40;
     private static final String[] FIELDS = {
         "id", "store", "amount", "date", "product", "note", "payment", "customer", "returned", "original"
@@ -34,7 +34,7 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
      *
      * <p>A sale is acknowledged, with 201, once a majority of the nodes has it on disk.
      */
-    public CompletionStage<Reply> recordSale(Exchange exchange) {
+    public CompletionStage<Reply> recordSale(ClientExchange exchange) {
         JsonBody body = JsonBody.of(exchange, FIELDS);
         String id = parseSaleId(exchange, body);
         return api.authenticate(exchange)
@@ -49,7 +49,7 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
                 })
                 .thenApply(recorded -> {
                     metrics.countSale(recorded.repeat());
-                    return Reply.createdOrRepeated(recorded.repeat(), Json.fromSale(recorded.sale()));
+                    return Reply.createdOrRepeated(recorded.repeat(), ResponseJson.fromSale(recorded.sale()));
                 });
     }
 
@@ -84,7 +84,7 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
                 field, body.readOptionalText(field).orElse(""), max);
     }
 
-    private static String parseSaleId(Exchange exchange, JsonBody body) {
+    private static String parseSaleId(ClientExchange exchange, JsonBody body) {
         String header = exchange.header("Idempotency-Key");
         Optional<String> field = body.readOptionalText("id");
         if (header != null && field.isPresent() && !field.get().equals(header)) {
@@ -94,17 +94,17 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
     }
 
     /** {@code GET /api/sales/{id}}: returns one sale. Sellers see their own sales, managers all. */
-    public CompletionStage<Reply> findSale(Exchange exchange) {
+    public CompletionStage<Reply> findSale(ClientExchange exchange) {
         return api.read(exchange, (view, caller) -> {
             Sale sale = view.findSale(exchange.pathParam("id"))
                     .orElseThrow(() -> Problem.of(404, Decision.Reason.UNKNOWN_SALE.code(), "there is no such sale"));
             caller.requireOwnerOrManager(sale.seller(), "see the sales of other sellers");
-            return Reply.ok(Json.fromSale(sale));
+            return Reply.ok(ResponseJson.fromSale(sale));
         });
     }
 
     /** {@code POST /api/sales/{id}/void {reason}}: voids a sale. Only managers may do so. */
-    public CompletionStage<Reply> voidSale(Exchange exchange) {
+    public CompletionStage<Reply> voidSale(ClientExchange exchange) {
         String id = InputValidation.checkId("id", exchange.pathParam("id"));
         String reason =
                 InputValidation.checkReason(JsonBody.of(exchange, "reason").requireText("reason"));
@@ -112,6 +112,6 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
                 .thenCompose(caller -> api.submit(
                         new Command.VoidSale(id, new Sale.Voiding(caller.cpf(), reason, api.nowMillis())),
                         Decision.SaleVoided.class))
-                .thenApply(voided -> Reply.ok(Json.fromSale(voided.sale())));
+                .thenApply(voided -> Reply.ok(ResponseJson.fromSale(voided.sale())));
     }
 }

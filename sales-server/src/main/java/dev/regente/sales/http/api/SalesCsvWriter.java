@@ -10,8 +10,8 @@ import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.domain.Store;
 import dev.regente.sales.domain.User;
-import dev.regente.sales.file.text.CsvLine;
-import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.file.text.CsvEscaper;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ final class SalesCsvWriter {
         }
     }
 
-    private final Exchange exchange;
+    private final ClientExchange exchange;
     private final SalesData data;
     private final Form form;
     private final Executor threads;
@@ -82,7 +82,7 @@ final class SalesCsvWriter {
     private final Map<String, Store> stores = new HashMap<>();
     private final Map<String, String> chains = new HashMap<>();
 
-    private SalesCsvWriter(Exchange exchange, SalesData data, Form form, Executor threads) {
+    private SalesCsvWriter(ClientExchange exchange, SalesData data, Form form, Executor threads) {
         this.exchange = exchange;
         this.data = data;
         this.form = form;
@@ -96,7 +96,7 @@ final class SalesCsvWriter {
      * @param threads runs the database reads
      */
     static CompletableFuture<Void> write(
-            Exchange exchange, SalesData data, SaleFilter filter, Form form, Executor threads) {
+            ClientExchange exchange, SalesData data, SaleFilter filter, Form form, Executor threads) {
         exchange.setHeader("Content-Disposition", "attachment; filename=sales.csv")
                 .beginResponse(200, "text/csv; charset=utf-8");
         SalesCsvWriter csv = new SalesCsvWriter(exchange, data, form, threads);
@@ -175,7 +175,7 @@ final class SalesCsvWriter {
     }
 
     private String escapeField(String text) {
-        return form == Form.SPREADSHEET ? CsvLine.formatSpreadsheetField(text) : CsvLine.formatField(text);
+        return form == Form.SPREADSHEET ? CsvEscaper.formatSpreadsheetField(text) : CsvEscaper.formatField(text);
     }
 
     /** Formats an amount. It is not escaped, because spreadsheets do not treat a negative number as a formula. */

@@ -7,8 +7,8 @@ import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.http.access.RateLimiter;
-import dev.regente.sales.http.exchange.Caller;
-import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.AuthenticatedUser;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.log.ClusterStatus;
@@ -66,7 +66,7 @@ public final class SalesGateway {
      * Authenticates the caller of a write. An unknown session may just not have been replicated yet, so the lookup is
      * repeated once this node's data is up to date.
      */
-    CompletionStage<Caller> authenticate(Exchange exchange) {
+    CompletionStage<AuthenticatedUser> authenticate(ClientExchange exchange) {
         Value.Bytes session = exchange.requireSessionTokenHash();
         Optional<SalesData.Login> known = database.findCachedLogin(session);
         if (known.isPresent()) {
@@ -79,7 +79,7 @@ public final class SalesGateway {
     }
 
     /** Authenticates the caller of a write that only managers may make. */
-    CompletionStage<Caller> authenticateManager(Exchange exchange, String action) {
+    CompletionStage<AuthenticatedUser> authenticateManager(ClientExchange exchange, String action) {
         return authenticate(exchange).thenApply(caller -> {
             caller.requireManager(action);
             return caller;
@@ -89,7 +89,7 @@ public final class SalesGateway {
     /**
      * Validates a session and returns its user. From then on, the session's requests count against its own rate limit.
      */
-    public Caller validateSession(Value.Bytes session, Optional<SalesData.Login> login) {
+    public AuthenticatedUser validateSession(Value.Bytes session, Optional<SalesData.Login> login) {
         if (login.isEmpty()) {
             limiter.removeSession(session);
             throw Problem.of(401, "no-session", "the session is unknown or has ended; log in again");
@@ -98,13 +98,13 @@ public final class SalesGateway {
             throw Problem.of(401, "session-expired", "the session has expired; log in again");
         }
         limiter.addSession(session);
-        return new Caller(login.get().user(), session);
+        return new AuthenticatedUser(login.get().user(), session);
     }
 
     // ---- reading
 
     /** Reads one consistent state for a logged-in caller: up to date, unless the caller accepts stale data. */
-    public <T> CompletionStage<T> read(Exchange exchange, BiFunction<SalesView, Caller, T> query) {
+    public <T> CompletionStage<T> read(ClientExchange exchange, BiFunction<SalesView, AuthenticatedUser, T> query) {
         Value.Bytes session = exchange.requireSessionTokenHash();
         Function<SalesView, T> work = view -> query.apply(view, validateSession(session, view.findLogin(session)));
         return exchange.staleDataAgeMillis().isPresent()
@@ -113,7 +113,7 @@ public final class SalesGateway {
     }
 
     /** Reads one consistent state as {@link #read} does, but only for managers. */
-    <T> CompletionStage<T> readAsManager(Exchange exchange, String action, Function<SalesView, T> query) {
+    <T> CompletionStage<T> readAsManager(ClientExchange exchange, String action, Function<SalesView, T> query) {
         return read(exchange, (view, caller) -> {
             caller.requireManager(action);
             return query.apply(view);

@@ -7,9 +7,9 @@ import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Period;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.file.RecordedSales;
-import dev.regente.sales.http.exchange.Caller;
-import dev.regente.sales.table.Limits;
-import dev.regente.sales.table.UnusableFile;
+import dev.regente.sales.http.exchange.AuthenticatedUser;
+import dev.regente.sales.table.FileReadLimits;
+import dev.regente.sales.table.UnusableFileException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,8 @@ import java.util.function.Consumer;
  * The recorded sales that a user may see, for finding duplicates in an imported file: sellers see their own, managers
  * all.
  */
-record VisibleSales(SalesView view, Caller caller, Limits limits) implements RecordedSales<UnusableFile> {
+record VisibleSales(SalesView view, AuthenticatedUser caller, FileReadLimits limits)
+        implements RecordedSales<UnusableFileException> {
     private static final int PAGE = 500;
 
     @Override
@@ -35,7 +36,8 @@ record VisibleSales(SalesView view, Caller caller, Limits limits) implements Rec
     }
 
     @Override
-    public void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws UnusableFile {
+    public void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each)
+            throws UnusableFileException {
         Optional<Cpf> seller = caller.isManager() ? Optional.empty() : Optional.of(caller.cpf());
         SaleFilter filter = new SaleFilter(
                 new Period(from, to), seller, Optional.of(store), Optional.empty(), Optional.empty(), Optional.empty());

@@ -28,7 +28,7 @@ public record JsonBody(JsonNode object) {
                 .setStreamReadConstraints(StreamReadConstraints.builder()
                         .maxNestingDepth(MAX_DEPTH)
                         // Allow long strings here. Each field's length is checked later, with a clearer error.
-                        .maxStringLength((int) Exchange.MAX_BODY_BYTES)
+                        .maxStringLength((int) ClientExchange.MAX_BODY_BYTES)
                         .maxNumberLength(MAX_DIGITS)
                         .build());
     }
@@ -38,7 +38,7 @@ public record JsonBody(JsonNode object) {
      *
      * @param fields the allowed fields: an unknown one is an error, so that a mistyped name is not ignored
      */
-    public static JsonBody of(Exchange exchange, String... fields) {
+    public static JsonBody of(ClientExchange exchange, String... fields) {
         return of(parse(exchange.body()), fields);
     }
 

@@ -114,7 +114,7 @@ public final class Problem extends RuntimeException {
     }
 
     public ObjectNode toJson() {
-        ObjectNode json = Json.newObject();
+        ObjectNode json = ResponseJson.newObject();
         if (faults != null) {
             json.set("faults", faults);
         }

@@ -19,7 +19,7 @@ public record QueryParameters(Fields given) {
      *
      * @param names the allowed parameters, each at most once
      */
-    public static QueryParameters of(Exchange exchange, String... names) {
+    public static QueryParameters of(ClientExchange exchange, String... names) {
         List<String> known = List.of(names);
         for (Fields.Field field : exchange.parseQuery()) {
             if (!known.contains(field.getName()) && !ROUTING.contains(field.getName())) {

@@ -22,12 +22,12 @@ public final class RouteTable {
      * Answers a request. If the route throws an exception or its stage fails, the client receives an error response.
      */
     public interface Route {
-        CompletionStage<?> answer(Exchange exchange);
+        CompletionStage<?> answer(ClientExchange exchange);
     }
 
     /** A route that never blocks, and that has sent its response by the time it returns. */
     public interface QuickRoute {
-        void answer(Exchange exchange);
+        void answer(ClientExchange exchange);
     }
 
     /**
@@ -38,7 +38,7 @@ public final class RouteTable {
      */
     public record Endpoint(Route route, boolean quick, long maxBytes) {
         Endpoint(Route route, boolean quick) {
-            this(route, quick, Exchange.MAX_BODY_BYTES);
+            this(route, quick, ClientExchange.MAX_BODY_BYTES);
         }
 
         static Endpoint of(QuickRoute route) {

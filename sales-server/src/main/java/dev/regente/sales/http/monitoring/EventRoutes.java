@@ -7,14 +7,14 @@ import dev.regente.sales.database.SalesData;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.http.api.SalesGateway;
-import dev.regente.sales.http.exchange.Exchange;
-import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.exchange.ResponseJson;
 import dev.regente.sales.http.node.DemoControls;
-import dev.regente.sales.http.node.RecentEvents;
+import dev.regente.sales.http.node.RecentElectionEvents;
 import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.log.ClusterStatus;
-import dev.regente.sales.log.Threads;
+import dev.regente.sales.log.DaemonThreads;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +57,7 @@ public final class EventRoutes implements AutoCloseable {
     private final List<EventSubscriber> listeners = new CopyOnWriteArrayList<>();
     private final Semaphore slots = new Semaphore(MAX_LISTENERS);
     private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(Threads.newDaemonFactory("events"));
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.newDaemonFactory("events"));
     private long ticks;
     private String lastLeadership = "";
 
@@ -66,11 +66,14 @@ public final class EventRoutes implements AutoCloseable {
         this.services = services;
         this.api = api;
         thread.scheduleWithFixedDelay(
-                Threads.withFailureReporting(this::pollForEvents), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+                DaemonThreads.withFailureReporting(this::pollForEvents),
+                TICK_MILLIS,
+                TICK_MILLIS,
+                TimeUnit.MILLISECONDS);
     }
 
     /** Opens an event stream for a client. The returned stage completes when the stream ends. */
-    public CompletionStage<?> serveEventStream(Exchange exchange) {
+    public CompletionStage<?> serveEventStream(ClientExchange exchange) {
         if (!slots.tryAcquire()) {
             throw Problem.retryLater(
                     429, "too-many-listeners", 5, "this node has reached its limit of event streams; try another node");
@@ -91,7 +94,7 @@ public final class EventRoutes implements AutoCloseable {
      * Returns the token hash of the request's session, or empty if the request has no session. Fails if the session is
      * not a manager's. A follower may not have received a new session yet, so this retries until {@code endNanos}.
      */
-    private CompletableFuture<Optional<Value.Bytes>> awaitManagerSession(Exchange exchange, long endNanos) {
+    private CompletableFuture<Optional<Value.Bytes>> awaitManagerSession(ClientExchange exchange, long endNanos) {
         if (exchange.header("Authorization") == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
@@ -113,7 +116,7 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // removing a listener cannot fail
-    private CompletionStage<Void> openStream(Exchange exchange, Optional<Value.Bytes> manager, EventId from) {
+    private CompletionStage<Void> openStream(ClientExchange exchange, Optional<Value.Bytes> manager, EventId from) {
         // This header disables buffering in proxies.
         exchange.setHeader("X-Accel-Buffering", "no").beginResponse(200, "text/event-stream; charset=utf-8");
         if (exchange.isHead()) {
@@ -134,7 +137,7 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     /** Returns the position from which the client continues; by default the end of the log. */
-    private EventId resolveStartPosition(Exchange exchange) {
+    private EventId resolveStartPosition(ClientExchange exchange) {
         String id = exchange.header("Last-Event-ID");
         String given = id != null ? id : exchange.queryParam("after");
         if (given == null || given.isBlank()) {
@@ -186,7 +189,7 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     private void sendElectionEvents(EventSubscriber listener, int limit) {
-        for (RecentEvents.Line line : services.recentEvents().listAfter(listener.lastElectionEvent, limit)) {
+        for (RecentElectionEvents.Line line : services.recentEvents().listAfter(listener.lastElectionEvent, limit)) {
             listener.send(formatEvent("election", NodeRoutes.toEventJson(line)));
             listener.lastElectionEvent = line.number();
         }
@@ -206,7 +209,7 @@ public final class EventRoutes implements AutoCloseable {
         SalesUpdate update = services.database().read(view -> readUpdate(view, position));
         if (update.missed() > 0) {
             listener.send("id: " + update.end() + "\n"
-                    + formatEvent("skipped", Json.newObject().put("sales", update.missed())));
+                    + formatEvent("skipped", ResponseJson.newObject().put("sales", update.missed())));
         }
         for (SalesView.ListedSale listed : update.sales()) {
             // If a separate event will report that the sale was voided, send the sale as it was first recorded.
@@ -222,7 +225,7 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     private static void sendSale(EventSubscriber listener, EventId position, Sale sale) {
-        listener.send("id: " + position + "\n" + formatEvent("sale", Json.fromSale(sale)));
+        listener.send("id: " + position + "\n" + formatEvent("sale", ResponseJson.fromSale(sale)));
     }
 
     private static SalesUpdate readUpdate(SalesView view, EventId position) {

@@ -1,8 +1,8 @@
 package dev.regente.sales.http.monitoring;
 
 import dev.regente.election.kernel.Value;
-import dev.regente.sales.http.exchange.Exchange;
-import dev.regente.sales.http.node.RecentEvents;
+import dev.regente.sales.http.exchange.ClientExchange;
+import dev.regente.sales.http.node.RecentElectionEvents;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 public final class EventSubscriber {
     private static final int MAX_QUEUED_BYTES = 256 * 1024;
 
-    private final Exchange exchange;
+    private final ClientExchange exchange;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     private final ByteArrayOutputStream queue = new ByteArrayOutputStream();
     private boolean writing;
@@ -23,10 +23,10 @@ public final class EventSubscriber {
     final Optional<Value.Bytes> managerSession;
     /** The position of the last recorded sale and the last voided (cancelled) sale that were sent to the client. */
     volatile EventId position;
-    /** The number of the last election event sent; see {@link RecentEvents}. */
+    /** The number of the last election event sent; see {@link RecentElectionEvents}. */
     volatile long lastElectionEvent;
 
-    public EventSubscriber(Exchange exchange, Optional<Value.Bytes> managerSession, EventId position) {
+    public EventSubscriber(ClientExchange exchange, Optional<Value.Bytes> managerSession, EventId position) {
         this.exchange = exchange;
         this.managerSession = managerSession;
         this.position = position;

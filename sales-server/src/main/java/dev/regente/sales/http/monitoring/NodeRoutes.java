@@ -3,13 +3,13 @@ package dev.regente.sales.http.monitoring;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.regente.sales.http.exchange.Exchange;
-import dev.regente.sales.http.exchange.Json;
-import dev.regente.sales.http.node.HttpsCertificate;
-import dev.regente.sales.http.node.Metrics;
+import dev.regente.sales.http.exchange.ClientExchange;
+import dev.regente.sales.http.exchange.ResponseJson;
+import dev.regente.sales.http.node.HttpsCertificateReloader;
 import dev.regente.sales.http.node.NodeHealth;
-import dev.regente.sales.http.node.RecentEvents;
+import dev.regente.sales.http.node.RecentElectionEvents;
 import dev.regente.sales.http.node.RouteContext;
+import dev.regente.sales.http.node.ServerMetrics;
 import dev.regente.sales.http.pages.PageRoutes;
 import dev.regente.sales.http.routing.CoordinatorRouter;
 import dev.regente.sales.log.ClusterStatus;
@@ -29,10 +29,10 @@ public final class NodeRoutes {
     private static final int EXPLANATIONS = 50;
 
     private final SalesLog log;
-    private final RecentEvents recentEvents;
-    private final Metrics metrics;
+    private final RecentElectionEvents recentEvents;
+    private final ServerMetrics metrics;
     private final NodeHealth health;
-    private final Optional<HttpsCertificate> certificate;
+    private final Optional<HttpsCertificateReloader> certificate;
     private volatile OpenApiDocument description = new OpenApiDocument(
             List.of(), PageRoutes.readResource(NodeRoutes.class, "/dev/regente/sales/http/openapi.json"));
     private volatile boolean started;
@@ -45,7 +45,7 @@ public final class NodeRoutes {
                 ObjectNode document = (ObjectNode) new ObjectMapper().readTree(json);
                 ArrayNode list = document.putArray("servers");
                 urls.forEach(url -> list.addObject().put("url", url));
-                return new OpenApiDocument(urls, Json.toBytes(document));
+                return new OpenApiDocument(urls, ResponseJson.toBytes(document));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -54,7 +54,10 @@ public final class NodeRoutes {
 
     /** Creates the routes. {@code certificate} is the HTTPS certificate, if there is one. */
     public NodeRoutes(
-            RouteContext services, Metrics metrics, NodeHealth health, Optional<HttpsCertificate> certificate) {
+            RouteContext services,
+            ServerMetrics metrics,
+            NodeHealth health,
+            Optional<HttpsCertificateReloader> certificate) {
         this.log = services.log();
         this.recentEvents = services.recentEvents();
         this.metrics = metrics;
@@ -66,14 +69,14 @@ public final class NodeRoutes {
         started = true;
     }
 
-    public void serveClusterStatus(Exchange exchange) {
+    public void serveClusterStatus(ClientExchange exchange) {
         ObjectNode answer = toStatusJson(log.status());
         answer.put("noVote", health.nonVotingReason().orElse(null));
         answer.put(
                 "certificateEnd",
                 Stream.concat(
                                 health.nodeCertificateExpiry().stream(),
-                                certificate.map(HttpsCertificate::validUntil).stream())
+                                certificate.map(HttpsCertificateReloader::validUntil).stream())
                         .min(Comparator.naturalOrder())
                         .map(Instant::toString)
                         .orElse(null));
@@ -83,7 +86,7 @@ public final class NodeRoutes {
     }
 
     static ObjectNode toStatusJson(ClusterStatus status) {
-        ObjectNode answer = Json.newObject().put("self", status.self().number());
+        ObjectNode answer = ResponseJson.newObject().put("self", status.self().number());
         status.leader()
                 .ifPresentOrElse(leader -> answer.put("leader", leader.number()), () -> answer.putNull("leader"));
         answer.put("term", status.term()).put("token", status.token()).put("serving", status.serving());
@@ -108,8 +111,8 @@ public final class NodeRoutes {
         return answer;
     }
 
-    static ObjectNode toEventJson(RecentEvents.Line line) {
-        ObjectNode one = Json.newObject()
+    static ObjectNode toEventJson(RecentElectionEvents.Line line) {
+        ObjectNode one = ResponseJson.newObject()
                 .put("number", line.number())
                 .put("at", line.at().toString())
                 .put("kind", line.kind());
@@ -126,7 +129,7 @@ public final class NodeRoutes {
      * {@code GET /api/openapi.json}: returns the description of the API with the addresses of all nodes, starting with
      * this node's.
      */
-    public void serveOpenApi(Exchange exchange) {
+    public void serveOpenApi(ClientExchange exchange) {
         ClusterStatus status = log.status();
         List<String> urls = status.nodes().stream()
                 .sorted(Comparator.comparing(node -> !node.id().equals(status.self())))
@@ -139,15 +142,16 @@ public final class NodeRoutes {
             known = known.withServers(urls);
             description = known;
         }
-        exchange.sendResponse(200, Json.TYPE, known.json());
+        exchange.sendResponse(200, ResponseJson.TYPE, known.json());
     }
 
-    public void serveLiveness(Exchange exchange) {
+    public void serveLiveness(ClientExchange exchange) {
         Optional<String> trouble = health.failure();
         if (trouble.isPresent()) {
-            exchange.sendResponse(503, Json.newObject().put("live", false).put("detail", trouble.get()));
+            exchange.sendResponse(
+                    503, ResponseJson.newObject().put("live", false).put("detail", trouble.get()));
         } else {
-            exchange.sendResponse(200, Json.newObject().put("live", true));
+            exchange.sendResponse(200, ResponseJson.newObject().put("live", true));
         }
     }
 
@@ -156,7 +160,7 @@ public final class NodeRoutes {
      * knows the coordinator, and counts towards a majority. Once this node is ready, a rolling update may safely stop
      * the next node.
      */
-    public void serveReadiness(Exchange exchange) {
+    public void serveReadiness(ClientExchange exchange) {
         ClusterStatus status = log.status();
         String detail = health.failure().orElse("");
         if (detail.isEmpty() && !started) {
@@ -178,7 +182,7 @@ public final class NodeRoutes {
                     .map(why -> "the node does not count towards a majority yet: " + why)
                     .orElse("");
         }
-        ObjectNode answer = Json.newObject().put("ready", detail.isEmpty());
+        ObjectNode answer = ResponseJson.newObject().put("ready", detail.isEmpty());
         if (!detail.isEmpty()) {
             answer.put("detail", detail);
         }
@@ -191,7 +195,7 @@ public final class NodeRoutes {
                 .isPresent();
     }
 
-    public void serveMetrics(Exchange exchange) {
+    public void serveMetrics(ClientExchange exchange) {
         exchange.sendResponse(
                 200,
                 "text/plain; version=0.0.4; charset=utf-8",

@@ -29,7 +29,7 @@ public record RouteContext(
         Duration sessionTtl,
         AccountRules accounts,
         int passwordCost,
-        RecentEvents recentEvents,
+        RecentElectionEvents recentEvents,
         Optional<DemoControls> demo) {
 
     /** Returns the present time, such as {@code 2026-12-22T10:33:25-03:00}. */

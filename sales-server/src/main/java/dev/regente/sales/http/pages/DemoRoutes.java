@@ -1,10 +1,10 @@
 package dev.regente.sales.http.pages;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.sales.http.exchange.Exchange;
-import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.JsonBody;
 import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.exchange.ResponseJson;
 import dev.regente.sales.http.exchange.RouteTable;
 import dev.regente.sales.http.node.DemoControls;
 import dev.regente.sales.http.routing.RequestForwarder;
@@ -33,7 +33,7 @@ public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwa
     }
 
     /** {@code POST /api/demo/pause?node= {seconds}}: pauses a node for the given time. */
-    private CompletionStage<?> pause(Exchange exchange) {
+    private CompletionStage<?> pause(ClientExchange exchange) {
         long seconds = JsonBody.of(exchange, "seconds").requireNumber("seconds");
         if (seconds < 1 || seconds > MAX_PAUSE_SECONDS) {
             throw Problem.of(400, "bad-seconds", "a pause must last 1 to " + MAX_PAUSE_SECONDS + " seconds");
@@ -42,18 +42,18 @@ public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwa
     }
 
     /** {@code POST /api/demo/restart?node=}: restarts a killed node. Any running node accepts the request. */
-    private CompletionStage<?> restart(Exchange exchange) {
+    private CompletionStage<?> restart(ClientExchange exchange) {
         demo.restart(findTargetNode(exchange, log.status()).id().number());
         return sendAccepted(exchange);
     }
 
-    private static CompletionStage<?> sendAccepted(Exchange exchange) {
-        exchange.sendResponse(202, Json.newObject().put("accepted", true));
+    private static CompletionStage<?> sendAccepted(ClientExchange exchange) {
+        exchange.sendResponse(202, ResponseJson.newObject().put("accepted", true));
         return exchange.whenResponseSent();
     }
 
     /** Runs the action if it is for this node; otherwise forwards the request. */
-    private CompletionStage<?> runOnTarget(Exchange exchange, Runnable action) {
+    private CompletionStage<?> runOnTarget(ClientExchange exchange, Runnable action) {
         ClusterStatus status = log.status();
         ClusterStatus.Node target = findTargetNode(exchange, status);
         if (status.self().equals(target.id())) {
@@ -69,7 +69,7 @@ public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwa
         return forwarding.forward(exchange, address, () -> false);
     }
 
-    private static ClusterStatus.Node findTargetNode(Exchange exchange, ClusterStatus status) {
+    private static ClusterStatus.Node findTargetNode(ClientExchange exchange, ClusterStatus status) {
         String text = exchange.queryParam("node");
         NodeId target = text == null
                 ? status.self()

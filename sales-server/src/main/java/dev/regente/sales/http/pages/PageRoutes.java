@@ -2,9 +2,9 @@ package dev.regente.sales.http.pages;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.http.access.OriginPolicy;
-import dev.regente.sales.http.exchange.Caller;
-import dev.regente.sales.http.exchange.Exchange;
-import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.AuthenticatedUser;
+import dev.regente.sales.http.exchange.ClientExchange;
+import dev.regente.sales.http.exchange.ResponseJson;
 import dev.regente.sales.http.exchange.RouteTable;
 import dev.regente.sales.http.node.DemoControls;
 import dev.regente.sales.http.node.RouteContext;
@@ -94,13 +94,15 @@ public final class PageRoutes {
     }
 
     private static Page createPage(byte[] bytes, String type) {
-        return new Page(bytes, type, '"' + HexFormat.of().formatHex(Caller.computeSha256(bytes), 0, 8) + '"');
+        return new Page(
+                bytes, type, '"' + HexFormat.of().formatHex(AuthenticatedUser.computeSha256(bytes), 0, 8) + '"');
     }
 
     public void addTo(RouteTable routes) {
         pages.forEach((path, page) -> routes.addNonBlockingGet(path, exchange -> serve(exchange, page)));
         routes.addNonBlockingGet("/web/{name}", exchange -> serve(exchange, findFile(exchange.pathParam("name"))));
-        ObjectNode demo = Json.newObject().put("controls", services.demo().isPresent());
+        ObjectNode demo =
+                ResponseJson.newObject().put("controls", services.demo().isPresent());
         demoAddress().ifPresent(address -> demo.put("address", address.toString()));
         routes.addNonBlockingGet("/api/demo", exchange -> exchange.sendResponse(200, demo));
     }
@@ -109,7 +111,7 @@ public final class PageRoutes {
         return services.demo().flatMap(DemoControls::supervisorAddress);
     }
 
-    private void serve(Exchange exchange, Page page) {
+    private void serve(ClientExchange exchange, Page page) {
         // The browser revalidates the page each time, and gets 304 while it is unchanged.
         exchange.setHeader("Cache-Control", "no-cache").setHeader("ETag", page.tag());
         exchange.setHeader("Content-Security-Policy", buildContentSecurityPolicy())
@@ -138,7 +140,7 @@ public final class PageRoutes {
      *
      * @return whether the request was a preflight request
      */
-    public boolean handleCors(Exchange exchange) {
+    public boolean handleCors(ClientExchange exchange) {
         String origin = exchange.header("Origin");
         if (origin == null || !origins.isClusterOrigin(origin)) {
             return false;

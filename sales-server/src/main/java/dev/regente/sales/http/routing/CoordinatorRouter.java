@@ -1,6 +1,6 @@
 package dev.regente.sales.http.routing;
 
-import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.exchange.Reply;
 import dev.regente.sales.http.exchange.RouteTable;
@@ -37,7 +37,7 @@ public final class CoordinatorRouter {
      * or by failing the stage.
      */
     public interface Call {
-        CompletionStage<Reply> answer(Exchange exchange);
+        CompletionStage<Reply> answer(ClientExchange exchange);
     }
 
     /**
@@ -48,7 +48,8 @@ public final class CoordinatorRouter {
      *     it
      * @param endNanos the {@link System#nanoTime} until which the request may wait for a coordinator
      */
-    private record Request(Exchange exchange, Call call, boolean acceptsStale, boolean isRepeatable, long endNanos) {}
+    private record Request(
+            ClientExchange exchange, Call call, boolean acceptsStale, boolean isRepeatable, long endNanos) {}
 
     /** Creates a router. Held requests resume on {@code threads}. */
     public CoordinatorRouter(SalesLog log, RequestForwarder forwarding, Executor threads) {
@@ -92,7 +93,7 @@ public final class CoordinatorRouter {
 
     /** Answers the request, redirects or forwards it, or holds it until a coordinator is known. */
     private CompletableFuture<Void> route(Request request) {
-        Exchange exchange = request.exchange();
+        ClientExchange exchange = request.exchange();
         if (log.isServing()) {
             return answer(request)
                     .exceptionallyCompose(failure -> isLeadershipTransfer(failure) && mayHold(request)
@@ -123,7 +124,7 @@ public final class CoordinatorRouter {
     }
 
     private static CompletableFuture<Void> answer(Request request) {
-        Exchange exchange = request.exchange();
+        ClientExchange exchange = request.exchange();
         return request.call()
                 .answer(exchange)
                 .thenAccept(reply -> {
@@ -153,7 +154,7 @@ public final class CoordinatorRouter {
     }
 
     private CompletableFuture<Void> redirectOrForward(Request request, ClusterStatus status, URI coordinator) {
-        Exchange exchange = request.exchange();
+        ClientExchange exchange = request.exchange();
         if (!RequestForwarder.mayForward(exchange, status)) {
             throw Problem.retryLater(
                     503, "coordinator-moved", 1, "the coordinator changed while the request was forwarded; try again");

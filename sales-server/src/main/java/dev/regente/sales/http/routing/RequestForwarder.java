@@ -1,9 +1,9 @@
 package dev.regente.sales.http.routing;
 
 import dev.regente.election.observe.QueuedLog;
-import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
-import dev.regente.sales.http.node.HttpsCertificate;
+import dev.regente.sales.http.node.HttpsCertificateReloader;
 import dev.regente.sales.log.ClusterStatus;
 import dev.regente.sales.log.SalesLog;
 import java.io.IOException;
@@ -70,7 +70,7 @@ public final class RequestForwarder {
      */
     public RequestForwarder(
             Executor threads,
-            Optional<HttpsCertificate> certificate,
+            Optional<HttpsCertificateReloader> certificate,
             Optional<SSLContext> proxyTrust,
             boolean plainAllowed,
             long secret,
@@ -94,7 +94,7 @@ public final class RequestForwarder {
                 .executor(threads);
     }
 
-    private static int countHops(Exchange exchange) {
+    private static int countHops(ClientExchange exchange) {
         String given = exchange.header(HOPS_HEADER);
         return given == null ? 0 : given.matches("[0-9]") ? Integer.parseInt(given) : MAX_HOPS;
     }
@@ -103,7 +103,7 @@ public final class RequestForwarder {
      * Returns whether a request may be forwarded to the coordinator: once, or up to {@link #MAX_HOPS} times if the
      * nodes share an address and the request may have come back to this node.
      */
-    static boolean mayForward(Exchange exchange, ClusterStatus status) {
+    static boolean mayForward(ClientExchange exchange, ClusterStatus status) {
         int hops = countHops(exchange);
         return hops == 0 || (hops < MAX_HOPS && status.leaderHttpAddress().equals(status.ownHttpAddress()));
     }
@@ -122,7 +122,7 @@ public final class RequestForwarder {
      *     coordinator may be unreachable. The stage fails with {@link CoordinatorMoved}, and nothing is sent to the
      *     client
      */
-    public CompletableFuture<Void> forward(Exchange exchange, URI coordinator, BooleanSupplier hasMoved) {
+    public CompletableFuture<Void> forward(ClientExchange exchange, URI coordinator, BooleanSupplier hasMoved) {
         if (!plainAllowed && isUnencryptedRemote(coordinator)) {
             throw Problem.of(
                     503,
@@ -178,7 +178,7 @@ public final class RequestForwarder {
         return !local && "http".equals(address.getScheme());
     }
 
-    private static void relay(Exchange exchange, HttpResponse<InputStream> answer, boolean readOnly) {
+    private static void relay(ClientExchange exchange, HttpResponse<InputStream> answer, boolean readOnly) {
         byte[] body;
         try (InputStream in = answer.body()) {
             body = in.readNBytes(MAX_ANSWER_BYTES + 1);
@@ -231,7 +231,7 @@ public final class RequestForwarder {
      * Returns the URI to forward to. Fails with status 400 if the query has characters that the HTTP server accepted,
      * but that are illegal in a {@link URI}.
      */
-    private static URI buildTargetUri(Exchange exchange, URI coordinator) {
+    private static URI buildTargetUri(ClientExchange exchange, URI coordinator) {
         try {
             return URI.create(CoordinatorRouter.toBaseUrl(coordinator) + exchange.path() + buildQuery(exchange));
         } catch (IllegalArgumentException e) {
@@ -240,7 +240,7 @@ public final class RequestForwarder {
     }
 
     /** Returns the query without the parameter {@code forward}. */
-    private static String buildQuery(Exchange exchange) {
+    private static String buildQuery(ClientExchange exchange) {
         if (exchange.queryString() == null) {
             return "";
         }

@@ -6,7 +6,7 @@ import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HopAck;
 import dev.regente.election.protocol.ElectionMessage.RingMessage;
 import dev.regente.election.ring.ClassicRing;
-import dev.regente.election.ring.ClassicSettings;
+import dev.regente.election.ring.ClassicRingSettings;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
@@ -33,7 +33,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
     @FunctionalInterface
     interface KernelFactory {
         /** Creates a kernel for a ring of {@code nodes} nodes; {@code initial} is the initial leader, or null. */
-        ClassicRing create(ClassicSettings settings, NodeId initial, int nodes);
+        ClassicRing create(ClassicRingSettings settings, NodeId initial, int nodes);
     }
 
     /**
@@ -101,10 +101,10 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
                     cluster.ids().get(i),
                     cluster.ids().get((i + 1) % cluster.ids().size()));
         }
-        return ClassicProgram.ofRing(scenario, !faultFree, (node, first) -> {
+        return ClassicElectionProgram.ofRing(scenario, !faultFree, (node, first) -> {
             boolean isRejoining =
                     cluster.hasTextbookRules() && (!first || cluster.down().contains(node));
-            ClassicSettings settings = new ClassicSettings(
+            ClassicRingSettings settings = new ClassicRingSettings(
                     node,
                     // Without failures a node needs only its successor, which saves memory in a very large ring.
                     faultFree && cluster.ids().size() > 1 ? List.of(node, successors.get(node)) : cluster.ids(),

@@ -51,8 +51,8 @@ public record PaperAlgorithm(
     @Override
     public boolean supportsOracleDetector() {
         return name.equals("bully")
-                || name.startsWith(Algorithms.CLASS_PREFIX)
-                || name.startsWith(Algorithms.PROCESS_PREFIX);
+                || name.startsWith(AlgorithmCatalog.CLASS_PREFIX)
+                || name.startsWith(AlgorithmCatalog.PROCESS_PREFIX);
     }
 
     @Override

@@ -23,7 +23,7 @@ final class HandlerDeterminismCheck {
     private static final int MAX_TEXT = 300;
     private static final int MAX_PPM = 500_000;
 
-    private final Engine simulation;
+    private final SimulationEngine simulation;
     private final int ppm;
     private final Program program;
     private final List<List<Twin>> twins = new ArrayList<>();
@@ -45,7 +45,7 @@ final class HandlerDeterminismCheck {
     /** A second kernel and its initial state. */
     private record Twin(Program.Part<?> part, Value fresh) {}
 
-    HandlerDeterminismCheck(Engine simulation, int ppm, Program program) {
+    HandlerDeterminismCheck(SimulationEngine simulation, int ppm, Program program) {
         if (ppm < 0 || ppm > MAX_PPM) {
             throw new IllegalArgumentException(
                     "the share of events that are handled twice must be between 0 and " + MAX_PPM + " ppm, not " + ppm

@@ -68,7 +68,7 @@ abstract class QueuedEvent {
     }
 
     /** Executes the event now. */
-    abstract void execute(Engine engine);
+    abstract void execute(SimulationEngine engine);
 
     /** Describes the event for the user who picks the next event of an interactive run. */
     abstract Waiting describe();
@@ -120,7 +120,7 @@ abstract class QueuedEvent {
         }
 
         @Override
-        void execute(Engine engine) {
+        void execute(SimulationEngine engine) {
             engine.deliverOrDrop(this);
         }
 
@@ -160,7 +160,7 @@ abstract class QueuedEvent {
          * Returns whether the timer fires now. If the timer was restarted since this event was scheduled, queues the
          * event again for the new due time.
          */
-        boolean checkDueOrRequeue(Engine engine) {
+        boolean checkDueOrRequeue(SimulationEngine engine) {
             boolean fires = isCurrent();
             if (timer.queued == this) {
                 timer.queued = null;
@@ -172,7 +172,7 @@ abstract class QueuedEvent {
         }
 
         @Override
-        void execute(Engine engine) {
+        void execute(SimulationEngine engine) {
             timer.running = false;
             timer.spare = this;
             served = false;
@@ -211,7 +211,7 @@ abstract class QueuedEvent {
         }
 
         @Override
-        void execute(Engine engine) {
+        void execute(SimulationEngine engine) {
             step.accept(cause);
         }
 

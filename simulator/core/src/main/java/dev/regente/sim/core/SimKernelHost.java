@@ -24,7 +24,7 @@ final class SimKernelHost<M> implements Host<M> {
     private static final long MAX_DELAY = Long.MAX_VALUE / 4;
     private static final int MIN_PURGE = 32;
 
-    private final Engine simulation;
+    private final SimulationEngine simulation;
     private final SimNode node;
     final String name;
     final long nameHash;
@@ -65,14 +65,14 @@ final class SimKernelHost<M> implements Host<M> {
         }
 
         /** Adds {@code item} to the event queue, at the due time of the timer's most recent start. */
-        void enqueue(QueuedEvent.Timeout item, Engine simulation) {
+        void enqueue(QueuedEvent.Timeout item, SimulationEngine simulation) {
             item.order = order;
             queued = item;
             simulation.queue.add(item, due, order);
         }
     }
 
-    SimKernelHost(Engine simulation, SimNode node, Program.Part<M> part) {
+    SimKernelHost(SimulationEngine simulation, SimNode node, Program.Part<M> part) {
         this.simulation = simulation;
         this.node = node;
         this.name = part.name();

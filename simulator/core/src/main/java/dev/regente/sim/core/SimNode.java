@@ -17,7 +17,7 @@ final class SimNode {
     private static final long MIN_ASK_NANOS = 1_000;
     private static final long MAX_ASK_NANOS = 200_000;
 
-    private final Engine simulation;
+    private final SimulationEngine simulation;
     final NodeId id;
     final int index;
     final SimDisk disk;
@@ -52,7 +52,7 @@ final class SimNode {
      */
     boolean needsHash;
 
-    SimNode(Engine simulation, NodeId id, int index) {
+    SimNode(SimulationEngine simulation, NodeId id, int index) {
         this.simulation = simulation;
         this.id = id;
         this.runsAs = id;

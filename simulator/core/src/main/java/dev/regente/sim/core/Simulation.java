@@ -21,12 +21,12 @@ import java.util.function.Predicate;
  * <p>Each node runs one or more named kernels, which are also called parts.
  */
 public final class Simulation implements World {
-    final Engine engine;
+    final SimulationEngine engine;
     private final WaitingEvents waiting;
 
     /** Creates a run at time zero, and schedules the start of all nodes that are not listed as down. */
     public Simulation(Conditions conditions, Program program, Choices choices) {
-        engine = new Engine(this, conditions, program, choices);
+        engine = new SimulationEngine(this, conditions, program, choices);
         waiting = new WaitingEvents(engine);
     }
 

@@ -17,10 +17,10 @@ import java.util.function.Predicate;
 final class SteadyStateSetup implements Checker {
     private static final long MILLI = 1_000_000;
 
-    private final Engine engine;
+    private final SimulationEngine engine;
     private final Map<NodeId, Map<String, Notice>> published = new TreeMap<>();
 
-    private SteadyStateSetup(Engine engine) {
+    private SteadyStateSetup(SimulationEngine engine) {
         this.engine = engine;
     }
 
@@ -28,7 +28,7 @@ final class SteadyStateSetup implements Checker {
      * Runs until the condition holds at a whole millisecond. Returns false if that does not happen within {@code
      * mostNanos}.
      */
-    static boolean run(Engine engine, Predicate<World> condition, long mostNanos) {
+    static boolean run(SimulationEngine engine, Predicate<World> condition, long mostNanos) {
         SteadyStateSetup settling = new SteadyStateSetup(engine);
         engine.checkers.add(settling);
         try {

@@ -9,10 +9,10 @@ import java.util.List;
  * methods scan the whole queue, so they are too slow for automatic runs.
  */
 final class WaitingEvents {
-    private final Engine engine;
+    private final SimulationEngine engine;
     private final EventQueue queue;
 
-    WaitingEvents(Engine engine) {
+    WaitingEvents(SimulationEngine engine) {
         this.engine = engine;
         this.queue = engine.queue;
     }

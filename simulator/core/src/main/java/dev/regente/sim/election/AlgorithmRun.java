@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 
 /**
  * One simulated run of a published algorithm or a user's kernel (a protocol state machine), as opposed to the election
- * library's own ({@link LibraryRun}). It records the purpose of each message type and the measurements that kernels
+ * library's own ({@link ElectionLibraryRun}). It records the purpose of each message type and the measurements that kernels
  * publish.
  */
 public final class AlgorithmRun implements SystemRun, Checker {

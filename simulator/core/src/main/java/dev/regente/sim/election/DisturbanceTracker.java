@@ -115,7 +115,7 @@ final class DisturbanceTracker implements Checker {
             return isUndisturbed(node, world)
                     && candidate.whyIneligible() == null
                     && isUndisturbed(register, world)
-                    && world.kernel(register, ElectionProgram.PART) instanceof RegisterNode row
+                    && world.kernel(register, ElectionProgram.PART) instanceof SimulatedLeaseStore row
                     && !row.hasFailed()
                     && canAnswer(node, register, world);
         }

@@ -21,7 +21,8 @@ import java.util.function.Function;
  *     protocol
  * @param nomination the algorithm that chooses which node asks for votes, such as Bully or Ring
  */
-public record ElectionProgram(Function<NodeId, ElectionSettings> settings, Set<Rule> removed, Nomination nomination)
+public record ElectionProgram(
+        Function<NodeId, ElectionSettings> settings, Set<Rule> removed, NominationAlgorithm nomination)
         implements Program {
 
     /** The name of the election's kernel on each node. */

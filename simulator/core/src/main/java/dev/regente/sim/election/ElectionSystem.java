@@ -6,7 +6,7 @@ import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
@@ -57,13 +57,15 @@ public final class ElectionSystem implements SystemUnderTest {
 
     @Override
     public SystemRun open(Scenario scenario) {
-        Optional<SimulatedAlgorithm> published = Algorithms.find(scenario.cluster());
-        return published.isPresent() ? new AlgorithmRun(published.get(), scenario) : new LibraryRun(scenario, removed);
+        Optional<SimulatedAlgorithm> published = AlgorithmCatalog.find(scenario.cluster());
+        return published.isPresent()
+                ? new AlgorithmRun(published.get(), scenario)
+                : new ElectionLibraryRun(scenario, removed);
     }
 
     @Override
     public boolean countsFromZero(Scenario.Cluster cluster) {
-        return Algorithms.find(cluster)
+        return AlgorithmCatalog.find(cluster)
                 .map(SimulatedAlgorithm::supportsTextbookExercises)
                 .orElse(cluster.safety().equals("classic")
                         && Set.of("bully", "ring").contains(cluster.algorithm()));
@@ -79,7 +81,7 @@ public final class ElectionSystem implements SystemUnderTest {
         Scenario.Cluster cluster = scenario.cluster();
         boolean hasRegister = usesLeaseStore(cluster);
         if (!hasRegister) {
-            Nomination.fromScenarioName(cluster.algorithm());
+            NominationAlgorithm.fromScenarioName(cluster.algorithm());
         }
         if (cluster.heartbeatNanos() == 0) {
             throw new ScenarioException(
@@ -96,7 +98,7 @@ public final class ElectionSystem implements SystemUnderTest {
                     default -> PreemptionPolicy.sticky();
                 };
         // The algorithm "random" does not rank nodes and draws its own delays, so its nominations are never staggered.
-        boolean staggers = cluster.staggers() && !cluster.algorithm().equals(Nomination.RANDOM.scenarioName());
+        boolean staggers = cluster.staggers() && !cluster.algorithm().equals(NominationAlgorithm.RANDOM.scenarioName());
         try {
             return ElectionSettings.of(
                             node, members, SafetyLevel.valueOf(cluster.safety().toUpperCase(Locale.ROOT)))

@@ -10,7 +10,7 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.YamlTree;
-import dev.regente.sim.textbook.Exercise;
+import dev.regente.sim.textbook.TextbookExerciseRunner;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,12 +130,12 @@ public final class RunSession {
      *
      * <p>The action {@code prepare} changes nothing, but speeds up a later {@code branch}, which goes back to an
      * earlier event, near the event {@code what}. The action {@code exercise} does not use the open run; see
-     * {@link Exercise#handleRequest}.
+     * {@link TextbookExerciseRunner#handleRequest}.
      */
     public String act(String json) {
         YamlTree ask = parseRequest(json);
         if (ask.get("do", "", text -> text).equals("exercise")) {
-            return Exercise.handleRequest(ask);
+            return TextbookExerciseRunner.handleRequest(ask);
         }
         if (run == null) {
             throw new IllegalArgumentException("no run is open; open a scenario first");

@@ -147,10 +147,10 @@ public final class ScenarioRun {
      * Runs with the scenario's seed and without a fingerprint, and lets the caller add checkers and faults. To record
      * the run, repeat it with these faults in its scenario.
      */
-    public Outcome runLive(Consumer<LiveFaults> setUp) {
+    public Outcome runLive(Consumer<LiveFaultInjector> setUp) {
         PreparedRun run = new PreparedRun(Choices.unrecorded(scenario.seed()), false);
-        setUp.accept(
-                new LiveFaults(run.simulation, () -> run.systemRun.leader(run.simulation), run.scheduledFaults::add));
+        setUp.accept(new LiveFaultInjector(
+                run.simulation, () -> run.systemRun.leader(run.simulation), run.scheduledFaults::add));
         return run(run, List.of(), List.of(), Long.MAX_VALUE);
     }
 

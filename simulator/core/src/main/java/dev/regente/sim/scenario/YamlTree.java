@@ -88,7 +88,7 @@ public final class YamlTree {
 
     /** Parses a text that may refer to data files. {@code files} reads them, and is null if files are not allowed. */
     public static YamlTree parse(String source, String yaml, DataFiles files) {
-        YamlEvents events = new YamlEvents(yaml);
+        YamlEventCursor events = new YamlEventCursor(yaml);
         try {
             if (events.next() == null) {
                 throw new ScenarioException(
@@ -108,7 +108,7 @@ public final class YamlTree {
 
     /** Parses a value given on the command line; {@code files} is null if the value may not refer to data files. */
     public static YamlTree parseCommandLineValue(String source, String value, DataFiles files) {
-        YamlEvents events = new YamlEvents(value);
+        YamlEventCursor events = new YamlEventCursor(value);
         try {
             if (events.next() == null) {
                 throw new ScenarioException(source + ": there is no value after the =");
@@ -165,7 +165,7 @@ public final class YamlTree {
      *
      * @param key the position of this value's key, for errors that concern a whole block
      */
-    private static YamlTree parse(YamlEvents events, int depth, Position key) {
+    private static YamlTree parse(YamlEventCursor events, int depth, Position key) {
         Event begin = events.current();
         boolean collection = begin.is(Event.ID.MappingStart) || begin.is(Event.ID.SequenceStart);
         Position here = collection ? key : key.positionOf(begin);

@@ -3,7 +3,7 @@ package dev.regente.sim.textbook;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.recording.MessageLabel;
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Latency;
@@ -50,7 +50,7 @@ public final class AnswerRecorder implements Checker {
     /** Creates a recorder for one run of the given scenario. */
     public AnswerRecorder(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
-        algorithm = Algorithms.find(cluster);
+        algorithm = AlgorithmCatalog.find(cluster);
         labels = NodeLabels.of(scenario);
         view = new LeaderView(cluster.initialLeader());
         view.startsWith(cluster.ids(), cluster.down());

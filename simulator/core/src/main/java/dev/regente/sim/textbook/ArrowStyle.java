@@ -49,7 +49,7 @@ record ArrowStyle(String colour, double width, String dashes) {
     }
 
     /** Draws a curved arrow that is pulled towards the point {@code bend}. */
-    void draw(Drawing drawing, Point from, Point bend, Point tip) {
+    void draw(SvgWriter drawing, Point from, Point bend, Point tip) {
         Point back = tip.directionTo(bend);
         Point base = tip.plusScaled(back, 10 + width);
         drawing.drawLine("M" + from + "Q" + bend + " " + base.plusScaled(back, -1), colour, width, dashes);

@@ -33,6 +33,6 @@ record Point(double x, double y) {
 
     @Override
     public String toString() {
-        return Drawing.formatNumber(x) + " " + Drawing.formatNumber(y);
+        return SvgWriter.formatNumber(x) + " " + SvgWriter.formatNumber(y);
     }
 }

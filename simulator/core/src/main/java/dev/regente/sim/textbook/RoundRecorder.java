@@ -7,7 +7,7 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.recording.MessageLabel;
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Trace;
@@ -75,7 +75,7 @@ public final class RoundRecorder implements Checker {
     }
 
     /** Returns the recorded rounds. Call this method after the run has ended. */
-    public Rounds rounds() {
+    public ElectionRounds rounds() {
         Scenario.Cluster cluster = scenario.cluster();
         Map<Integer, Status> nodes = new LinkedHashMap<>();
         cluster.ids()
@@ -85,7 +85,8 @@ public final class RoundRecorder implements Checker {
                                 ? Status.DOWN
                                 : node.equals(cluster.initialLeader()) ? Status.LEADING : Status.RUNNING));
         Round start = new Round(0, 0, createInitialSteps(), List.of(), nodes, List.of(toLabels(cluster.ids())));
-        return new Rounds(scenario.name(), Algorithms.isRing(cluster), start, rounds, cutShort, answer.computeAnswer());
+        return new ElectionRounds(
+                scenario.name(), AlgorithmCatalog.isRing(cluster), start, rounds, cutShort, answer.computeAnswer());
     }
 
     private List<Step> createInitialSteps() {

@@ -3,8 +3,8 @@ package dev.regente.sim.trace;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionNotice;
-import dev.regente.election.recording.EventFields;
 import dev.regente.election.recording.JsonLine;
+import dev.regente.election.recording.TraceEventFields;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
@@ -42,7 +42,7 @@ public final class RunTrace implements Checker {
     private final Consumer<String> out;
     private final Consumer<String> brief;
     private final Scenario scenario;
-    private final TraceEvents fields;
+    private final TraceEventWriter fields;
     private final Map<NodeId, Long> leases = new TreeMap<>(); // ends of the leaders' leases, on their own clocks
     private String version;
     private boolean states = true;
@@ -63,7 +63,7 @@ public final class RunTrace implements Checker {
         this.out = out;
         this.brief = brief;
         this.scenario = scenario;
-        this.fields = new TraceEvents(scenario.cluster().ids());
+        this.fields = new TraceEventWriter(scenario.cluster().ids());
     }
 
     /**
@@ -89,10 +89,10 @@ public final class RunTrace implements Checker {
 
     private void write(JsonLine line) {
         if (out != null) {
-            out.accept(TraceLabels.relabel(line.toString(), NodeLabels.of(scenario)));
+            out.accept(TraceRelabeler.relabel(line.toString(), NodeLabels.of(scenario)));
         }
         if (brief != null) {
-            brief.accept(TraceLabels.relabel(line.without("vector").toString(), NodeLabels.of(scenario)));
+            brief.accept(TraceRelabeler.relabel(line.without("vector").toString(), NodeLabels.of(scenario)));
         }
     }
 
@@ -175,7 +175,7 @@ public final class RunTrace implements Checker {
 
     private JsonLine toJson(Occurrence o, World world) {
         NodeId node = o.node();
-        String what = EventFields.describeSubject(o.event(), o.detail());
+        String what = TraceEventFields.describeSubject(o.event(), o.detail());
         JsonLine event =
                 fields.createEvent(o.index(), o.atNanos(), node, o.kind().word(), o.part(), what, o.cause());
         if (o.message() != null) {
@@ -194,7 +194,7 @@ public final class RunTrace implements Checker {
                 message.with("fate", sent.fate().word());
             }
         }
-        o.written().forEach(each -> EventFields.addWrite(event, each.store(), each.ticket(), each.record()));
+        o.written().forEach(each -> TraceEventFields.addWrite(event, each.store(), each.ticket(), each.record()));
         fields.addNoticesAndExplanations(event, o.notices(), o.explanations());
         boolean began = o.kind() == Occurrence.Kind.STARTED;
         if (node != null) {

@@ -24,11 +24,11 @@ class ElectionRunTest {
 
     private final List<String> trace = new ArrayList<>();
 
-    private Simulation cluster(Nomination algorithm, int n, SafetyLevel safety) {
+    private Simulation cluster(NominationAlgorithm algorithm, int n, SafetyLevel safety) {
         return cluster(algorithm, n, safety, PreemptionPolicy.sticky());
     }
 
-    private Simulation cluster(Nomination algorithm, int n, SafetyLevel safety, PreemptionPolicy preemption) {
+    private Simulation cluster(NominationAlgorithm algorithm, int n, SafetyLevel safety, PreemptionPolicy preemption) {
         Roster roster = Roster.of(n);
         ElectionProgram program = new ElectionProgram(
                 node -> ElectionSettings.of(node, roster, safety).withPreemption(preemption), Set.of(), algorithm);
@@ -46,7 +46,7 @@ class ElectionRunTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BULLY", "RING"})
-    void highestNodeLeadsAtTheStartWithoutATimeout(Nomination algorithm) {
+    void highestNodeLeadsAtTheStartWithoutATimeout(NominationAlgorithm algorithm) {
         for (SafetyLevel safety : List.of(SafetyLevel.TOKENS, SafetyLevel.LEASED)) {
             Simulation run = cluster(algorithm, 3, safety);
             run.run(100 * MS);
@@ -56,7 +56,7 @@ class ElectionRunTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BULLY", "RING"})
-    void closedConnectionStartsAnElectionAtOnceAtLevelTokens(Nomination algorithm) {
+    void closedConnectionStartsAnElectionAtOnceAtLevelTokens(NominationAlgorithm algorithm) {
         Simulation run = cluster(algorithm, 3, SafetyLevel.TOKENS);
         run.at(2 * S, s -> s.crash(NodeId.of(3), false));
         run.run(2 * S + 60 * MS);
@@ -65,7 +65,7 @@ class ElectionRunTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BULLY", "RING"})
-    void successorWaitsForTheEndOfTheLeaseAtLevelLeased(Nomination algorithm) {
+    void successorWaitsForTheEndOfTheLeaseAtLevelLeased(NominationAlgorithm algorithm) {
         Simulation run = cluster(algorithm, 3, SafetyLevel.LEASED);
         run.at(2 * S, s -> s.crash(NodeId.of(3), false));
         run.run(2 * S + 550 * MS);
@@ -74,7 +74,7 @@ class ElectionRunTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BULLY", "RING"})
-    void silentCrashIsDetectedByTheTimeout(Nomination algorithm) {
+    void silentCrashIsDetectedByTheTimeout(NominationAlgorithm algorithm) {
         for (SafetyLevel safety : List.of(SafetyLevel.TOKENS, SafetyLevel.LEASED)) {
             Simulation run = cluster(algorithm, 5, safety);
             run.at(2 * S, s -> s.crash(NodeId.of(5), true));
@@ -85,7 +85,7 @@ class ElectionRunTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BULLY", "RING"})
-    void principalRegainsTheLeadByHandOff(Nomination algorithm) {
+    void principalRegainsTheLeadByHandOff(NominationAlgorithm algorithm) {
         for (SafetyLevel safety : List.of(SafetyLevel.TOKENS, SafetyLevel.LEASED)) {
             Simulation run = cluster(algorithm, 3, safety, PreemptionPolicy.afterStable(3 * S));
             run.at(2 * S, s -> s.crash(NodeId.of(3), false));

@@ -223,7 +223,7 @@ class ReturnedDiskTest {
         FaultSchedules.Limits limits = new FaultSchedules.Limits(12, 10 * S, false, true).withReturns();
         int returns = 0;
         for (int seed = 1; seed <= (Boolean.getBoolean("regente.long") ? 10_000 : 150); seed++) {
-            Nomination algorithm = seed % 2 == 0 ? Nomination.BULLY : Nomination.RING;
+            NominationAlgorithm algorithm = seed % 2 == 0 ? NominationAlgorithm.BULLY : NominationAlgorithm.RING;
             Scenario drawn = ElectionScenarios.draw(
                     algorithm, seed % 3 == 0 ? "leased" : "tokens", 3, seed, Choices.seeded(seed), limits);
             Scenario scenario = ofTheFirstMoments ? withCopiesMadeAt(drawn, seed % 20 * MS) : drawn;

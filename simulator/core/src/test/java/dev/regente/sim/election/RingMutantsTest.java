@@ -42,7 +42,7 @@ class RingMutantsTest {
     private static List<Violation> run(MutantSchedules schedules, Set<Rule> removed, long seed) {
         Scenario scenario = schedules.scenario(seed);
         Scenario.Cluster cluster = scenario.cluster();
-        Scenario ring = scenario.with(cluster.with(Nomination.RING.scenarioName(), cluster.safety()));
+        Scenario ring = scenario.with(cluster.with(NominationAlgorithm.RING.scenarioName(), cluster.safety()));
         return new ScenarioRun(new ElectionSystem(removed), ring).run().violations();
     }
 }

@@ -31,7 +31,7 @@ class SplitVoteTest {
     void firstCampaignWinsThoughAnswersAreLate(long oneWayMillis) {
         Roster roster = Roster.of(3);
         ElectionProgram program = new ElectionProgram(
-                node -> ElectionSettings.of(node, roster, SafetyLevel.TOKENS), Set.of(), Nomination.RING);
+                node -> ElectionSettings.of(node, roster, SafetyLevel.TOKENS), Set.of(), NominationAlgorithm.RING);
         for (long seed = 1; seed <= 20; seed++) {
             Simulation run = new Simulation(Conditions.calm(3), program, Choices.seeded(seed));
             run.at(CRASH, s -> {

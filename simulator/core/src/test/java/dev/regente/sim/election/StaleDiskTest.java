@@ -65,7 +65,10 @@ class StaleDiskTest {
             ScenarioRun run = new ScenarioRun(
                     new ElectionSystem(),
                     ElectionScenarios.withOtherMembers(
-                            Nomination.BULLY, seed % 4 == 0 ? "leased" : "tokens", 3 + (int) (seed % 3), seed));
+                            NominationAlgorithm.BULLY,
+                            seed % 4 == 0 ? "leased" : "tokens",
+                            3 + (int) (seed % 3),
+                            seed));
             Checker nobodyIsIgnored = new Checker() {
                 @Override
                 public void after(Occurrence occurrence, World world) {

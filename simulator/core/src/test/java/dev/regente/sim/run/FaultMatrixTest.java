@@ -2,7 +2,7 @@ package dev.regente.sim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.yaml.ScenarioYaml;
@@ -26,7 +26,7 @@ class FaultMatrixTest {
         for (String name : List.of("bully", "ring", "random", "database")) {
             all.addAll(List.of(name + ", safety: tokens", name + ", safety: leased"));
         }
-        Algorithms.all().forEach(algorithm -> all.add(algorithm.name() + ", safety: classic"));
+        AlgorithmCatalog.all().forEach(algorithm -> all.add(algorithm.name() + ", safety: classic"));
         for (String name : List.of("bully", "ring", "chang-roberts", "chang-roberts-starters")) {
             Stream.of("", ", heartbeat: off", ", detector: perfect")
                     .forEach(more -> all.add(name + ", safety: classic" + more));

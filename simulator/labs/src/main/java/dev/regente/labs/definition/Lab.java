@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.regente.labs.check.FollowedLeaderCheck;
-import dev.regente.labs.check.Ledger;
-import dev.regente.labs.check.SalesClients;
+import dev.regente.labs.check.RecordedSalesLedger;
+import dev.regente.labs.check.SimulatedSalesClients;
 import dev.regente.labs.text.PythonWording;
 import dev.regente.sim.explore.Bounds;
 import dev.regente.sim.files.ScenarioSource;
@@ -101,7 +101,7 @@ public record Lab(
      *     the highest
      * @param draws whether the nodes must make a random choice in each run
      * @param messages the maximum number of messages per run, not counting heartbeats; negative for no limit
-     * @param sales the times at which clients send sales, in the format of {@link SalesClients.Order}
+     * @param sales the times at which clients send sales, in the format of {@link SimulatedSalesClients.Order}
      * @param search the limits of the exhaustive search, or null if the test consists of seeded runs
      * @param hidden whether the test is hidden from students and runs only during grading
      * @param fixed the hand-written runs, which are executed after the seeded ones
@@ -342,14 +342,14 @@ public record Lab(
     }
 
     private static List<String> parseSales(String location, JsonNode node) {
-        if (!node.isMissingNode() && (!node.isArray() || node.size() > Ledger.MAX_SALES)) {
-            throw new ScenarioException(location + ": sales must be a list of at most " + Ledger.MAX_SALES
+        if (!node.isMissingNode() && (!node.isArray() || node.size() > RecordedSalesLedger.MAX_SALES)) {
+            throw new ScenarioException(location + ": sales must be a list of at most " + RecordedSalesLedger.MAX_SALES
                     + " times, such as [1s, 2s to 3]");
         }
         List<String> sales = new ArrayList<>();
         node.forEach(each -> sales.add(each.asText()));
         try {
-            sales.forEach(SalesClients.Order::parse);
+            sales.forEach(SimulatedSalesClients.Order::parse);
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(location + ": " + e.getMessage());
         }

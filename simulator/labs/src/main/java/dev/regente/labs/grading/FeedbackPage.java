@@ -1,7 +1,7 @@
 package dev.regente.labs.grading;
 
 import dev.regente.labs.definition.Lab;
-import dev.regente.labs.judge.Judge;
+import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.text.LocalizedTexts;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -39,7 +39,7 @@ final class FeedbackPage {
             page.append(formatHtml("<pre>%s</pre>\n", grade.formatRemark(texts)));
         }
         for (boolean hidden : new boolean[] {false, true}) {
-            List<Judge.Verdict> verdicts = grade.verdicts().stream()
+            List<LabTestRunner.Verdict> verdicts = grade.verdicts().stream()
                     .filter(verdict -> verdict.test().hidden() == hidden)
                     .toList();
             if (!verdicts.isEmpty()) {
@@ -57,7 +57,7 @@ final class FeedbackPage {
         ResultCache.replaceFile(file, page.append("</html>\n").toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String renderTable(List<Judge.Verdict> verdicts, String title, LocalizedTexts texts) {
+    private static String renderTable(List<LabTestRunner.Verdict> verdicts, String title, LocalizedTexts texts) {
         StringBuilder table = new StringBuilder(formatHtml(
                 "<h2>%s</h2>\n<table><tr><th>%s<th>%s<th>%s\n",
                 title, texts.format("test"), texts.format("points"), texts.format("what")));
@@ -67,7 +67,7 @@ final class FeedbackPage {
         return table + formatHtml("</table>\n<p>%s</p>\n", texts.format("total", Grade.sumPoints(verdicts), maxPoints));
     }
 
-    private static String renderRow(Judge.Verdict verdict, LocalizedTexts texts) {
+    private static String renderRow(LabTestRunner.Verdict verdict, LocalizedTexts texts) {
         Lab.Test test = verdict.test();
         String why = "";
         if (!verdict.passed()) {

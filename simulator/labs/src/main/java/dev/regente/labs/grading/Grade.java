@@ -1,6 +1,6 @@
 package dev.regente.labs.grading;
 
-import dev.regente.labs.judge.Judge;
+import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.submission.Submission;
 import dev.regente.labs.text.LocalizedTexts;
 import java.math.BigDecimal;
@@ -18,9 +18,13 @@ import java.util.stream.Collectors;
  * @param warnings remarks for the student that do not affect the points
  */
 public record Grade(
-        Submission submission, List<Judge.Verdict> verdicts, String problem, boolean graded, List<String> warnings) {
+        Submission submission,
+        List<LabTestRunner.Verdict> verdicts,
+        String problem,
+        boolean graded,
+        List<String> warnings) {
 
-    public static Grade ungraded(Submission submission, List<Judge.Verdict> verdicts, String problem) {
+    public static Grade ungraded(Submission submission, List<LabTestRunner.Verdict> verdicts, String problem) {
         return new Grade(submission, List.copyOf(verdicts), problem, false, List.of());
     }
 
@@ -29,8 +33,8 @@ public record Grade(
         return sumPoints(verdicts);
     }
 
-    public static int sumPoints(List<Judge.Verdict> verdicts) {
-        return verdicts.stream().mapToInt(Judge.Verdict::points).sum();
+    public static int sumPoints(List<LabTestRunner.Verdict> verdicts) {
+        return verdicts.stream().mapToInt(LabTestRunner.Verdict::points).sum();
     }
 
     /** Returns the points after the late penalty, scaled so that the lab's full points equal {@code maxGrade}. */

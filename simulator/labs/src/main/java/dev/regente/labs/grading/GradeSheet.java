@@ -145,7 +145,7 @@ public final class GradeSheet {
         Map<String, Instant> dates = new HashMap<>();
         int column = findColumn(MOODLE_DATE);
         for (List<String> row : studentRows()) {
-            Instant date = column < 0 ? null : SheetDate.parse(row.get(column));
+            Instant date = column < 0 ? null : MoodleDateParser.parse(row.get(column));
             if (date != null) {
                 dates.put(readStudentId(row), date);
             }

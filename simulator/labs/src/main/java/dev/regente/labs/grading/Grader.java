@@ -1,23 +1,23 @@
 package dev.regente.labs.grading;
 
 import dev.regente.labs.definition.Lab;
-import dev.regente.labs.judge.Judge;
 import dev.regente.labs.judge.KernelFactory;
+import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.judge.UnfinishedRunException;
 import dev.regente.labs.process.CompilerProcess;
 import dev.regente.labs.process.KernelProcess;
 import dev.regente.labs.process.PythonKernelFactory;
 import dev.regente.labs.process.Sandbox;
-import dev.regente.labs.program.Program;
+import dev.regente.labs.program.CompiledSubmission;
 import dev.regente.labs.source.JavaSource;
-import dev.regente.labs.source.PythonProgram;
+import dev.regente.labs.source.PythonSubmission;
 import dev.regente.labs.source.SourceFile;
 import dev.regente.labs.source.SourceSelection;
-import dev.regente.labs.source.Sources;
+import dev.regente.labs.source.SubmissionSources;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.submission.Submission;
 import dev.regente.labs.text.LocalizedTexts;
-import dev.regente.sim.process.Python;
+import dev.regente.sim.process.PythonInstallation;
 import dev.regente.sim.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +50,7 @@ public final class Grader implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final BlockingQueue<CompilerProcess> compilers = new LinkedBlockingQueue<>();
     private volatile boolean trustsPython;
-    private Python interpreter;
+    private PythonInstallation interpreter;
 
     /**
      * Creates a grader.
@@ -99,9 +99,9 @@ public final class Grader implements AutoCloseable {
     }
 
     /** Compiles and tests a submission. */
-    public Grade grade(Submission submission, Sources sources) {
+    public Grade grade(Submission submission, SubmissionSources sources) {
         try {
-            PythonProgram python = PythonProgram.find(sources, lab.kernel(), starters, texts);
+            PythonSubmission python = PythonSubmission.find(sources, lab.kernel(), starters, texts);
             if (python != null) {
                 return runTests(submission, python);
             } else if (sources.javaFiles().isEmpty()
@@ -124,7 +124,7 @@ public final class Grader implements AutoCloseable {
         return names.subList(0, Math.min(10, names.size()));
     }
 
-    private Program compile(List<JavaSource> files) throws UnusableSubmissionException {
+    private CompiledSubmission compile(List<JavaSource> files) throws UnusableSubmissionException {
         CompilerProcess idle = compilers.poll();
         CompilerProcess compiler = idle == null ? new CompilerProcess(sandbox, timer, maxSeconds) : idle;
         try {
@@ -134,7 +134,7 @@ public final class Grader implements AutoCloseable {
         }
     }
 
-    private Grade runTests(Submission submission, Program program) {
+    private Grade runTests(Submission submission, CompiledSubmission program) {
         try (KernelProcess process = new KernelProcess(program, sandbox, timer, maxSeconds)) {
             return runTests(submission, lab, process, program.warnings());
         }
@@ -144,7 +144,7 @@ public final class Grader implements AutoCloseable {
      * Tests a Python submission. Python code cannot be checked reliably before it runs, so the sandbox is required
      * unless the teacher has opted out.
      */
-    private Grade runTests(Submission submission, PythonProgram program) throws UnusableSubmissionException {
+    private Grade runTests(Submission submission, PythonSubmission program) throws UnusableSubmissionException {
         if (!sandbox.providesIsolation() && !trustsPython) {
             throw UnusableSubmissionException.forReview(
                     texts.format("python-needs-sandbox", sandbox.explainUnavailable(texts)));
@@ -163,18 +163,18 @@ public final class Grader implements AutoCloseable {
         }
     }
 
-    private synchronized Python getOrFindInterpreter() {
+    private synchronized PythonInstallation getOrFindInterpreter() {
         if (interpreter == null) {
-            interpreter = Python.find();
+            interpreter = PythonInstallation.find();
         }
         return interpreter;
     }
 
     private Grade runTests(Submission submission, Lab testedLab, KernelFactory kernels, List<String> compileWarnings) {
         Set<String> warnings = new LinkedHashSet<>(compileWarnings);
-        List<Judge.Verdict> verdicts = new ArrayList<>();
+        List<LabTestRunner.Verdict> verdicts = new ArrayList<>();
         try {
-            Judge judge = new Judge(testedLab, kernels);
+            LabTestRunner judge = new LabTestRunner(testedLab, kernels);
             for (Lab.Test test : testedLab.tests()) {
                 verdicts.add(runTestWithRetry(judge, test));
                 if (!test.hidden()) {
@@ -189,7 +189,7 @@ public final class Grader implements AutoCloseable {
     }
 
     /** Runs a test, and retries it once if the process died, for example because the system ran out of memory. */
-    private Judge.Verdict runTestWithRetry(Judge judge, Lab.Test test) {
+    private LabTestRunner.Verdict runTestWithRetry(LabTestRunner judge, Lab.Test test) {
         long seed = test.hidden() ? secretSeed : PUBLIC_SEED;
         try {
             return judge.runTest(test, seed);

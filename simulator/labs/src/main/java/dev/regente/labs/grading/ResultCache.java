@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.labs.definition.Lab;
-import dev.regente.labs.judge.Judge;
+import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.source.SourceFile;
 import dev.regente.labs.submission.Submission;
 import dev.regente.labs.text.LocalizedTexts;
@@ -63,12 +63,12 @@ public final class ResultCache {
         if (!result.path("of").asText().equals(computeDigest(files))) {
             return null;
         }
-        List<Judge.Verdict> verdicts = new ArrayList<>();
+        List<LabTestRunner.Verdict> verdicts = new ArrayList<>();
         for (JsonNode each : result.path("verdicts")) {
             Lab.Test test = lab.tests().get(each.path("test").asInt() - 1);
             // The cached hint is already worded for the submission's programming language.
             String hint = each.path("hint").asText();
-            verdicts.add(new Judge.Verdict(
+            verdicts.add(new LabTestRunner.Verdict(
                     test.withHintAndPoints(new Lab.Text(hint, hint), test.points()),
                     each.path("runs").asInt(),
                     each.path("seed").asLong(),
@@ -88,7 +88,7 @@ public final class ResultCache {
         ObjectNode result = JSON.createObjectNode();
         result.put("of", computeDigest(files));
         ArrayNode verdicts = result.putArray("verdicts");
-        for (Judge.Verdict each : grade.verdicts()) {
+        for (LabTestRunner.Verdict each : grade.verdicts()) {
             verdicts.addObject()
                     .put("test", each.test().number())
                     .put("hint", each.test().hint().inLanguage(texts.portuguese()))

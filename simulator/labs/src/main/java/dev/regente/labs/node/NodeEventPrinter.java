@@ -56,18 +56,18 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
             report("node-trusts", formatId(self), formatId(trusted.peer()));
         } else if (notice instanceof Sale.Recorded sale) {
             report("node-records", formatId(self), sale.id());
-        } else if (notice instanceof SocketKernel.Connected link) {
+        } else if (notice instanceof RealNodeKernelAdapter.Connected link) {
             report(link.up() ? "node-connected" : "node-disconnected", formatId(link.peer()));
-        } else if (notice instanceof SocketKernel.MessageSeen passed) {
+        } else if (notice instanceof RealNodeKernelAdapter.MessageSeen passed) {
             reportMessage(passed);
-        } else if (notice instanceof SocketKernel.KernelStarted) {
+        } else if (notice instanceof RealNodeKernelAdapter.KernelStarted) {
             report("node-begins", formatId(self));
-        } else if (notice instanceof SocketKernel.Failed failed) {
+        } else if (notice instanceof RealNodeKernelAdapter.Failed failed) {
             stop(failed.reason());
         }
     }
 
-    private void reportMessage(SocketKernel.MessageSeen passed) {
+    private void reportMessage(RealNodeKernelAdapter.MessageSeen passed) {
         Object message = passed.message();
         String type = message instanceof CountedMessage counted
                 ? counted.type()

@@ -28,7 +28,7 @@ public final class ChildJvm implements AutoCloseable {
     private static final int MAX_MESSAGE = 2_000;
 
     private final Process process;
-    private final Wire wire;
+    private final GraderChannel wire;
     private ScheduledFuture<?> timeout;
     private volatile boolean timedOut;
 
@@ -51,7 +51,7 @@ public final class ChildJvm implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        wire = new Wire(process.getInputStream(), process.getOutputStream());
+        wire = new GraderChannel(process.getInputStream(), process.getOutputStream());
     }
 
     /**
@@ -71,7 +71,7 @@ public final class ChildJvm implements AutoCloseable {
                 TimeUnit.SECONDS);
     }
 
-    Wire wire() {
+    GraderChannel wire() {
         return wire;
     }
 

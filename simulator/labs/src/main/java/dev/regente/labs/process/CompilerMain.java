@@ -1,7 +1,7 @@
 package dev.regente.labs.process;
 
+import dev.regente.labs.program.CompiledSubmission;
 import dev.regente.labs.program.OutputCapture;
-import dev.regente.labs.program.Program;
 import dev.regente.labs.source.JavaSource;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
@@ -21,7 +21,7 @@ final class CompilerMain {
     /** Handles compilation requests from the grader until the grader exits. */
     public static void main(String[] args) throws IOException {
         PrintStream report = System.err;
-        Wire wire = new Wire(System.in, new FileOutputStream(FileDescriptor.out));
+        GraderChannel wire = new GraderChannel(System.in, new FileOutputStream(FileDescriptor.out));
         OutputCapture.captureStandardStreams();
         CpuTimeWatchdog limit = CpuTimeWatchdog.start(report, MAX_SECONDS);
         while (true) {
@@ -34,7 +34,7 @@ final class CompilerMain {
             }
             limit.beginStep();
             try {
-                Program program = Program.compile(sources, kernel, texts);
+                CompiledSubmission program = CompiledSubmission.compile(sources, kernel, texts);
                 wire.writeBoolean(true);
                 wire.writeProgram(program);
             } catch (UnusableSubmissionException e) {

@@ -1,7 +1,7 @@
 package dev.regente.labs.process;
 
 import dev.regente.labs.judge.UnfinishedRunException;
-import dev.regente.labs.program.Program;
+import dev.regente.labs.program.CompiledSubmission;
 import dev.regente.labs.source.JavaSource;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
@@ -33,7 +33,7 @@ public final class CompilerProcess implements AutoCloseable {
      * @param kernel the simple name of that class
      * @throws UnfinishedRunException if the compiler hangs or runs out of memory
      */
-    public Program compile(List<JavaSource> sources, String kernel, LocalizedTexts texts)
+    public CompiledSubmission compile(List<JavaSource> sources, String kernel, LocalizedTexts texts)
             throws UnusableSubmissionException {
         boolean fresh = jvm == null;
         try {
@@ -47,14 +47,14 @@ public final class CompilerProcess implements AutoCloseable {
         }
     }
 
-    private Program requestCompilation(List<JavaSource> sources, String kernel, LocalizedTexts texts)
+    private CompiledSubmission requestCompilation(List<JavaSource> sources, String kernel, LocalizedTexts texts)
             throws UnusableSubmissionException {
         try {
             if (jvm == null) {
                 jvm = new ChildJvm(sandbox, CompilerMain.class);
             }
             jvm.killAfter(maxSeconds, timer);
-            Wire wire = jvm.wire();
+            GraderChannel wire = jvm.wire();
             wire.writeBoolean(texts.portuguese()).writeString(kernel).writeLong(sources.size());
             for (JavaSource source : sources) {
                 wire.writeString(source.name()).writeBytes(source.text().getBytes(StandardCharsets.UTF_8));

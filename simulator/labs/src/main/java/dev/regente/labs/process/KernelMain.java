@@ -7,8 +7,8 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Value;
 import dev.regente.labs.definition.Lab;
-import dev.regente.labs.judge.Judge;
 import dev.regente.labs.judge.KernelFactory;
+import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.judge.StudentException;
 import dev.regente.labs.program.OutputCapture;
 import dev.regente.labs.program.StudentKernel;
@@ -37,13 +37,13 @@ import java.util.function.Supplier;
 final class KernelMain {
     private static final long MAX_HANDLER_SECONDS = 5;
 
-    private final Wire wire;
+    private final GraderChannel wire;
     private final CpuTimeWatchdog limit;
     private final List<ReportedKernel> kernels = new ArrayList<>();
     private SentMessages messages = new SentMessages(false);
     private KernelFactory factory;
 
-    private KernelMain(Wire wire, CpuTimeWatchdog limit) {
+    private KernelMain(GraderChannel wire, CpuTimeWatchdog limit) {
         this.wire = wire;
         this.limit = limit;
     }
@@ -51,7 +51,7 @@ final class KernelMain {
     /** Runs the class that the grader sends. */
     public static void main(String[] args) {
         PrintStream report = System.err;
-        Wire wire = new Wire(System.in, new FileOutputStream(FileDescriptor.out));
+        GraderChannel wire = new GraderChannel(System.in, new FileOutputStream(FileDescriptor.out));
         OutputCapture.captureStandardStreams();
         new KernelMain(wire, CpuTimeWatchdog.start(report, MAX_HANDLER_SECONDS)).serve();
     }
@@ -76,7 +76,7 @@ final class KernelMain {
                     runIgnoringFailure(() -> kernel.restore(state));
                 }
                 case SIMULATE -> simulateLocally();
-                default -> throw Wire.protocolError("Expected a request from the grader but got " + request);
+                default -> throw GraderChannel.protocolError("Expected a request from the grader but got " + request);
             }
             wire.flush();
         }
@@ -101,7 +101,7 @@ final class KernelMain {
         Lab lab = wire.readRecord(Lab.class);
         long seed = wire.readLong();
         try {
-            new Judge(lab, this::createKernel).simulate(lab.tests().get(0), seed);
+            new LabTestRunner(lab, this::createKernel).simulate(lab.tests().get(0), seed);
         } catch (RuntimeException | OutOfMemoryError e) {
             // The most likely cause is that the run sent more messages than fit in this JVM's heap.
             resetRun(false);
@@ -208,7 +208,7 @@ final class KernelMain {
             case "up" -> new Event.LinkUp<>(NodeId.of(wire.readInt()));
             case "down" -> new Event.LinkDown<>(NodeId.of(wire.readInt()));
             case "sale" -> new Event.Asked<>(new Sale(wire.readString().intern()));
-            default -> throw Wire.protocolError("Received an unknown event type: " + kind);
+            default -> throw GraderChannel.protocolError("Received an unknown event type: " + kind);
         };
     }
 }

@@ -10,7 +10,7 @@ import dev.regente.labs.definition.Lab;
 import dev.regente.labs.judge.KernelFactory;
 import dev.regente.labs.judge.StudentException;
 import dev.regente.labs.judge.UnfinishedRunException;
-import dev.regente.labs.program.Program;
+import dev.regente.labs.program.CompiledSubmission;
 import dev.regente.sim.algorithm.paper.CountedMessage;
 import dev.regente.sim.algorithm.paper.Sale;
 import dev.regente.sim.algorithm.paper.Setting;
@@ -35,12 +35,12 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
      */
     private static final int MAX_SENT = 500_000;
 
-    private final Program program;
+    private final CompiledSubmission program;
     private final Sandbox sandbox;
     private final ScheduledExecutorService timer;
     private final long maxSeconds;
     private ChildJvm jvm;
-    private Wire wire;
+    private GraderChannel wire;
     /** Whether the child JVM simulates the current run, so that this JVM only replays its effects. */
     private boolean childSimulates;
 
@@ -49,7 +49,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
     private int kernels;
     private int sent;
 
-    public KernelProcess(Program program, Sandbox sandbox, ScheduledExecutorService timer, long maxSeconds) {
+    public KernelProcess(CompiledSubmission program, Sandbox sandbox, ScheduledExecutorService timer, long maxSeconds) {
         this.program = program;
         this.sandbox = sandbox;
         this.timer = timer;
@@ -221,7 +221,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
                     host.explain(Explanation.of(key));
                 }
             }
-            default -> throw Wire.protocolError("Expected an effect from the submission's JVM but got " + op);
+            default -> throw GraderChannel.protocolError("Expected an effect from the submission's JVM but got " + op);
         }
     }
 
@@ -297,7 +297,8 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
                 ended = true;
                 throw new StudentException("the submission's process ended the run earlier than the grader expected");
             } else if (op != Opcode.CALL || wire.readInt() != number || wire.readLong() != now) {
-                throw Wire.protocolError("the submission's process reported an event that the grader did not expect");
+                throw GraderChannel.protocolError(
+                        "the submission's process reported an event that the grader did not expect");
             }
         }
 

@@ -17,7 +17,7 @@ final class NoticeCodec {
     /**
      * Writes a notice. Its fields are read and checked first, so that an exception cannot leave a half-written message.
      */
-    static void write(Notice notice, Wire wire) {
+    static void write(Notice notice, GraderChannel wire) {
         if (notice instanceof ElectionNotice.Elected elected) {
             writeHeader(wire, "elected").writeLong(elected.token());
         } else if (notice instanceof ElectionNotice.Revoked revoked) {
@@ -46,11 +46,11 @@ final class NoticeCodec {
         return PlainText.truncate(String.valueOf(text));
     }
 
-    private static Wire writeHeader(Wire wire, String kind) {
+    private static GraderChannel writeHeader(GraderChannel wire, String kind) {
         return Opcode.PUBLISH.write(wire).writeString(kind);
     }
 
-    static Notice read(Wire wire) {
+    static Notice read(GraderChannel wire) {
         String kind = wire.readString();
         return switch (kind) {
             case "elected" -> new ElectionNotice.Elected(wire.readLong());
@@ -64,7 +64,7 @@ final class NoticeCodec {
             case "suspected" -> new ElectionNotice.Suspected(NodeId.of(wire.readInt()), wire.readString());
             case "trusted" -> new ElectionNotice.Trusted(NodeId.of(wire.readInt()));
             case "recorded" -> new Sale.Recorded(wire.readString());
-            default -> throw Wire.protocolError("Received an unknown notice type: " + kind);
+            default -> throw GraderChannel.protocolError("Received an unknown notice type: " + kind);
         };
     }
 }

@@ -25,19 +25,19 @@ enum Opcode {
     THREW,
     END;
 
-    Wire write(Wire wire) {
+    GraderChannel write(GraderChannel wire) {
         return wire.writeEnum(this);
     }
 
-    static Opcode read(Wire wire) {
+    static Opcode read(GraderChannel wire) {
         return wire.readEnum(Opcode.class);
     }
 
     /** Reads the next opcode, and throws if it is not this one. */
-    void expect(Wire wire) {
+    void expect(GraderChannel wire) {
         Opcode found = read(wire);
         if (found != this) {
-            throw Wire.protocolError("Expected opcode " + this + " but got " + found);
+            throw GraderChannel.protocolError("Expected opcode " + this + " but got " + found);
         }
     }
 }

@@ -8,15 +8,15 @@ import dev.regente.labs.definition.Lab;
 import dev.regente.labs.judge.KernelFactory;
 import dev.regente.labs.judge.StudentException;
 import dev.regente.labs.judge.UnfinishedRunException;
-import dev.regente.labs.source.PythonProgram;
+import dev.regente.labs.source.PythonSubmission;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.algorithm.paper.Setting;
 import dev.regente.sim.process.JsonMessage;
 import dev.regente.sim.process.KernelFailure;
+import dev.regente.sim.process.KernelLaunchSpec;
 import dev.regente.sim.process.KernelProgram;
-import dev.regente.sim.process.Launch;
-import dev.regente.sim.process.Python;
+import dev.regente.sim.process.PythonInstallation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * <p>A kernel is the student's algorithm, written as a deterministic state machine.
  */
 public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
-    private final Launch launch;
+    private final KernelLaunchSpec launch;
     /**
      * Whether a submission is being graded. During grading, a process that exits leaves the submission ungraded;
      * otherwise only the current run fails.
@@ -43,19 +43,20 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
     private volatile boolean timedOut;
     private volatile boolean running;
 
-    private PythonKernelFactory(Launch launch, boolean grading) {
+    private PythonKernelFactory(KernelLaunchSpec launch, boolean grading) {
         this.launch = launch;
         this.grading = grading;
         this.program = new KernelProgram(launch, 1);
     }
 
     /** Creates a factory without a sandbox, for students who test their own code. */
-    public static PythonKernelFactory createLocal(PythonProgram student) {
-        Launch launch = Python.find().createLaunch(student.files(), student.kernel(), true, command -> {
-            ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-            builder.environment().keySet().removeIf(name -> name.startsWith("PYTHON"));
-            return builder;
-        });
+    public static PythonKernelFactory createLocal(PythonSubmission student) {
+        KernelLaunchSpec launch = PythonInstallation.find()
+                .createLaunch(student.files(), student.kernel(), true, command -> {
+                    ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+                    builder.environment().keySet().removeIf(name -> name.startsWith("PYTHON"));
+                    return builder;
+                });
         return new PythonKernelFactory(launch, false);
     }
 
@@ -63,12 +64,12 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
      * Creates a factory that runs a submission in the sandbox, where it can see the system's programs and the
      * interpreter, but not Regente.
      */
-    public static PythonKernelFactory createSandboxed(PythonProgram student, Python found, Sandbox sandbox)
-            throws IOException {
+    public static PythonKernelFactory createSandboxed(
+            PythonSubmission student, PythonInstallation found, Sandbox sandbox) throws IOException {
         // Resolve the symbolic links of a Python virtual environment. Expose only the library directories of Python's
         // installation prefix, because a prefix such as ~/.local also holds private files.
-        Python python =
-                new Python(found.executable().toRealPath(), found.prefix().toRealPath());
+        PythonInstallation python = new PythonInstallation(
+                found.executable().toRealPath(), found.prefix().toRealPath());
         List<Path> visible = new ArrayList<>(List.of(python.executable()));
         Stream.of("lib", "lib64")
                 .map(python.prefix()::resolve)

@@ -18,7 +18,8 @@ import java.util.Objects;
  * @param messages the sent messages, which the grader refers to by index; unused if the child JVM simulates the run
  * @param localHost the host of the child JVM's simulator, or null if the grader simulates the run
  */
-record ReportingHost(Wire wire, SentMessages messages, Host<Object> localHost, long now) implements Host<Object> {
+record ReportingHost(GraderChannel wire, SentMessages messages, Host<Object> localHost, long now)
+        implements Host<Object> {
 
     private long awaitAnswer() {
         wire.flush();

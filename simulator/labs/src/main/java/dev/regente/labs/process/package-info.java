@@ -3,6 +3,6 @@
  * {@link dev.regente.labs.process.Sandbox}. {@link dev.regente.labs.process.CompilerProcess} and
  * {@link dev.regente.labs.process.KernelProcess} are the grader's side; {@link dev.regente.labs.process.CompilerMain}
  * and {@link dev.regente.labs.process.KernelMain} run in the child JVMs and talk to them over a
- * {@link dev.regente.labs.process.Wire}.
+ * {@link dev.regente.labs.process.GraderChannel}.
  */
 package dev.regente.labs.process;

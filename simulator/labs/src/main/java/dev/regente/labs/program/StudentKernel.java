@@ -20,11 +20,11 @@ import java.util.function.Supplier;
  *
  * @param kernel the instance of the student's class
  */
-public record StudentKernel(Interner interner, Kernel<Object> kernel) implements Kernel<Object> {
+public record StudentKernel(KernelInputInterner interner, Kernel<Object> kernel) implements Kernel<Object> {
 
     /** Creates a kernel with the constructor of the student's class. */
     @SuppressWarnings("unchecked") // a kernel gets only messages that kernels of its class sent
-    static StudentKernel create(Constructor<?> constructor, Setting setting, Interner interner) {
+    static StudentKernel create(Constructor<?> constructor, Setting setting, KernelInputInterner interner) {
         return new StudentKernel(interner, (Kernel<Object>) wrapExceptions(() -> {
             try {
                 return constructor.newInstance(interner.intern(setting));
@@ -71,7 +71,7 @@ public record StudentKernel(Interner interner, Kernel<Object> kernel) implements
     @Override
     public void restore(Value state) {
         wrapExceptions(() -> {
-            kernel.restore(Interner.intern(state));
+            kernel.restore(KernelInputInterner.intern(state));
             return null;
         });
     }

@@ -5,7 +5,7 @@ import dev.regente.labs.source.PythonSource;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.labs.text.PythonWording;
 import dev.regente.sim.files.Resources;
-import dev.regente.sim.process.Python;
+import dev.regente.sim.process.PythonInstallation;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class PythonProject {
                         lab.readRequired(language + "README.md").replace("src/main/java/" + kernel + ".java", file)));
         // Links are removed, because the pages that they refer to are not part of the project.
         files.put("PYTHON.md", LINK.matcher(manual).replaceAll("$1"));
-        files.put(Python.PACKAGE, Python.readModuleSource());
+        files.put(PythonInstallation.PACKAGE, PythonInstallation.readModuleSource());
         return files;
     }
 }

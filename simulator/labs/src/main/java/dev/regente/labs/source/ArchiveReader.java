@@ -109,7 +109,7 @@ public final class ArchiveReader {
                     new ZipFile(copy.toFile(), hasUtf8Names(copy) ? StandardCharsets.UTF_8 : WINDOWS_NAMES)) {
                 List<? extends ZipEntry> entries = zip.stream()
                         .filter(each -> !each.isDirectory() && !each.getName().endsWith("\\"))
-                        .limit(Sources.MAX_ENTRIES + 1)
+                        .limit(SubmissionSources.MAX_ENTRIES + 1)
                         .toList();
                 for (ZipEntry entry : entries) {
                     try (InputStream in = zip.getInputStream(entry)) {
@@ -127,7 +127,7 @@ public final class ArchiveReader {
      */
     private static boolean hasUtf8Names(Path file) throws IOException {
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.UTF_8)) {
-            return zip.stream().limit(Sources.MAX_ENTRIES + 1).allMatch(entry -> !entry.getName()
+            return zip.stream().limit(SubmissionSources.MAX_ENTRIES + 1).allMatch(entry -> !entry.getName()
                     .isEmpty());
         } catch (ZipException | IllegalArgumentException e) {
             return false;

@@ -1,7 +1,7 @@
 package dev.regente.labs.submission;
 
 import dev.regente.labs.source.ArchiveReader;
-import dev.regente.labs.source.Sources;
+import dev.regente.labs.source.SubmissionSources;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.labs.text.PlainText;
 import java.io.IOException;
@@ -53,8 +53,8 @@ public final class SubmissionDownload implements AutoCloseable {
     }
 
     private void unpackFile(String path, FileTime written, InputStream content) throws IOException {
-        if (++files > Sources.MAX_ENTRIES) {
-            throw new IOException("the download has more than " + Sources.MAX_ENTRIES + " files");
+        if (++files > SubmissionSources.MAX_ENTRIES) {
+            throw new IOException("the download has more than " + SubmissionSources.MAX_ENTRIES + " files");
         }
         Path file = resolve(path.replaceAll("[\\p{Cntrl}:*?\"<>|]", "_"));
         Files.createDirectories(file.getParent());

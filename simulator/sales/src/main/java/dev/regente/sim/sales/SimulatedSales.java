@@ -6,7 +6,7 @@ import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.DemoData;
-import dev.regente.sales.domain.InMemoryState;
+import dev.regente.sales.domain.InMemorySalesState;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.domain.SalesMachine;
 import java.time.LocalDate;
@@ -26,7 +26,7 @@ class SimulatedSales {
     private static final LocalDate DAY = LocalDate.of(2026, 3, 1);
     private static final Sale.Voiding VOIDING = new Sale.Voiding(MANAGER, "a mistake", 1);
 
-    private InMemoryState state;
+    private InMemorySalesState state;
     private SalesMachine machine;
     private final Set<String> ids = new TreeSet<>();
 
@@ -56,7 +56,7 @@ class SimulatedSales {
     }
 
     private void clear() {
-        state = new InMemoryState();
+        state = new InMemorySalesState();
         machine = new SalesMachine(state);
         Command.Seed shop = DemoData.createFixedDateSeed("hash");
         machine.apply(0, new Command.Seed(shop.users(), shop.chains(), shop.stores(), List.of()));

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.sim.explore.Bounds;
 import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.explore.kernel.SystemState;
-import dev.regente.sim.explore.search.BreadthFirst;
-import dev.regente.sim.explore.search.Finding;
-import dev.regente.sim.explore.search.Limits;
+import dev.regente.sim.explore.search.BreadthFirstSearch;
+import dev.regente.sim.explore.search.ExplorationStrategy;
 import dev.regente.sim.explore.search.PathShrinker;
-import dev.regente.sim.explore.search.RandomWalks;
+import dev.regente.sim.explore.search.RandomWalkSearch;
+import dev.regente.sim.explore.search.SearchLimits;
 import dev.regente.sim.explore.search.SearchResult;
-import dev.regente.sim.explore.search.Strategy;
+import dev.regente.sim.explore.search.ViolationPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,31 +33,32 @@ class ReplicaExploreMutantsTest {
 
     /** The mistakes, each with the bounds in which it shows and the strategy that finds it soonest. */
     enum Wrong {
-        ACK_AFTER_MAJORITY(Strategy.POS, "terms=3"),
-        COPY_DURABLE_BEFORE_COUNTED(Strategy.POS, "slow-disk=1 terms=2 values=1"),
-        ADOPT_BEFORE_SERVING(Strategy.POS, "terms=2 values=1"),
-        COMPARE_LAST_TERM_FIRST(Strategy.SWARM, "terms=3 values=0 crashes=0 network=multiset", 1, 2, 1),
+        ACK_AFTER_MAJORITY(ExplorationStrategy.POS, "terms=3"),
+        COPY_DURABLE_BEFORE_COUNTED(ExplorationStrategy.POS, "slow-disk=1 terms=2 values=1"),
+        ADOPT_BEFORE_SERVING(ExplorationStrategy.POS, "terms=2 values=1"),
+        COMPARE_LAST_TERM_FIRST(ExplorationStrategy.SWARM, "terms=3 values=0 crashes=0 network=multiset", 1, 2, 1),
         /** With one entry in a message, a late answer contains nothing that was not promised. */
-        FETCH_ONLY_WHILE_PROMISED(Strategy.PCT, "terms=3 values=0 crashes=0 network=multiset", 2, 1, 2),
-        COMMIT_ONLY_OWN_TERM(Strategy.SWARM, "terms=4 values=0 crashes=0 network=multiset", 1, 2, 1, 2),
-        REFUSE_SMALLER_TERM(Strategy.POS, "terms=2"),
-        POSITION_AFTER_PROMISE(Strategy.SWARM, "timers=2 terms=2 values=1 crashes=0"),
-        OWN_PROMISE_BINDS(Strategy.SWARM, "terms=2 values=1 crashes=0"),
-        FAILED_SOURCE_LEAVES(Strategy.PCT, "timers=1 crashes=1 network=multiset"),
-        RESTART_ENDS_TERM(Strategy.POS, "slow-disk=1 terms=2 values=1"),
-        FOLLOWER_COMMIT_COMPARED(Strategy.POS, "terms=3 values=1 timers=1 crashes=0"),
-        CUT_AT_FIRST_DIFFERENCE(Strategy.POS, "terms=2 values=2 crashes=0"),
-        RETURNED_DISK_LEARNS(Strategy.PCT, "returns=1 crashes=0 restarts=1 terms=2 values=0 network=multiset", 1, 2),
+        FETCH_ONLY_WHILE_PROMISED(ExplorationStrategy.PCT, "terms=3 values=0 crashes=0 network=multiset", 2, 1, 2),
+        COMMIT_ONLY_OWN_TERM(ExplorationStrategy.SWARM, "terms=4 values=0 crashes=0 network=multiset", 1, 2, 1, 2),
+        REFUSE_SMALLER_TERM(ExplorationStrategy.POS, "terms=2"),
+        POSITION_AFTER_PROMISE(ExplorationStrategy.SWARM, "timers=2 terms=2 values=1 crashes=0"),
+        OWN_PROMISE_BINDS(ExplorationStrategy.SWARM, "terms=2 values=1 crashes=0"),
+        FAILED_SOURCE_LEAVES(ExplorationStrategy.PCT, "timers=1 crashes=1 network=multiset"),
+        RESTART_ENDS_TERM(ExplorationStrategy.POS, "slow-disk=1 terms=2 values=1"),
+        FOLLOWER_COMMIT_COMPARED(ExplorationStrategy.POS, "terms=3 values=1 timers=1 crashes=0"),
+        CUT_AT_FIRST_DIFFERENCE(ExplorationStrategy.POS, "terms=2 values=2 crashes=0"),
+        RETURNED_DISK_LEARNS(
+                ExplorationStrategy.PCT, "returns=1 crashes=0 restarts=1 terms=2 values=0 network=multiset", 1, 2),
         /** Not a rule of the kernel: a node that lost its disk must not take part, but here it does. */
-        LOST_DISK_STAYS_OUT(Strategy.SWARM, "wipes=1 crashes=0 restarts=1 terms=2 values=1");
+        LOST_DISK_STAYS_OUT(ExplorationStrategy.SWARM, "wipes=1 crashes=0 restarts=1 terms=2 values=1");
 
-        final Strategy quickest;
+        final ExplorationStrategy quickest;
         final String bounds;
 
         @SuppressWarnings("ImmutableEnumChecker") // never changed
         final int[] holders;
 
-        Wrong(Strategy quickest, String bounds, int... holders) {
+        Wrong(ExplorationStrategy quickest, String bounds, int... holders) {
             this.quickest = quickest;
             this.bounds = bounds;
             this.holders = holders;
@@ -107,9 +108,11 @@ class ReplicaExploreMutantsTest {
         }
     }
 
-    private static SearchResult<SystemState> walk(Wrong wrong, boolean mistaken, Strategy strategy, long actions) {
-        Limits limits = Limits.defaults().withThreads(1).withStates(actions).withDepth(DEPTH);
-        return new RandomWalks<>(wrong.model(mistaken), strategy, wrong.seed(), limits, line -> {}).run();
+    private static SearchResult<SystemState> walk(
+            Wrong wrong, boolean mistaken, ExplorationStrategy strategy, long actions) {
+        SearchLimits limits =
+                SearchLimits.defaults().withThreads(1).withStates(actions).withDepth(DEPTH);
+        return new RandomWalkSearch<>(wrong.model(mistaken), strategy, wrong.seed(), limits, line -> {}).run();
     }
 
     @ParameterizedTest
@@ -131,16 +134,16 @@ class ReplicaExploreMutantsTest {
         List<String> rows = new ArrayList<>();
         for (Wrong wrong : EnumSet.complementOf(EnumSet.of(Wrong.RESTART_ENDS_TERM))) {
             KernelModel model = wrong.model(true);
-            Limits limits = Limits.defaults().withThreads(1).withStates(1_500_000);
+            SearchLimits limits = SearchLimits.defaults().withThreads(1).withStates(1_500_000);
             List<SearchResult<SystemState>> results = List.of(
-                    new BreadthFirst<>(model, limits, false, line -> {}).run(),
-                    walk(wrong, true, Strategy.PCT, 1_500_000),
-                    walk(wrong, true, Strategy.POS, 1_500_000),
-                    walk(wrong, true, Strategy.SWARM, 1_500_000));
+                    new BreadthFirstSearch<>(model, limits, false, line -> {}).run(),
+                    walk(wrong, true, ExplorationStrategy.PCT, 1_500_000),
+                    walk(wrong, true, ExplorationStrategy.POS, 1_500_000),
+                    walk(wrong, true, ExplorationStrategy.SWARM, 1_500_000));
             StringBuilder row = new StringBuilder("| replica: without " + wrong.rule() + " | " + wrong.where() + " |");
             results.forEach(each -> row.append(
                     each.findings().isEmpty() ? " - |" : String.format(Locale.ROOT, " %,d |", each.generated())));
-            Finding<SystemState> shortest = results.stream()
+            ViolationPath<SystemState> shortest = results.stream()
                     .flatMap(each -> each.findings().stream())
                     .map(each -> PathShrinker.shrink(wrong.model(true), each, 5_000_000_000L))
                     .min(Comparator.comparingInt(each -> each.steps().size()))

@@ -3,16 +3,16 @@ package dev.regente.sim.sales;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.explore.Bounds;
-import dev.regente.sim.explore.ExploreFile;
+import dev.regente.sim.explore.CounterexampleFile;
 import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.explore.kernel.SystemState;
-import dev.regente.sim.explore.search.BreadthFirst;
-import dev.regente.sim.explore.search.Finding;
-import dev.regente.sim.explore.search.Limits;
+import dev.regente.sim.explore.search.BreadthFirstSearch;
+import dev.regente.sim.explore.search.ExplorationStrategy;
 import dev.regente.sim.explore.search.PathShrinker;
-import dev.regente.sim.explore.search.RandomWalks;
+import dev.regente.sim.explore.search.RandomWalkSearch;
+import dev.regente.sim.explore.search.SearchLimits;
 import dev.regente.sim.explore.search.SearchResult;
-import dev.regente.sim.explore.search.Strategy;
+import dev.regente.sim.explore.search.ViolationPath;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,14 +22,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Explores the unmodified replica kernel in every order of events within bounds. */
 @Tag("slow")
 class ReplicaExploreTest {
-    private static final Limits LIMITS = Limits.defaults().withThreads(2);
+    private static final SearchLimits LIMITS = SearchLimits.defaults().withThreads(2);
 
     private static KernelModel model(String bounds, boolean rejoins) {
         return ReplicaExplorable.open(Bounds.parse(bounds).or(new ReplicaExplorable().standard()), rejoins, 1);
     }
 
     private static SearchResult<SystemState> search(KernelModel model, int depth) {
-        return new BreadthFirst<>(model, LIMITS.withDepth(depth), false, line -> {}).run();
+        return new BreadthFirstSearch<>(model, LIMITS.withDepth(depth), false, line -> {}).run();
     }
 
     @ParameterizedTest
@@ -55,16 +55,17 @@ class ReplicaExploreTest {
     void shrunkCounterexampleReplaysTheSameViolation() {
         String bounds = "terms=2 values=1 crashes=0 without=own-promise-binds";
         KernelModel model = model(bounds, false);
-        SearchResult<SystemState> result =
-                new RandomWalks<>(model, Strategy.POS, 1, LIMITS.withDepth(80).withStates(500_000), line -> {}).run();
+        SearchResult<SystemState> result = new RandomWalkSearch<>(
+                        model, ExplorationStrategy.POS, 1, LIMITS.withDepth(80).withStates(500_000), line -> {})
+                .run();
         assertThat(result.findings()).hasSize(1);
-        Finding<SystemState> found = result.findings().get(0);
-        Finding<SystemState> shrunk = PathShrinker.shrink(model, found, 30_000_000_000L);
+        ViolationPath<SystemState> found = result.findings().get(0);
+        ViolationPath<SystemState> shrunk = PathShrinker.shrink(model, found, 30_000_000_000L);
         assertThat(shrunk.violation().property()).isEqualTo(found.violation().property());
         assertThat(shrunk.steps()).hasSizeLessThanOrEqualTo(12);
-        ExploreFile file = ExploreFile.of("sales-replica", List.of(), model.bounds(), model, shrunk);
-        ExploreFile.Replay<SystemState> again =
-                ExploreFile.parse(file.toText()).replay(model(bounds, false), (step, state) -> {});
+        CounterexampleFile file = CounterexampleFile.of("sales-replica", List.of(), model.bounds(), model, shrunk);
+        CounterexampleFile.Replay<SystemState> again =
+                CounterexampleFile.parse(file.toText()).replay(model(bounds, false), (step, state) -> {});
         assertThat(again.differences()).isEmpty();
         assertThat(again.finding().violation()).isEqualTo(shrunk.violation());
     }

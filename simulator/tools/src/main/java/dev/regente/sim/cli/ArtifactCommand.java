@@ -1,7 +1,7 @@
 package dev.regente.sim.cli;
 
-import dev.regente.sim.sweep.Artifact;
-import dev.regente.sim.sweep.Merge;
+import dev.regente.sim.sweep.MergedSweep;
+import dev.regente.sim.sweep.SweepArtifact;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,23 +40,23 @@ final class ArtifactCommand extends SimSubcommand {
                     "use --out DIR to write an artifact, or --compare DIR to compare with one");
         }
         List<Path> shards = MergeCommand.findShards(inputs);
-        Merge merge = Merge.of(shards);
+        MergedSweep merge = MergedSweep.of(shards);
         printWarnings(MergeCommand.findWarnings(merge));
         Path folder = out != null ? out : shards.get(0).resolveSibling(".compared");
         if (out == null) {
-            Artifact.delete(folder);
+            SweepArtifact.delete(folder);
         }
         try {
-            Artifact.write(merge, folder);
+            SweepArtifact.write(merge, folder);
             return published == null ? reportWritten(merge) : compareWithPublished(folder);
         } finally {
             if (out == null) {
-                Artifact.delete(folder);
+                SweepArtifact.delete(folder);
             }
         }
     }
 
-    private int reportWritten(Merge merge) {
+    private int reportWritten(MergedSweep merge) {
         if (merge.ranOnUncommittedCode()) {
             printWarnings(List.of(
                     "the sweep ran on a build with uncommitted changes, so others cannot get this version; commit them,"
@@ -68,7 +68,7 @@ final class ArtifactCommand extends SimSubcommand {
     }
 
     private int compareWithPublished(Path folder) throws IOException {
-        Artifact.Comparison comparison = Artifact.compare(published, folder);
+        SweepArtifact.Comparison comparison = SweepArtifact.compare(published, folder);
         comparison.lines().forEach(out()::println);
         return comparison.same() ? HELD : VIOLATED;
     }

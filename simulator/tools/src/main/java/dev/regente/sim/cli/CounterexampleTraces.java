@@ -1,11 +1,11 @@
 package dev.regente.sim.cli;
 
-import dev.regente.sim.explore.ExploreFile;
+import dev.regente.sim.explore.CounterexampleFile;
 import dev.regente.sim.explore.kernel.Counterexample;
 import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.explore.kernel.SystemState;
 import dev.regente.sim.explore.system.ExploreTarget;
-import dev.regente.sim.view.ExploredTrace;
+import dev.regente.sim.view.CounterexampleTraceConverter;
 import dev.regente.sim.view.TraceFile;
 
 /** Converts counterexamples of the model checker ({@code sim explore}) to traces, which the viewer can show. */
@@ -30,14 +30,14 @@ final class CounterexampleTraces {
      *
      * @throws IllegalArgumentException if the replay does not violate any property
      */
-    static TraceFile replayAsTrace(String name, ExploreTarget target, ExploreFile file) {
+    static TraceFile replayAsTrace(String name, ExploreTarget target, CounterexampleFile file) {
         KernelModel model = requireKernelModel(target);
-        ExploreFile.Replay<SystemState> replay = file.replay(model, (step, state) -> {});
+        CounterexampleFile.Replay<SystemState> replay = file.replay(model, (step, state) -> {});
         if (replay.finding() == null) {
             throw new IllegalArgumentException(String.join("; ", replay.differences()));
         }
         String bounds = target.bounds().text();
-        return ExploredTrace.of(
+        return CounterexampleTraceConverter.of(
                 name + (bounds.isEmpty() ? "" : " (" + bounds + ")"), Counterexample.of(model, replay.finding()));
     }
 }

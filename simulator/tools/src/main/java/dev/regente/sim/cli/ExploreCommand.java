@@ -5,16 +5,16 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sim.explore.Bound;
 import dev.regente.sim.explore.Bounds;
-import dev.regente.sim.explore.ExploreFile;
-import dev.regente.sim.explore.search.BreadthFirst;
-import dev.regente.sim.explore.search.Finding;
-import dev.regente.sim.explore.search.Limits;
+import dev.regente.sim.explore.CounterexampleFile;
+import dev.regente.sim.explore.search.BreadthFirstSearch;
+import dev.regente.sim.explore.search.ExplorationStrategy;
 import dev.regente.sim.explore.search.Model;
 import dev.regente.sim.explore.search.PathShrinker;
-import dev.regente.sim.explore.search.RandomWalks;
+import dev.regente.sim.explore.search.RandomWalkSearch;
+import dev.regente.sim.explore.search.SearchLimits;
 import dev.regente.sim.explore.search.SearchResult;
-import dev.regente.sim.explore.search.Strategy;
-import dev.regente.sim.explore.system.Coverage;
+import dev.regente.sim.explore.search.ViolationPath;
+import dev.regente.sim.explore.system.ExplorationCoverage;
 import dev.regente.sim.explore.system.ExploreTarget;
 import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
@@ -183,8 +183,8 @@ final class ExploreCommand extends SimSubcommand {
         // Check the output files now, so that an error does not appear only after hours of searching.
         ViewFiles.checkWritable("--json", json == null || json.equals("-") ? null : Path.of(json));
         ViewFiles.checkWritable(html, trace);
-        Strategy order = Strategy.of(strategy);
-        Limits limits = createLimits(order);
+        ExplorationStrategy order = ExplorationStrategy.of(strategy);
+        SearchLimits limits = createLimits(order);
         ExploreTarget target = ExploreTarget.find(from == null ? name : from, parseBounds());
         if (html != null || trace != null) {
             CounterexampleTraces.requireKernelModel(target);
@@ -192,27 +192,30 @@ final class ExploreCommand extends SimSubcommand {
         return explore(target, target.model(), order, limits);
     }
 
-    private Limits createLimits(Strategy order) {
-        Limits limits = Limits.defaults()
+    private SearchLimits createLimits(ExplorationStrategy order) {
+        SearchLimits limits = SearchLimits.defaults()
                 .withThreads(threads)
                 .withDepth(depth)
                 .withNanos(seconds * 1_000_000_000L)
-                .withStates(states != null ? states : order == Strategy.BFS ? Long.MAX_VALUE : DEFAULT_ACTIONS);
+                .withStates(
+                        states != null ? states : order == ExplorationStrategy.BFS ? Long.MAX_VALUE : DEFAULT_ACTIONS);
         return memory == null ? limits : limits.withBytes(memory * 1024L * 1024);
     }
 
-    private <S> int explore(ExploreTarget target, Model<S> model, Strategy order, Limits limits) throws IOException {
+    private <S> int explore(ExploreTarget target, Model<S> model, ExplorationStrategy order, SearchLimits limits)
+            throws IOException {
         PrintWriter out = "-".equals(json) ? err() : out();
         SearchResult<S> result = search(model, order, limits);
         printResult(target, result, order, out);
-        List<ExploreFile> found = new ArrayList<>();
-        for (Finding<S> each : result.findings()) {
-            Finding<S> shortest = order == Strategy.BFS ? each : PathShrinker.shrink(model, each, SHRINK_NANOS);
-            if (order != Strategy.BFS) {
+        List<CounterexampleFile> found = new ArrayList<>();
+        for (ViolationPath<S> each : result.findings()) {
+            ViolationPath<S> shortest =
+                    order == ExplorationStrategy.BFS ? each : PathShrinker.shrink(model, each, SHRINK_NANOS);
+            if (order != ExplorationStrategy.BFS) {
                 out.println("found with " + each.steps().size() + " steps, shrunk to "
                         + shortest.steps().size());
             }
-            found.add(ExploreFile.of(target.name(), target.scenario(), target.bounds(), model, shortest));
+            found.add(CounterexampleFile.of(target.name(), target.scenario(), target.bounds(), model, shortest));
         }
         found.forEach(each -> saveAndPrintCounterexample(target, each, out));
         if (html != null || trace != null) {
@@ -224,15 +227,16 @@ final class ExploreCommand extends SimSubcommand {
         return !found.isEmpty() ? VIOLATED : requireComplete && !result.isComplete() ? INVALID_INPUT : HELD;
     }
 
-    private <S> SearchResult<S> search(Model<S> model, Strategy order, Limits limits) {
+    private <S> SearchResult<S> search(Model<S> model, ExplorationStrategy order, SearchLimits limits) {
         try (ProgressLine line = new ProgressLine(err())) {
-            return order == Strategy.BFS
-                    ? new BreadthFirst<>(model, limits, all, text -> line.show(() -> text)).run()
-                    : new RandomWalks<>(model, order, seed, limits, text -> line.show(() -> text)).run();
+            return order == ExplorationStrategy.BFS
+                    ? new BreadthFirstSearch<>(model, limits, all, text -> line.show(() -> text)).run()
+                    : new RandomWalkSearch<>(model, order, seed, limits, text -> line.show(() -> text)).run();
         }
     }
 
-    private static void printResult(ExploreTarget target, SearchResult<?> result, Strategy order, PrintWriter out) {
+    private static void printResult(
+            ExploreTarget target, SearchResult<?> result, ExplorationStrategy order, PrintWriter out) {
         String within = target.bounds().text();
         out.printf(
                 Locale.ROOT,
@@ -250,12 +254,12 @@ final class ExploreCommand extends SimSubcommand {
                     "at the bound: %,d kinds of steps were skipped because they exceed a bound%n",
                     target.model().beyondBounds());
         }
-        if (order == Strategy.BFS) {
+        if (order == ExplorationStrategy.BFS) {
             // This is an upper bound on the probability that two different states had the same hash.
             double collision = (double) result.distinct() * result.distinct() / 2 * StrictMath.pow(2, -64);
             out.printf(Locale.ROOT, "probability that a hash collision hid a state: %.1e%n", collision);
         }
-        Coverage coverage = target.coverage();
+        ExplorationCoverage coverage = target.coverage();
         if (!coverage.unused().isEmpty()) {
             out.println("scenario keys that explore ignores: " + String.join(", ", coverage.unused()));
         }
@@ -273,7 +277,7 @@ final class ExploreCommand extends SimSubcommand {
         }
     }
 
-    private void saveAndPrintCounterexample(ExploreTarget target, ExploreFile file, PrintWriter out) {
+    private void saveAndPrintCounterexample(ExploreTarget target, CounterexampleFile file, PrintWriter out) {
         Path path = failures.resolve(createFileName(target, file));
         boolean saved = trySave(() -> file.save(path));
         out.println("VIOLATED: " + file.violation());
@@ -285,7 +289,7 @@ final class ExploreCommand extends SimSubcommand {
         }
     }
 
-    private static String createFileName(ExploreTarget target, ExploreFile file) {
+    private static String createFileName(ExploreTarget target, CounterexampleFile file) {
         String property = file.property().replaceAll("[^A-Za-z0-9-]+", "-");
         String name = target.name().replaceAll("[^A-Za-z0-9-]+", "-");
         // Keep the end of a long path. The property name keeps counterexamples from overwriting each other.
@@ -293,9 +297,9 @@ final class ExploreCommand extends SimSubcommand {
         return end.replaceFirst("^-+", "") + "-" + property + ".explore";
     }
 
-    private void writeShortestCounterexample(ExploreTarget target, List<ExploreFile> found, PrintWriter out)
+    private void writeShortestCounterexample(ExploreTarget target, List<CounterexampleFile> found, PrintWriter out)
             throws IOException {
-        Optional<ExploreFile> shortest =
+        Optional<CounterexampleFile> shortest =
                 found.stream().min(Comparator.comparingInt(file -> file.steps().size()));
         if (shortest.isEmpty()) {
             out.println("no counterexample was found, so no page or trace was written");
@@ -306,7 +310,7 @@ final class ExploreCommand extends SimSubcommand {
     }
 
     private static ObjectNode createJsonReport(
-            ExploreTarget target, SearchResult<?> result, Strategy order, List<ExploreFile> found) {
+            ExploreTarget target, SearchResult<?> result, ExplorationStrategy order, List<CounterexampleFile> found) {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
         report.put("name", target.name());
         report.put("bounds", target.bounds().text());
@@ -320,7 +324,7 @@ final class ExploreCommand extends SimSubcommand {
         report.putPOJO("unused", target.coverage().unused());
         report.put("seconds", result.nanos() / 1e9);
         ArrayNode violations = report.putArray("violations");
-        for (ExploreFile file : found) {
+        for (CounterexampleFile file : found) {
             violations
                     .addObject()
                     .put("property", file.property())

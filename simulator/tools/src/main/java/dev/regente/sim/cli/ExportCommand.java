@@ -4,7 +4,7 @@ import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Units;
-import dev.regente.sim.view.Export;
+import dev.regente.sim.view.TraceExporter;
 import dev.regente.sim.view.TraceFile;
 import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class ExportCommand extends SimSubcommand {
             names = "--format",
             required = true,
             description = "shiviz (a log), mermaid or plantuml (sequence diagrams).")
-    private Export.Format format;
+    private TraceExporter.Format format;
 
     @Option(names = "--from", paramLabel = "TIME", description = "Start of the part, like 3s (default: the beginning).")
     private String from = "0";
@@ -69,8 +69,8 @@ final class ExportCommand extends SimSubcommand {
     @Override
     int run() throws IOException {
         long toNanos = to == null ? Long.MAX_VALUE : Units.nanos(to);
-        String text =
-                new Export(format, Units.nanos(from), toNanos, new TreeSet<>(nodes), heartbeats).convert(loadTrace());
+        String text = new TraceExporter(format, Units.nanos(from), toNanos, new TreeSet<>(nodes), heartbeats)
+                .convert(loadTrace());
         if (out == null) {
             out().print(text);
         } else {

@@ -1,6 +1,6 @@
 package dev.regente.sim.cli;
 
-import dev.regente.sim.sweep.Merge;
+import dev.regente.sim.sweep.MergedSweep;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -39,13 +39,13 @@ final class MergeCommand extends SimSubcommand {
     int run() throws IOException {
         List<Path> shards = findShards(inputs);
         Path target = stem != null ? stem : shards.get(0).resolveSibling(stripShardSuffix(shards.get(0)));
-        Merge merge = Merge.of(shards);
+        MergedSweep merge = MergedSweep.of(shards);
         printWarnings(findWarnings(merge));
         writeResults(merge, target, out());
         return HELD;
     }
 
-    static List<String> findWarnings(Merge merge) {
+    static List<String> findWarnings(MergedSweep merge) {
         return merge.hasShardsFromDifferentBuilds()
                 ? List.of(
                         "the shards come from different builds of the program, whose results may differ; each row has its"
@@ -105,7 +105,7 @@ final class MergeCommand extends SimSubcommand {
     }
 
     /** Writes the rows as JSON Lines and as CSV, and prints a summary. */
-    static void writeResults(Merge merge, Path stem, PrintWriter out) throws IOException {
+    static void writeResults(MergedSweep merge, Path stem, PrintWriter out) throws IOException {
         Path rows = stem.resolveSibling(stem.getFileName() + ".jsonl");
         Path table = stem.resolveSibling(stem.getFileName() + ".csv");
         merge.writeJsonLines(rows);

@@ -2,12 +2,12 @@ package dev.regente.sim.cli;
 
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Trace;
-import dev.regente.sim.explore.ExploreFile;
+import dev.regente.sim.explore.CounterexampleFile;
 import dev.regente.sim.explore.search.Model;
 import dev.regente.sim.explore.system.ExploreTarget;
 import dev.regente.sim.files.RunFiles;
-import dev.regente.sim.replay.Branch;
 import dev.regente.sim.replay.Replay;
+import dev.regente.sim.replay.ReplayBranch;
 import dev.regente.sim.replay.StopCondition;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
@@ -80,7 +80,7 @@ final class ReplayCommand extends SimSubcommand {
         PrintWriter out = out();
         checkExists(file);
         boolean isFullReplay = !step && until == null && branches.isEmpty();
-        if (ExploreFile.isCounterexample(file)) {
+        if (CounterexampleFile.isCounterexample(file)) {
             if (!isFullReplay) {
                 throw new IllegalArgumentException(
                         file + " is a counterexample of sim explore, which can only be replayed in full:"
@@ -153,7 +153,7 @@ final class ReplayCommand extends SimSubcommand {
         ScenarioRun.Outcome outcome = null;
         String events = "";
         for (String text : branches) {
-            Branch branch = Branch.parse(text);
+            ReplayBranch branch = ReplayBranch.parse(text);
             outcome = branch.run(scenario, choices, seed == null ? scenario.seed() : seed);
             choices = outcome.choices().recording();
             events += "-" + branch.event();
@@ -168,7 +168,7 @@ final class ReplayCommand extends SimSubcommand {
 
     /** Replays a counterexample of {@code sim explore}. */
     private int replayCounterexample(PrintWriter out) throws IOException {
-        ExploreFile counterexample = ExploreFile.load(file);
+        CounterexampleFile counterexample = CounterexampleFile.load(file);
         ExploreTarget target = ExploreTarget.of(counterexample);
         if (view.wantsFiles()) {
             String name = file.getFileName().toString().replaceAll("\\.explore$", "");
@@ -178,10 +178,10 @@ final class ReplayCommand extends SimSubcommand {
     }
 
     /** Replays the counterexample, and prints each step together with the parts of the state that the step changed. */
-    private static <S> int replayCounterexample(ExploreFile counterexample, Model<S> model, PrintWriter out) {
+    private static <S> int replayCounterexample(CounterexampleFile counterexample, Model<S> model, PrintWriter out) {
         List<String> before = new ArrayList<>();
         int[] number = {0};
-        ExploreFile.Replay<S> replay = counterexample.replay(model, (step, state) -> {
+        CounterexampleFile.Replay<S> replay = counterexample.replay(model, (step, state) -> {
             out.println(number[0]++ + "  " + step);
             List<String> now = model.show(state);
             now.stream().filter(line -> !before.contains(line)).forEach(line -> out.println("     " + line));

@@ -2,10 +2,10 @@ package dev.regente.sim.cli;
 
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
-import dev.regente.sim.textbook.Captions;
-import dev.regente.sim.textbook.Figure;
+import dev.regente.sim.textbook.ElectionFigure;
+import dev.regente.sim.textbook.ElectionRounds;
 import dev.regente.sim.textbook.Round;
-import dev.regente.sim.textbook.Rounds;
+import dev.regente.sim.textbook.RoundCaptions;
 import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -42,8 +42,8 @@ final class RoundOptions {
         return steps || svg != null;
     }
 
-    Captions createCaptions() {
-        return new Captions((language == null ? Locale.getDefault().getLanguage() : language).startsWith("pt"));
+    RoundCaptions createCaptions() {
+        return new RoundCaptions((language == null ? Locale.getDefault().getLanguage() : language).startsWith("pt"));
     }
 
     /** Validates the options before the run starts, and throws {@link IllegalArgumentException} if one is invalid. */
@@ -67,7 +67,7 @@ final class RoundOptions {
         }
         if (svg != null) {
             ViewFiles.checkWritable("--svg", svg);
-            Figure.selectNodes(
+            ElectionFigure.selectNodes(
                     scenario.cluster().ids().stream()
                             .map(NodeLabels.of(scenario)::labelOf)
                             .toList(),
@@ -84,7 +84,7 @@ final class RoundOptions {
     }
 
     /** Prints the rounds if {@code --steps} was given. Returns whether they were printed. */
-    boolean printRoundsIfRequested(Rounds rounds, PrintWriter out) {
+    boolean printRoundsIfRequested(ElectionRounds rounds, PrintWriter out) {
         if (steps) {
             for (Round round : rounds.range(parseFirstRound(), parseLastRound())) {
                 out.println(createCaptions().formatHeading(round));
@@ -98,17 +98,19 @@ final class RoundOptions {
     }
 
     /** Writes the figure if {@code --svg} was given, and prints a hint if it has too many rounds for a slide. */
-    void writeFigureIfRequested(Rounds rounds, PrintWriter err) throws IOException {
+    void writeFigureIfRequested(ElectionRounds rounds, PrintWriter err) throws IOException {
         if (svg == null) {
             return;
         }
         Files.writeString(
-                svg, new Figure(rounds, createCaptions(), nodes).drawRounds(parseFirstRound(), parseLastRound()));
+                svg,
+                new ElectionFigure(rounds, createCaptions(), nodes).drawRounds(parseFirstRound(), parseLastRound()));
         int count = rounds.range(parseFirstRound(), parseLastRound()).size();
-        if (count > Figure.SLIDE_PANELS) {
-            String cut = count > Figure.MAX_PANELS ? "only the first " + Figure.MAX_PANELS + " of " : "";
+        if (count > ElectionFigure.SLIDE_PANELS) {
+            String cut =
+                    count > ElectionFigure.MAX_PANELS ? "only the first " + ElectionFigure.MAX_PANELS + " of " : "";
             err.println(svg + " has " + cut + count + " rounds; for a slide, choose a part, like --rounds "
-                    + parseFirstRound() + ".." + (parseFirstRound() + Figure.SLIDE_PANELS - 1)
+                    + parseFirstRound() + ".." + (parseFirstRound() + ElectionFigure.SLIDE_PANELS - 1)
                     + " (--steps lists the rounds)");
         }
     }

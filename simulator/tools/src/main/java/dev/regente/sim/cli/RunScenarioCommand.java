@@ -10,7 +10,7 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.stats.RunReport;
 import dev.regente.sim.textbook.Answer;
 import dev.regente.sim.textbook.AnswerRecorder;
-import dev.regente.sim.textbook.Captions;
+import dev.regente.sim.textbook.RoundCaptions;
 import dev.regente.sim.textbook.RoundRecorder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -82,7 +82,7 @@ final class RunScenarioCommand extends SimSubcommand {
         warnIfNonDeterministic(scenario);
         warnIfOrderingAddsLatency(scenario);
         Choices choices = Choices.seeded(scenario.seed());
-        Timeline timeline = new Timeline(scenario);
+        RunTimeline timeline = new RunTimeline(scenario);
         RoundRecorder rounds = byRound.isRequested() ? new RoundRecorder(scenario) : null;
         AnswerRecorder answers =
                 byRound.isRequested() || AnswerRecorder.isExercise(scenario) ? new AnswerRecorder(scenario) : null;
@@ -109,7 +109,7 @@ final class RunScenarioCommand extends SimSubcommand {
                 byRound.createCaptions().describeResult(answer).forEach(out::println);
             }
             RunPrinter.printVerdict(
-                    outcome, Optional.ofNullable(answer).flatMap(new Captions(false)::describeProblem), out);
+                    outcome, Optional.ofNullable(answer).flatMap(new RoundCaptions(false)::describeProblem), out);
         }
         if (rounds != null) {
             byRound.writeFigureIfRequested(rounds.rounds(), err());

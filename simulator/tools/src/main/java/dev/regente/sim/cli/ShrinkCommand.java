@@ -94,7 +94,7 @@ final class ShrinkCommand extends SimSubcommand {
                                 + " runs; to continue, use a longer --time on " + target);
         to.println("What led to it:");
         CausalHistory.explain(result.shrunk(), result.property()).forEach(to::println);
-        Timeline.explainMissingLeader(result.shrunk()).ifPresent(to::println);
+        RunTimeline.explainMissingLeader(result.shrunk()).ifPresent(to::println);
         to.println("replay it: " + formatShellCommand(recorded.scenario(), "replay", target));
         return HELD;
     }

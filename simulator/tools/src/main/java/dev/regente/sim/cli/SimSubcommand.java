@@ -1,7 +1,7 @@
 package dev.regente.sim.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Latency;
 import dev.regente.sim.determinism.UserKernelChecks;
 import dev.regente.sim.files.RunFiles;
@@ -175,7 +175,7 @@ abstract class SimSubcommand implements Callable<Integer> {
      * class path if the scenario uses a user-written kernel.
      */
     static String formatShellCommand(Scenario scenario, String name, Path file) {
-        return formatShellCommand(Algorithms.usesKernelClass(scenario.cluster()), name, file);
+        return formatShellCommand(AlgorithmCatalog.usesKernelClass(scenario.cluster()), name, file);
     }
 
     /**

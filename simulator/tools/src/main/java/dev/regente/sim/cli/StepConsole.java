@@ -2,10 +2,10 @@ package dev.regente.sim.cli;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.recording.FlatState;
+import dev.regente.election.recording.StateFlattener;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Trace;
-import dev.regente.sim.replay.Branch;
+import dev.regente.sim.replay.ReplayBranch;
 import dev.regente.sim.run.ScenarioStepper;
 import dev.regente.sim.scenario.NodeLabels;
 import java.io.BufferedReader;
@@ -94,7 +94,7 @@ record StepConsole(ScenarioStepper run, BufferedReader in, PrintWriter out) {
     }
 
     private void printChoices() {
-        List<String> made = run.isOver() ? List.of() : Branch.formatChoices(run);
+        List<String> made = run.isOver() ? List.of() : ReplayBranch.formatChoices(run);
         out.println(made.isEmpty() ? "nothing was chosen at this event" : String.join(", ", made));
     }
 
@@ -114,7 +114,7 @@ record StepConsole(ScenarioStepper run, BufferedReader in, PrintWriter out) {
 
         Map<String, String> now = flattenState(run.state(node));
         Map<String, String> before = flattenState(run.stateBefore(node));
-        Map<String, String> change = FlatState.diff(before, now);
+        Map<String, String> change = StateFlattener.diff(before, now);
         out.println("n" + number
                 + (now.isEmpty() ? " has not started" : run.simulation().isUp(node) ? ":" : " is down; it was:"));
         now.forEach((path, value) -> out.println((change.containsKey(path) ? "* " : "  ") + path + " = " + value
@@ -128,7 +128,7 @@ record StepConsole(ScenarioStepper run, BufferedReader in, PrintWriter out) {
 
     private Map<String, String> flattenState(Map<String, Value> parts) {
         Map<String, String> flat = new TreeMap<>();
-        parts.forEach((part, state) -> FlatState.of(state)
+        parts.forEach((part, state) -> StateFlattener.of(state)
                 .forEach((path, value) -> flat.put(
                         parts.size() == 1 ? path : part + "." + path,
                         run.labels().relabelStateValue(path, value))));

@@ -7,7 +7,7 @@ import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.scenario.Sweep;
 import dev.regente.sim.scenario.YamlTree;
-import dev.regente.sim.sweep.Merge;
+import dev.regente.sim.sweep.MergedSweep;
 import dev.regente.sim.sweep.Shard;
 import dev.regente.sim.sweep.SweepPlan;
 import dev.regente.sim.sweep.SweepRunner;
@@ -133,7 +133,8 @@ final class SweepCommand extends SimSubcommand {
         long failed = SweepRunner.countFailedRuns(file);
         text.printf("%s: %d runs, %d failed%n", plan.name(), end.total(), failed);
         if (part.equals(Shard.WHOLE)) {
-            MergeCommand.writeResults(Merge.of(List.of(file)), out.resolve(MergeCommand.stripShardSuffix(file)), text);
+            MergeCommand.writeResults(
+                    MergedSweep.of(List.of(file)), out.resolve(MergeCommand.stripShardSuffix(file)), text);
         } else {
             text.println("shard " + part + " is in " + file + "; when all shards are done, run: "
                     + LauncherCommand.of("", "sim", "merge", out.toString()));

@@ -7,7 +7,7 @@ import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.PlainText;
 import dev.regente.sim.scenario.Scenario;
-import dev.regente.sim.tla.Mapping;
+import dev.regente.sim.tla.TlaTraceMapping;
 import dev.regente.sim.tla.Tlc;
 import dev.regente.sim.tla.TraceValidation;
 import java.io.IOException;
@@ -69,7 +69,8 @@ final class ValidateCommand extends SimSubcommand {
         }
         RunFile recorded = isRecorded ? loadRunFile(Path.of(name)) : null;
         Scenario scenario = isRecorded ? recorded.scenario() : changes.loadScenario(name, err());
-        Mapping mapping = mappingFile == null ? Mapping.of(scenario) : Mapping.read(mappingFile);
+        TlaTraceMapping mapping =
+                mappingFile == null ? TlaTraceMapping.of(scenario) : TlaTraceMapping.read(mappingFile);
         Tlc tlc = Tlc.find(tlcJar);
         warnIfNonDeterministic(scenario);
         TraceValidation validation = new TraceValidation(mapping);
@@ -78,7 +79,7 @@ final class ValidateCommand extends SimSubcommand {
         } else {
             addRunForEachSeed(validation, scenario);
         }
-        if (!mapping.hasNext()) {
+        if (!mapping.definesNextAction()) {
             printWarnings(
                     List.of(
                             "the model has no action named Next, so TLC cannot check that the model allows the steps of the mapping"));
@@ -144,7 +145,7 @@ final class ValidateCommand extends SimSubcommand {
         }
     }
 
-    private int printVerdicts(Mapping mapping, List<TraceValidation.Verdict> verdicts, String extraSteps) {
+    private int printVerdicts(TlaTraceMapping mapping, List<TraceValidation.Verdict> verdicts, String extraSteps) {
         PrintWriter out = out();
         int rejected = 0;
         int incomplete = 0;

@@ -1,7 +1,7 @@
 package dev.regente.sim.cli;
 
 import dev.regente.sim.view.TraceFile;
-import dev.regente.sim.view.TraceMerge;
+import dev.regente.sim.view.TraceMerger;
 import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -42,7 +42,7 @@ final class ViewCommand extends SimSubcommand {
         boolean oneRun = all.size() == 1
                 && all.get(0).size() == 1
                 && !all.get(0).get(0).head().path("origin").asText().equals("node");
-        TraceFile shown = oneRun ? all.get(0).get(0) : TraceMerge.of(all);
+        TraceFile shown = oneRun ? all.get(0).get(0) : TraceMerger.of(all);
         ViewFiles.write(shown, html, trace);
         PrintWriter printed = out();
         printed.printf(

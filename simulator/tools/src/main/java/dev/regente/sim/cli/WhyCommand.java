@@ -3,7 +3,7 @@ package dev.regente.sim.cli;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.NodeLabels;
-import dev.regente.sim.stats.Interval;
+import dev.regente.sim.stats.ConfidenceInterval;
 import dev.regente.sim.why.FailureCurve;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -69,7 +69,7 @@ final class WhyCommand extends SimSubcommand {
                 + NodeLabels.of(recorded.scenario()).relabelText(curve.property())
                 + " is broken when the run continues at random from each event:");
         for (FailureCurve.Point point : curve.points()) {
-            Interval interval = point.failed().confidenceInterval();
+            ConfidenceInterval interval = point.failed().confidenceInterval();
             out.printf(
                     Locale.ROOT,
                     "%7d %12.6f s %5.0f %% (%3.0f to %3.0f) %s%n",
@@ -97,7 +97,7 @@ final class WhyCommand extends SimSubcommand {
                             ? "every run failed, from the beginning on"
                             : "from event " + curve.always() + " on every run failed");
         }
-        Timeline.explainMissingLeader(recorded).ifPresent(out::println);
+        RunTimeline.explainMissingLeader(recorded).ifPresent(out::println);
         if (svg != null) {
             Files.writeString(svg, curve.toSvg(recorded.scenario().name()));
             out.println("picture: " + svg);

@@ -1,7 +1,7 @@
 package dev.regente.sim.determinism;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
@@ -79,7 +79,7 @@ public record DeterminismChecks(Scenario scenario) {
 
     /** Scans the byte code of the nodes' initial kernels for sources of non-determinism. */
     public Result scanByteCode() {
-        if (Algorithms.processName(scenario.cluster()).isPresent()) {
+        if (AlgorithmCatalog.processName(scenario.cluster()).isPresent()) {
             return new Result("kernels' byte code (skipped for an external program)", List.of());
         }
         Set<Class<?>> kernels = new LinkedHashSet<>();

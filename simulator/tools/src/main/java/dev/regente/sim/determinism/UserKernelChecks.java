@@ -1,7 +1,7 @@
 package dev.regente.sim.determinism;
 
 import dev.regente.election.kernel.Kernel;
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
@@ -21,7 +21,7 @@ public final class UserKernelChecks {
      * kernel's constructor throws an exception.
      */
     public static Optional<Class<?>> findClass(Scenario scenario) {
-        if (!Algorithms.usesKernelClass(scenario.cluster())) {
+        if (!AlgorithmCatalog.usesKernelClass(scenario.cluster())) {
             return Optional.empty();
         }
         try {

@@ -85,11 +85,11 @@ record IdealCluster(
                 new Conditions.Storage(Latency.fixed(0), true));
     }
 
-    Measured run(long seed) {
+    IdealClusterMeasurements run(long seed) {
         ScenarioRun.Outcome outcome = new ScenarioRun(SYSTEM, toScenario()).run(Choices.unrecorded(seed));
         if (!outcome.held()) {
             throw new IllegalStateException(algorithm + " on " + ids + ": " + outcome.firstFailure());
         }
-        return new Measured(outcome);
+        return new IdealClusterMeasurements(outcome);
     }
 }

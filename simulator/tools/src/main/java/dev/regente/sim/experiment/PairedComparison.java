@@ -4,7 +4,7 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
-import dev.regente.sim.stats.Interval;
+import dev.regente.sim.stats.ConfidenceInterval;
 import dev.regente.sim.stats.ResultTable;
 import dev.regente.sim.stats.RunReport;
 import dev.regente.sim.stats.Sample;
@@ -41,7 +41,13 @@ public record PairedComparison(List<Pair> pairs) {
      * @param correlation the correlation between the two scenarios' values, or NaN if either is constant. The closer it
      *     is to 1, the more the shared seeds narrow the confidence interval of the difference
      */
-    public record Line(String metric, int pairs, Interval a, Interval b, Interval difference, double correlation) {}
+    public record Line(
+            String metric,
+            int pairs,
+            ConfidenceInterval a,
+            ConfidenceInterval b,
+            ConfidenceInterval difference,
+            double correlation) {}
 
     /** Runs both scenarios with the seeds from {@code from} to {@code to}, inclusive. */
     public static PairedComparison runPairs(Scenario a, Scenario b, long from, long to, LongConsumer done) {
@@ -114,7 +120,7 @@ public record PairedComparison(List<Pair> pairs) {
                 "correlation");
         for (Line line : compareMetrics()) {
             List<Object> row = new ArrayList<>(List.of(line.metric(), line.pairs()));
-            for (Interval each : List.of(line.a(), line.b(), line.difference())) {
+            for (ConfidenceInterval each : List.of(line.a(), line.b(), line.difference())) {
                 row.addAll(List.of(each.estimate(), each.low(), each.high()));
             }
             row.add(line.correlation());

@@ -18,22 +18,22 @@ public final class TheoryExperiment implements Experiment {
     public String run(Settings settings) {
         long seed = settings.seed();
         int runs = settings.runsOr(1_000);
-        Comparison comparison = new Comparison();
-        new BullyTheory(comparison, seed).addComparisons(512);
+        TheoryComparisonTable comparison = new TheoryComparisonTable();
+        new BullyTheoryComparison(comparison, seed).addComparisons(512);
         settings.progress().accept("Bully: " + comparison.rows().size() + " rows");
-        new RingTheory(comparison, seed, runs).addComparisons(9, 4096);
+        new RingTheoryComparison(comparison, seed, runs).addComparisons(9, 4096);
         settings.progress().accept("rings: " + comparison.rows().size() + " rows");
-        new RandomizedElectionTheory(comparison, seed, 10 * runs).addComparisons();
+        new RandomizedElectionTheoryComparison(comparison, seed, 10 * runs).addComparisons();
         settings.progress().accept("chances: " + comparison.rows().size() + " rows");
-        new DetectorTheory(comparison, seed, runs).addComparisons();
-        List<Comparison.Row> differing = comparison.findMismatches();
+        new DetectorTheoryComparison(comparison, seed, runs).addComparisons();
+        List<TheoryComparisonTable.Row> differing = comparison.findMismatches();
         differing.forEach(row -> settings.progress().accept("differs: " + row));
         settings.attachments().accept("theory.csv", comparison.toTable().toCsv());
         settings.attachments().accept("theory.jsonl", comparison.toTable().toJsonLines());
         settings.attachments()
                 .accept(
                         "theory-messages.svg",
-                        RingTheory.createChart(comparison).toSvg());
+                        RingTheoryComparison.createChart(comparison).toSvg());
         return """
                 # Theory beside the simulator
 

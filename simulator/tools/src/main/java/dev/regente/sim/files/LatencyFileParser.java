@@ -1,6 +1,6 @@
 package dev.regente.sim.files;
 
-import dev.regente.sim.files.Cells.Row;
+import dev.regente.sim.files.CellSplitter.Row;
 import dev.regente.sim.scenario.ScenarioException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -146,7 +146,7 @@ final class LatencyFileParser {
         Pattern separator = Pattern.compile(detectSeparator(data));
         List<Row> rows = IntStream.range(0, lines.size())
                 .filter(i -> !lines.get(i).isEmpty() && !lines.get(i).startsWith("#"))
-                .mapToObj(i -> new Row(i + 1, lines.get(i), Cells.split(lines.get(i), separator)))
+                .mapToObj(i -> new Row(i + 1, lines.get(i), CellSplitter.split(lines.get(i), separator)))
                 .toList();
         if (rows.isEmpty()) {
             return List.of();
@@ -154,7 +154,7 @@ final class LatencyFileParser {
         boolean hasHeader = rows.get(0).cells().stream()
                 .noneMatch(cell -> VALUE.matcher(cell).matches());
         Pattern titles = separator.pattern().equals(SPACES) ? Pattern.compile("\\s+") : separator;
-        List<String> header = hasHeader ? Cells.split(rows.get(0).text(), titles) : List.of();
+        List<String> header = hasHeader ? CellSplitter.split(rows.get(0).text(), titles) : List.of();
         int columnIndex = findColumn(rows, header);
         String title = columnIndex < header.size() ? splitIntoWords(header.get(columnIndex)) : "";
         roundTrips = ROUND_TRIP.matcher(title).find();
@@ -268,7 +268,7 @@ final class LatencyFileParser {
 
     /** Returns whether the numbers before the first comma are row numbers. */
     private static boolean startsWithRowNumbers(List<String> data) {
-        return Cells.isRowNumbering(data.stream()
+        return CellSplitter.isRowNumbering(data.stream()
                 .filter(line -> line.matches("[0-9]{1,9},.*"))
                 .map(line -> line.substring(0, line.indexOf(',')))
                 .toList());

@@ -2,7 +2,7 @@ package dev.regente.sim.files;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Topology;
-import dev.regente.sim.files.Cells.Row;
+import dev.regente.sim.files.CellSplitter.Row;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -101,7 +101,9 @@ final class LinkListParser {
             boolean inColumns =
                     !ofHeader.equals(ANY_SEPARATOR) && ofHeader.matcher(line).find();
             rows.add(new Row(
-                    number, stripped, inColumns ? Cells.split(line, ofHeader) : Cells.split(stripped, ANY_SEPARATOR)));
+                    number,
+                    stripped,
+                    inColumns ? CellSplitter.split(line, ofHeader) : CellSplitter.split(stripped, ANY_SEPARATOR)));
         }
         return rows;
     }
@@ -122,8 +124,8 @@ final class LinkListParser {
                 || !rows.stream().allMatch(row -> NODE.matcher(row.cell(2)).matches())) {
             return;
         }
-        boolean counts =
-                Cells.isRowNumbering(rows.stream().map(row -> row.cell(0)).toList());
+        boolean counts = CellSplitter.isRowNumbering(
+                rows.stream().map(row -> row.cell(0)).toList());
         // The statistics language R exports a first column of row names that has no heading.
         boolean unheaded = rows.get(0).cells().size() > header.cells().size();
         if (named

@@ -1,6 +1,6 @@
 package dev.regente.sim.files;
 
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.paper.TextbookBully;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * @param text the YAML text
  * @param files the reader for the data files that the scenario refers to, or null if it refers to none
  */
-public record ScenarioSource(String name, String text, DataFolder files) {
+public record ScenarioSource(String name, String text, ScenarioDataFolder files) {
     private static final long MAX_BYTES = 4L * ScenarioYaml.MAX_CHARS;
 
     /** Creates the source of a scenario that refers to no data files. */
@@ -57,7 +57,7 @@ public record ScenarioSource(String name, String text, DataFolder files) {
                     + " (sim list shows the bundled ones)");
         });
         // A bundled scenario needs a data folder too, because a setting may refer to a data file.
-        return new ScenarioSource(nameOrFile, text, new DataFolder(Path.of("")));
+        return new ScenarioSource(nameOrFile, text, new ScenarioDataFolder(Path.of("")));
     }
 
     private static Path toPathOrNull(String nameOrFile) {
@@ -90,7 +90,7 @@ public record ScenarioSource(String name, String text, DataFolder files) {
                         name + " is a recorded run, not a scenario: sim replay " + name + " repeats it");
             }
             Path folder = file.toAbsolutePath().getParent();
-            return new ScenarioSource(name, text, new DataFolder(folder == null ? Path.of("") : folder));
+            return new ScenarioSource(name, text, new ScenarioDataFolder(folder == null ? Path.of("") : folder));
         } catch (CharacterCodingException e) {
             // The decoder stopped at the first invalid byte, so the buffer's position tells the line.
             long line = 1
@@ -133,7 +133,8 @@ public record ScenarioSource(String name, String text, DataFolder files) {
         boolean hasLevel = (written != null && written.has("safety"))
                 || settings.stream().anyMatch(each -> each.key().matches("(cluster\\.)?safety"));
         List<String> ignored = new ArrayList<>();
-        if (scenario.system().equals("election") && Algorithms.find(cluster).isPresent()) {
+        if (scenario.system().equals("election")
+                && AlgorithmCatalog.find(cluster).isPresent()) {
             if (hasLevel && !cluster.safety().equals("classic")) {
                 ignored.add("safety: " + cluster.safety());
             }
@@ -160,7 +161,7 @@ public record ScenarioSource(String name, String text, DataFolder files) {
         if (!cluster.settings().isEmpty()
                 && !onlyForm
                 && !cluster.algorithm().equals("raft-like")
-                && !Algorithms.usesUserKernel(cluster)) {
+                && !AlgorithmCatalog.usesUserKernel(cluster)) {
             warnings.add(name
                     + " ignores the key \"cluster.settings\"; only raft-like and kernels of your own (class:..., process:...) read it,"
                     + " and bully without heartbeat reads its entry \"form\"");

@@ -17,7 +17,7 @@ import java.util.Map;
  */
 final class EffectApplier {
     private static final int MAX_NAME = 200;
-    private static final RecordValues NOTICES = new RecordValues(List.of(
+    private static final RecordValueConverter NOTICES = new RecordValueConverter(List.of(
             ElectionNotice.Elected.class,
             ElectionNotice.Revoked.class,
             ElectionNotice.LeaderChanged.class,

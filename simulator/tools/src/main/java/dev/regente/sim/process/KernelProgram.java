@@ -16,20 +16,20 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 public final class KernelProgram implements AutoCloseable {
     private static final int MAX_WARNINGS = 20;
 
-    private final Launch launch;
+    private final KernelLaunchSpec launch;
     private final Set<String> warnings = new ConcurrentSkipListSet<>();
-    private final AtomicReferenceArray<Connection> connections;
+    private final AtomicReferenceArray<KernelProcessConnection> connections;
     private final AtomicInteger threads = new AtomicInteger();
     private final ThreadLocal<Integer> processIndex;
     private volatile boolean closed;
 
     /**
      * Creates a program that uses at most the given number of processes, not counting the second processes that check
-     * for determinism (see {@link Launch#twin}). Threads are assigned to the processes round-robin.
+     * for determinism (see {@link KernelLaunchSpec#twin}). Threads are assigned to the processes round-robin.
      */
     // The ThreadLocal is not static, because each program assigns threads to its own processes.
     @SuppressWarnings("ThreadLocalUsage")
-    public KernelProgram(Launch launch, int processes) {
+    public KernelProgram(KernelLaunchSpec launch, int processes) {
         this.launch = launch;
         this.connections = new AtomicReferenceArray<>(processes);
         this.processIndex = ThreadLocal.withInitial(() -> Math.floorMod(threads.getAndIncrement(), processes));
@@ -54,7 +54,7 @@ public final class KernelProgram implements AutoCloseable {
 
     /** Returns the reason why the calling thread's process has ended, or null if it is running or was never started. */
     public String endReason() {
-        Connection connection = connections.get(processIndex.get());
+        KernelProcessConnection connection = connections.get(processIndex.get());
         return connection == null ? null : connection.endReason();
     }
 
@@ -70,14 +70,14 @@ public final class KernelProgram implements AutoCloseable {
     }
 
     /** Returns the description of how the program is started. */
-    public Launch launch() {
+    public KernelLaunchSpec launch() {
         return launch;
     }
 
-    synchronized Connection getOrStartConnection() {
-        Connection connection = connections.get(processIndex.get());
+    synchronized KernelProcessConnection getOrStartConnection() {
+        KernelProcessConnection connection = connections.get(processIndex.get());
         if (connection == null || connection.endReason() != null) {
-            connection = new Connection(launch, this::recordWarning);
+            connection = new KernelProcessConnection(launch, this::recordWarning);
             connections.set(processIndex.get(), connection);
             if (closed) {
                 connection.close();
@@ -92,7 +92,7 @@ public final class KernelProgram implements AutoCloseable {
     public void close() {
         closed = true;
         for (int i = 0; i < connections.length(); i++) {
-            Connection connection = connections.get(i);
+            KernelProcessConnection connection = connections.get(i);
             if (connection != null) {
                 connection.close();
             }

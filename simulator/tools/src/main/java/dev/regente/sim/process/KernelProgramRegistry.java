@@ -58,7 +58,7 @@ public final class KernelProgramRegistry implements AutoCloseable {
                         "--kernel must be a Python file, or NAME=COMMAND such as \"bully=node bully.js\"," + " not \""
                                 + option + "\"");
             }
-            Launch launch = python ? createPythonLaunch(Path.of(program)) : createCommandLaunch(program);
+            KernelLaunchSpec launch = python ? createPythonLaunch(Path.of(program)) : createCommandLaunch(program);
             String name = named.matches() ? named.group(1) : launch.name().replaceFirst("\\.py$", "");
             int processes = Runtime.getRuntime().availableProcessors();
             if (all.programs.put(name, new KernelProgram(launch, processes)) != null) {
@@ -72,7 +72,7 @@ public final class KernelProgramRegistry implements AutoCloseable {
         return all;
     }
 
-    private static Launch createPythonLaunch(Path file) {
+    private static KernelLaunchSpec createPythonLaunch(Path file) {
         if (!Files.isRegularFile(file)) {
             throw new ScenarioException("--kernel: there is no file " + file);
         }
@@ -80,7 +80,7 @@ public final class KernelProgramRegistry implements AutoCloseable {
                 file.getFileName().toString(),
                 readSource(file),
                 name -> Files.isRegularFile(file.resolveSibling(name)) ? readSource(file.resolveSibling(name)) : null);
-        return Python.find().createLaunch(files, "", false, KernelProgramRegistry::createProcessBuilder);
+        return PythonInstallation.find().createLaunch(files, "", false, KernelProgramRegistry::createProcessBuilder);
     }
 
     private static String readSource(Path file) {
@@ -97,10 +97,10 @@ public final class KernelProgramRegistry implements AutoCloseable {
     }
 
     /**
-     * Creates a {@link Launch} that runs the command line {@code text}. The text is split at spaces outside quotation
+     * Creates a {@link KernelLaunchSpec} that runs the command line {@code text}. The text is split at spaces outside quotation
      * marks, and is not interpreted by a shell.
      */
-    private static Launch createCommandLaunch(String text) {
+    private static KernelLaunchSpec createCommandLaunch(String text) {
         List<String> words = new ArrayList<>();
         StringBuilder content = new StringBuilder();
         for (Matcher word = WORD.matcher(text); word.find(); ) {
@@ -109,7 +109,7 @@ public final class KernelProgramRegistry implements AutoCloseable {
             content.append(isFile(next) ? computeDigest(Path.of(next)) : next).append('\0');
         }
         String digest = Sha256.of(content.toString().getBytes(StandardCharsets.UTF_8));
-        return new Launch(text, twin -> createProcessBuilder(words).start(), "", false, digest);
+        return new KernelLaunchSpec(text, twin -> createProcessBuilder(words).start(), "", false, digest);
     }
 
     private static boolean isFile(String word) {

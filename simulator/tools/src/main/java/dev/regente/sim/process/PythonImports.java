@@ -27,7 +27,9 @@ public final class PythonImports {
                 int end = words[0].equals("import") ? words.length : words[0].equals("from") ? 2 : 0;
                 for (int i = 1; i < Math.min(end, words.length); i++) {
                     String file = words[i] + ".py";
-                    String found = files.containsKey(file) || file.equals(Python.PACKAGE) ? null : beside.apply(file);
+                    String found = files.containsKey(file) || file.equals(PythonInstallation.PACKAGE)
+                            ? null
+                            : beside.apply(file);
                     if (found != null) {
                         files.put(file, found);
                         waiting.add(found);

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 final class RemoteKernel implements Kernel<JsonMessage> {
     private final KernelProgram program;
     private final Setting setting;
-    private Connection connection;
+    private KernelProcessConnection connection;
     private long kernelId;
     /** The cached state of the kernel, or null if only the external process knows the current state. */
     private Value state;
@@ -60,9 +60,9 @@ final class RemoteKernel implements Kernel<JsonMessage> {
         Value.Rec reply = connection.sendRequest(event);
         while (true) {
             long answer = 0;
-            List<Value> effects = Connection.readEffects(reply);
+            List<Value> effects = KernelProcessConnection.readEffects(reply);
             for (int i = 0; i < effects.size() && refused == null; i++) {
-                if (i < effects.size() - 1 && Connection.hasResult(effects.get(i))) {
+                if (i < effects.size() - 1 && KernelProcessConnection.hasResult(effects.get(i))) {
                     throw connection.abort(
                             "sent more effects after choose or persist, which must be the last effect of a reply");
                 }
@@ -74,7 +74,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
                     refused = e;
                 }
             }
-            if (!Connection.awaitsEffectResult(reply)) {
+            if (!KernelProcessConnection.awaitsEffectResult(reply)) {
                 break;
             }
             reply = connection.sendEffectResult(answer);
@@ -115,11 +115,11 @@ final class RemoteKernel implements Kernel<JsonMessage> {
      * Returns the connection to the kernel's process. Creates the remote kernel on first use, and again after the
      * process has exited, provided that the kernel's state is cached.
      */
-    private Connection connect() {
+    private KernelProcessConnection connect() {
         if (connection != null && (connection.endReason() == null || state == null)) {
             return connection;
         }
-        Connection next = program.getOrStartConnection();
+        KernelProcessConnection next = program.getOrStartConnection();
         synchronized (next) {
             kernelId = next.allocateKernelId(this);
             requireNoError(
@@ -131,12 +131,12 @@ final class RemoteKernel implements Kernel<JsonMessage> {
     }
 
     private Value.Rec createRequest(String type) {
-        return Connection.createRequest(type).with("kernel", kernelId);
+        return KernelProcessConnection.createRequest(type).with("kernel", kernelId);
     }
 
     private static Value.Rec requireNoError(Value.Rec reply) {
         if (reply.has("error")) {
-            throw new KernelFailure(Connection.readError(reply));
+            throw new KernelFailure(KernelProcessConnection.readError(reply));
         }
         return reply;
     }

@@ -21,7 +21,7 @@ final class RequestEncoder {
                 .with("neighbours", Value.nodes(setting.neighbours()))
                 .with("starts", JsonValues.of(setting.starts()))
                 .with("restarted", JsonValues.of(setting.restarted()))
-                .with("initialLeader", RecordValues.toValue(setting.initialLeader()))
+                .with("initialLeader", RecordValueConverter.toValue(setting.initialLeader()))
                 .with("timeout", setting.timeoutNanos())
                 .with("heartbeat", setting.heartbeatNanos())
                 .with("settings", new Value.Rec("", settings));
@@ -29,28 +29,29 @@ final class RequestEncoder {
 
     static Value.Rec encodeEvent(Event<JsonMessage> event) {
         if (event instanceof Event.Received<JsonMessage> received) {
-            return Connection.createRequest("received")
+            return KernelProcessConnection.createRequest("received")
                     .with("from", received.from())
                     .with("message", received.message().content());
         } else if (event instanceof Event.TimerFired<JsonMessage> fired) {
-            return Connection.createRequest("timer").with("timer", JsonValues.of(fired.timer()));
+            return KernelProcessConnection.createRequest("timer").with("timer", JsonValues.of(fired.timer()));
         } else if (event instanceof Event.Durable<JsonMessage> durable) {
-            return Connection.createRequest("durable").with("ticket", durable.ticket());
+            return KernelProcessConnection.createRequest("durable").with("ticket", durable.ticket());
         } else if (event instanceof Event.PersistFailed<JsonMessage> failed) {
-            return Connection.createRequest("persist-failed")
+            return KernelProcessConnection.createRequest("persist-failed")
                     .with("ticket", failed.ticket())
                     .with("reason", JsonValues.of(failed.reason()));
         } else if (event instanceof Event.LinkUp<JsonMessage> up) {
-            return Connection.createRequest("link-up").with("peer", up.peer());
+            return KernelProcessConnection.createRequest("link-up").with("peer", up.peer());
         } else if (event instanceof Event.LinkDown<JsonMessage> down) {
-            return Connection.createRequest("link-down").with("peer", down.peer());
+            return KernelProcessConnection.createRequest("link-down").with("peer", down.peer());
         } else if (event instanceof Event.Asked<JsonMessage> asked) {
-            return Connection.createRequest("asked").with("ask", RecordValues.toValue(asked.ask()));
+            return KernelProcessConnection.createRequest("asked")
+                    .with("ask", RecordValueConverter.toValue(asked.ask()));
         }
         Event.Started<JsonMessage> started = (Event.Started<JsonMessage>) event;
         Map<String, Value> stores = new TreeMap<>();
         started.restored().stores().forEach((store, records) -> stores.put(store, new Value.Seq(records)));
-        return Connection.createRequest("started")
+        return KernelProcessConnection.createRequest("started")
                 .with("restored", new Value.Rec("", stores))
                 .with("identity", started.identity());
     }

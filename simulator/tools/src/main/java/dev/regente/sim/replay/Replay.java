@@ -1,6 +1,6 @@
 package dev.regente.sim.replay;
 
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Occurrence;
@@ -101,7 +101,7 @@ public final class Replay {
 
     static String describeLikelyCause(RunFile file, String version, String jdk) {
         Scenario.Cluster cluster = file.scenario().cluster();
-        boolean ownKernel = Algorithms.usesUserKernel(cluster);
+        boolean ownKernel = AlgorithmCatalog.usesUserKernel(cluster);
         boolean otherVersion = version != null && file.program() != null && !version.equals(file.program());
         List<String> causes = new ArrayList<>();
         if (ownKernel || !otherVersion) {

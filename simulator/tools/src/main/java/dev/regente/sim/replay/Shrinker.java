@@ -1,7 +1,7 @@
 package dev.regente.sim.replay;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.property.Expectations;
@@ -13,8 +13,8 @@ import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.shrink.DeltaDebugging;
+import dev.regente.sim.shrink.FailingRunSize;
 import dev.regente.sim.shrink.ScenarioSimplifier;
-import dev.regente.sim.shrink.Size;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -97,7 +97,7 @@ public final class Shrinker {
      * @param atEnd true if the failure is an unmet expectation, which shows only at the end of the run
      */
     private record FailingRun(
-            Scenario scenario, Map<String, List<Long>> choices, Size size, long atNanos, boolean atEnd) {}
+            Scenario scenario, Map<String, List<Long>> choices, FailingRunSize size, long atNanos, boolean atEnd) {}
 
     /** Creates a shrinker that replays the run on the system that its scenario names. */
     public Shrinker(RunFile file) {
@@ -134,7 +134,7 @@ public final class Shrinker {
      * @param size the size of the smallest failing run so far
      * @param best the smallest failing run, present only if the latest try found it
      */
-    public record Progress(long tries, Size size, Optional<RunFile> best) {}
+    public record Progress(long tries, FailingRunSize size, Optional<RunFile> best) {}
 
     /**
      * The result of shrinking.
@@ -142,7 +142,13 @@ public final class Shrinker {
      * @param property the property that both runs violate
      * @param complete true if every simplification was tried, so that shrinking again would change nothing
      */
-    public record Result(RunFile shrunk, String property, Size before, Size after, long tries, boolean complete) {}
+    public record Result(
+            RunFile shrunk,
+            String property,
+            FailingRunSize before,
+            FailingRunSize after,
+            long tries,
+            boolean complete) {}
 
     /**
      * Shrinks the run.
@@ -161,8 +167,8 @@ public final class Shrinker {
                 .orElseThrow(() -> new IllegalArgumentException("cannot shrink for " + property
                         + ", because another property is violated first; this run violates: "
                         + String.join(", ", findViolatedProperties(first))));
-        Size before = best.size();
-        Size last;
+        FailingRunSize before = best.size();
+        FailingRunSize last;
         do {
             last = best.size();
             runShrinkingPass();
@@ -230,7 +236,7 @@ public final class Shrinker {
      */
     private void tryStartingWithLeader() {
         Scenario scenario = best.scenario();
-        if (Algorithms.usesUserKernel(scenario.cluster())
+        if (AlgorithmCatalog.usesUserKernel(scenario.cluster())
                 || !system.open(scenario).beginsAgreed()) {
             return;
         }
@@ -323,9 +329,9 @@ public final class Shrinker {
                 groupChoicesByLabel(outcome.choices().recording());
         CausalHistory.HistorySize story = CausalHistory.measure(run, toChoices(candidate), found);
         int faults = scenario.faults().stream()
-                .mapToInt(fault -> fault instanceof Fault.Every ? Size.RANDOM_FAULT_WEIGHT : 1)
+                .mapToInt(fault -> fault instanceof Fault.Every ? FailingRunSize.RANDOM_FAULT_WEIGHT : 1)
                 .sum();
-        Size size = new Size(
+        FailingRunSize size = new FailingRunSize(
                 scenario.cluster().ids().size(),
                 faults,
                 nonDefaultSettingCounts.computeIfAbsent(

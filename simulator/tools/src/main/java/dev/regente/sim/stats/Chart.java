@@ -119,37 +119,37 @@ public final class Chart {
      * @throws IllegalArgumentException if a logarithmic axis has numbers that are not above 0
      */
     public String toSvg() {
-        Svg svg = new Svg();
+        SvgBuilder svg = new SvgBuilder();
         double top = title.isEmpty() ? PADDING : LINE_HEIGHT + PADDING;
         double bottom = top + PLOT_HEIGHT;
-        Scale y = Scale.of(computeRange(this::listYValues), logarithmicY, bottom, top);
+        ChartScale y = ChartScale.of(computeRange(this::listYValues), logarithmicY, bottom, top);
         double labels = y.ticks().stream()
-                .mapToDouble(tick -> Svg.estimateWidth(Numbers.formatPlain(tick)))
+                .mapToDouble(tick -> SvgBuilder.estimateWidth(NumberFormatting.formatPlain(tick)))
                 .max()
                 .orElse(0);
         double left = LINE_HEIGHT + PADDING + labels;
         double right = WIDTH - 2.0 * PADDING;
-        Scale x = categories.isEmpty()
-                ? Scale.of(
+        ChartScale x = categories.isEmpty()
+                ? ChartScale.of(
                         computeRange(point -> DoubleStream.of(point.x)),
                         logarithmicX,
                         left + SPREAD / 2,
                         right - SPREAD / 2)
-                : new Scale(0.5, categories.size() + 0.5, false, List.of(), left, right);
+                : new ChartScale(0.5, categories.size() + 0.5, false, List.of(), left, right);
         for (double tick : y.ticks()) {
             svg.addLine("#ddd", left, y.toPixel(tick), right, y.toPixel(tick));
-            svg.addText("end", left - 5, y.toPixel(tick) + 5, 0, WIDTH, Numbers.formatPlain(tick));
+            svg.addText("end", left - 5, y.toPixel(tick) + 5, 0, WIDTH, NumberFormatting.formatPlain(tick));
         }
         for (double tick : x.ticks()) {
             svg.addLine("#000", x.toPixel(tick), bottom, x.toPixel(tick), bottom + 4);
-            svg.addText("middle", x.toPixel(tick), bottom + LINE_HEIGHT, 0, WIDTH, Numbers.formatPlain(tick));
+            svg.addText("middle", x.toPixel(tick), bottom + LINE_HEIGHT, 0, WIDTH, NumberFormatting.formatPlain(tick));
         }
         svg.addLine("#000", left, top, left, bottom);
         svg.addLine("#000", left, bottom, right, bottom);
         double below =
                 bottom + LINE_HEIGHT + (categories.isEmpty() ? 0 : drawCategoryLabels(x, bottom, svg)) + LINE_HEIGHT;
         svg.addText("middle", (left + right) / 2, below, 0, right - left, xLabel);
-        svg.addText("middle", Svg.FONT_SIZE, (top + bottom) / 2, -90, PLOT_HEIGHT, yLabel);
+        svg.addText("middle", SvgBuilder.FONT_SIZE, (top + bottom) / 2, -90, PLOT_HEIGHT, yLabel);
         if (!title.isEmpty()) {
             svg.addText("middle", WIDTH / 2.0, LINE_HEIGHT - 2, 0, WIDTH - PADDING, title);
         }
@@ -183,7 +183,7 @@ public final class Chart {
      * Returns the horizontal offset between points of different series with the same x value, so that none hides
      * another. Returns 0 if any series is drawn without markers.
      */
-    private double computeSeriesOffset(Scale x) {
+    private double computeSeriesOffset(ChartScale x) {
         if (!series.stream().allMatch(Series::marked)) {
             return 0;
         }
@@ -200,7 +200,7 @@ public final class Chart {
         return Math.min(SPREAD, 0.7 * nearest) / series.size();
     }
 
-    private void drawSeries(int seriesIndex, Scale x, Scale y, double shift, Svg svg) {
+    private void drawSeries(int seriesIndex, ChartScale x, ChartScale y, double shift, SvgBuilder svg) {
         Series each = series.get(seriesIndex);
         StringBuilder joined = new StringBuilder("M");
         StringBuilder intervals = new StringBuilder();
@@ -208,7 +208,7 @@ public final class Chart {
         String last = "";
         for (Point point : each.points) {
             double across = x.toPixel(point.x) + shift;
-            String place = Svg.formatPoint(across, y.toPixel(point.y));
+            String place = SvgBuilder.formatPoint(across, y.toPixel(point.y));
             // Skip repeated positions, because a large sample has many values that fall on the same pixel.
             if (!place.equals(last)) {
                 joined.append(last.isEmpty() ? "" : "L").append(place);
@@ -217,8 +217,8 @@ public final class Chart {
             if (each.marked) {
                 double low = y.toPixel(point.y - point.halfWidth);
                 double high = y.toPixel(point.y + point.halfWidth);
-                intervals.append("M" + Svg.formatPoint(across - 3, low) + "h6m-3 0L" + Svg.formatPoint(across, high)
-                        + "m-3 0h6");
+                intervals.append("M" + SvgBuilder.formatPoint(across - 3, low) + "h6m-3 0L"
+                        + SvgBuilder.formatPoint(across, high) + "m-3 0h6");
                 markers.append("M" + place + chooseMarker(seriesIndex));
             }
         }
@@ -253,9 +253,9 @@ public final class Chart {
     }
 
     /** Draws the category labels, rotated if they are long, and returns the extra height that they need. */
-    private double drawCategoryLabels(Scale x, double bottom, Svg svg) {
+    private double drawCategoryLabels(ChartScale x, double bottom, SvgBuilder svg) {
         double longest =
-                categories.stream().mapToDouble(Svg::estimateWidth).max().orElse(0);
+                categories.stream().mapToDouble(SvgBuilder::estimateWidth).max().orElse(0);
         boolean rotated = longest > x.toPixel(2) - x.toPixel(1) - PADDING;
         for (int i = 0; i < categories.size(); i++) {
             if (rotated) {
@@ -270,12 +270,12 @@ public final class Chart {
     /**
      * Draws the legend, unless the chart has only one series. Returns the y coordinate of the bottom of the picture.
      */
-    private double drawLegend(double below, Svg svg) {
+    private double drawLegend(double below, SvgBuilder svg) {
         if (series.size() == 1) {
             return below;
         }
         double longest = series.stream()
-                .mapToDouble(each -> Svg.estimateWidth(each.name))
+                .mapToDouble(each -> SvgBuilder.estimateWidth(each.name))
                 .max()
                 .orElse(0);
         int columns = (int) Math.max(1, (WIDTH - PADDING) / (LEGEND_LINE_LENGTH + longest + 3 * PADDING));
@@ -285,11 +285,11 @@ public final class Chart {
             double left = PADDING + column * (double) (WIDTH - PADDING) / columns;
             double middle = below + PADDING + (i % rows + 1) * LINE_HEIGHT - 5;
             if (series.get(i).joined) {
-                svg.addPath("M" + Svg.formatPoint(left, middle) + "h" + LEGEND_LINE_LENGTH, formatLineStyle(i));
+                svg.addPath("M" + SvgBuilder.formatPoint(left, middle) + "h" + LEGEND_LINE_LENGTH, formatLineStyle(i));
             }
             if (series.get(i).marked) {
                 svg.addPath(
-                        "M" + Svg.formatPoint(left + LEGEND_LINE_LENGTH / 2.0, middle) + chooseMarker(i),
+                        "M" + SvgBuilder.formatPoint(left + LEGEND_LINE_LENGTH / 2.0, middle) + chooseMarker(i),
                         formatMarkerStyle(i));
             }
             double start = left + LEGEND_LINE_LENGTH + PADDING;

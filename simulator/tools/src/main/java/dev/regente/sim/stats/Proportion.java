@@ -21,16 +21,16 @@ public record Proportion(long hits, long of) {
      * Returns the proportion with its 95 % Wilson confidence interval, which is valid even for few trials and for
      * proportions near 0 or 1.
      */
-    public Interval confidenceInterval() {
+    public ConfidenceInterval confidenceInterval() {
         if (of == 0) {
-            return new Interval(Double.NaN, 0, 1);
+            return new ConfidenceInterval(Double.NaN, 0, 1);
         }
         double z = NormalDistribution.of(0, 1).inverseSurvivalProbability(0.025);
         double share = (double) hits / of;
         double spread = z * z / of;
         double middle = (share + spread / 2) / (1 + spread);
         double half = z * Math.sqrt(share * (1 - share) / of + spread / of / 4) / (1 + spread);
-        return new Interval(
+        return new ConfidenceInterval(
                 share, hits == 0 ? 0 : Math.max(0, middle - half), hits == of ? 1 : Math.min(1, middle + half));
     }
 }

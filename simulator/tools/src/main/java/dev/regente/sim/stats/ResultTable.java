@@ -66,7 +66,7 @@ public final class ResultTable {
         if (value == null) {
             return "";
         }
-        return value instanceof Double number ? Numbers.formatPlain(number) : value.toString();
+        return value instanceof Double number ? NumberFormatting.formatPlain(number) : value.toString();
     }
 
     /** Returns CSV (RFC 4180) with a header; lines end in a line feed. */

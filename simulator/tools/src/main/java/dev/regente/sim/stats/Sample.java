@@ -98,9 +98,9 @@ public class Sample {
      * Returns the mean with its 95 % confidence interval, based on Student's t-distribution. The interval has zero
      * width if there are fewer than two numbers.
      */
-    public Interval meanInterval() {
+    public ConfidenceInterval meanInterval() {
         double mean = mean();
         double half = size < 2 ? 0 : TDistribution.of(size - 1.0).inverseSurvivalProbability(0.025) * standardError();
-        return new Interval(mean, mean - half, mean + half);
+        return new ConfidenceInterval(mean, mean - half, mean + half);
     }
 }

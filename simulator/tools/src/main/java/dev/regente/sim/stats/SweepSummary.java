@@ -53,7 +53,7 @@ public final class SweepSummary {
      * @param isShare true if the metric is boolean, so that its mean is a proportion
      */
     private record Cell(Map<String, String> point, String metric, Sample sample, int runs, boolean isShare) {
-        Interval computeMean() {
+        ConfidenceInterval computeMean() {
             return isShare && sample.size() > 0
                     ? new Proportion(Math.round(sample.mean() * sample.size()), sample.size()).confidenceInterval()
                     : sample.meanInterval();
@@ -213,7 +213,7 @@ public final class SweepSummary {
                 "point", "metric", "runs", "mean", "low", "high", "deviation", "median", "p95", "p99", "min", "max");
         for (Cell cell : computeCells(metrics)) {
             int size = cell.sample.size();
-            Interval mean = cell.computeMean();
+            ConfidenceInterval mean = cell.computeMean();
             List<Object> row = new ArrayList<>(
                     List.of(cell.point.isEmpty() ? "-" : formatPointLabel(cell.point), cell.metric, size));
             row.add(size > 0 ? mean.estimate() : null);
@@ -232,15 +232,15 @@ public final class SweepSummary {
      */
     public ResultTable toShortTable(List<String> metrics) {
         List<Cell> cells = computeCells(metrics);
-        String metric = metrics.size() == 1 ? Axis.formatMetricLabel(metrics.get(0)) : "";
+        String metric = metrics.size() == 1 ? SweepAxisPositions.formatMetricLabel(metrics.get(0)) : "";
         ResultTable table = new ResultTable(metric, "runs", "mean", "95 % interval", "median", "99 %");
         // All rows of a metric use the number of decimal places that its narrowest confidence interval justifies.
         Map<String, Integer> decimals = new HashMap<>();
         cells.forEach(cell -> decimals.merge(
                 cell.metric, cell.hasInterval() ? cell.computeMean().chooseDecimalPlaces() : -1, Math::max));
         for (Cell cell : cells) {
-            Interval mean = cell.computeMean();
-            DoubleFunction<String> text = value -> Numbers.formatFixed(value, decimals.get(cell.metric));
+            ConfidenceInterval mean = cell.computeMean();
+            DoubleFunction<String> text = value -> NumberFormatting.formatFixed(value, decimals.get(cell.metric));
             table.addRow(
                     formatSeriesName(cell.point) + (metrics.size() == 1 ? "" : " " + cell.metric),
                     cell.sample.size() + (cell.countRunsWithoutValue() == 0 ? "" : " of " + cell.runs),
@@ -312,7 +312,7 @@ public final class SweepSummary {
      * @throws IllegalArgumentException if no row has both the metric and the axis
      */
     public Chart createMeanChart(String metric, String axis) {
-        Axis places = Axis.of(axis, listAxisValues(axis));
+        SweepAxisPositions places = SweepAxisPositions.of(axis, listAxisValues(axis));
         Map<String, List<Chart.Point>> series = new LinkedHashMap<>();
         long missing = 0;
         for (Cell cell : computeCells(List.of(metric))) {
@@ -320,7 +320,7 @@ public final class SweepSummary {
             String place = others.remove(axis);
             missing += place == null ? 0 : cell.countRunsWithoutValue();
             if (place != null && cell.sample.size() > 0) {
-                Interval mean = cell.sample.meanInterval();
+                ConfidenceInterval mean = cell.sample.meanInterval();
                 series.computeIfAbsent(formatSeriesName(others), key -> new ArrayList<>())
                         .add(new Chart.Point(places.places().get(place), mean.estimate(), mean.halfWidth()));
             }
@@ -331,7 +331,7 @@ public final class SweepSummary {
         Chart chart = new Chart(
                         missing == 0 ? "" : missing + " runs without this metric are left out",
                         places.formatLabel(),
-                        Axis.formatMetricLabel(metric))
+                        SweepAxisPositions.formatMetricLabel(metric))
                 .withProgramVersion(formatProgramVersions())
                 .withCategories(places.names().stream()
                         .map(value -> names.getOrDefault(Map.entry(axis, value), value))
@@ -358,7 +358,7 @@ public final class SweepSummary {
         if (cells.isEmpty()) {
             throw new IllegalArgumentException("no run has the metric " + metric);
         }
-        Chart chart = new Chart("", Axis.formatMetricLabel(metric), "share of all runs")
+        Chart chart = new Chart("", SweepAxisPositions.formatMetricLabel(metric), "share of all runs")
                 .withProgramVersion(formatProgramVersions());
         for (Cell cell : cells) {
             double[] values = cell.sample.sorted();

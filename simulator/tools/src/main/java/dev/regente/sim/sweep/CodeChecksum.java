@@ -3,7 +3,7 @@ package dev.regente.sim.sweep;
 import static dev.regente.sim.files.Resources.findCodeLocation;
 
 import dev.regente.election.kernel.Kernel;
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.run.ScenarioRun;
@@ -37,7 +37,7 @@ final class CodeChecksum {
         TreeSet<Path> places =
                 new TreeSet<>(List.of(findCodeLocation(Kernel.class), findCodeLocation(Simulation.class)));
         places.add(findCodeLocation(run.system().getClass()));
-        if (!Algorithms.usesUserKernel(scenario.cluster())) {
+        if (!AlgorithmCatalog.usesUserKernel(scenario.cluster())) {
             for (Program.Part<?> part :
                     run.open().program().parts(scenario.cluster().ids().get(0))) {
                 places.add(findCodeLocation(part.kernel().getClass()));

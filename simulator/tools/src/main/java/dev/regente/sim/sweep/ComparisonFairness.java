@@ -1,6 +1,6 @@
 package dev.regente.sim.sweep;
 
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Collections;
@@ -40,7 +40,7 @@ public final class ComparisonFairness {
     public static boolean waitsForTimeout(Scenario scenario) {
         return scenario.system().equals("election")
                 && !scenario.cluster().detector().oracle()
-                && Algorithms.find(scenario.cluster())
+                && AlgorithmCatalog.find(scenario.cluster())
                         .filter(algorithm -> !algorithm.noticesClosedConnections())
                         .isPresent();
     }

@@ -1,6 +1,6 @@
 package dev.regente.sim.sweep;
 
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.determinism.KernelLint;
 import dev.regente.sim.determinism.UserKernelChecks;
 import dev.regente.sim.files.ScenarioSource;
@@ -109,12 +109,12 @@ public final class SweepPlan {
                 } else if (waiting == null && ComparisonFairness.waitsForTimeout(scenario)) {
                     waiting = algorithm;
                 }
-                if (Algorithms.usesKernelClass(scenario.cluster()) && !kernels.containsKey(algorithm)) {
+                if (AlgorithmCatalog.usesKernelClass(scenario.cluster()) && !kernels.containsKey(algorithm)) {
                     Optional<Class<?>> kernel = UserKernelChecks.findClass(scenario);
                     kernels.put(algorithm, kernel.map(KernelLint::computeDigest).orElse("none"));
                     kernel.ifPresent(type -> warnings.addAll(UserKernelChecks.findWarnings(type)));
                 }
-                Algorithms.processName(scenario.cluster())
+                AlgorithmCatalog.processName(scenario.cluster())
                         .ifPresent(name -> kernels.put(
                                 algorithm,
                                 KernelProgramRegistry.findAndStart(name)

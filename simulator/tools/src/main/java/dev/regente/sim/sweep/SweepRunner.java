@@ -2,7 +2,7 @@ package dev.regente.sim.sweep;
 
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.files.RunFiles;
-import dev.regente.sim.jvm.Workers;
+import dev.regente.sim.jvm.WorkerPool;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
@@ -42,8 +42,8 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
      */
     public Progress run(Consumer<Progress> listener) throws IOException {
         try (ShardFile rows = ShardFile.open(file, plan, shard);
-                Workers workers = new Workers(jobs)) {
-            EarlierRuns.copy(plan, shard, file, rows);
+                WorkerPool workers = new WorkerPool(jobs)) {
+            EarlierResultCopier.copy(plan, shard, file, rows);
             SharedWork work = new SharedWork(rows, listener);
             workers.runAll(jobs, worker -> {
                 work.run();

@@ -59,16 +59,16 @@ public final class TraceValidation {
      */
     public record Verdict(String name, Result result, int events, int steps, List<String> lines, String violation) {}
 
-    private record Run(String name, List<Recording.Event> events, String outside, String violation) {}
+    private record Run(String name, List<TlaTraceRecorder.Event> events, String outside, String violation) {}
 
-    private final Mapping mapping;
+    private final TlaTraceMapping mapping;
     private final List<Run> runs = new ArrayList<>();
     private final Map<String, Long> limits = new TreeMap<>();
     private long events;
     private String extraSteps = "";
 
     /** Creates a validation without runs. */
-    public TraceValidation(Mapping mapping) {
+    public TraceValidation(TlaTraceMapping mapping) {
         this.mapping = mapping;
     }
 
@@ -78,13 +78,13 @@ public final class TraceValidation {
      * @param simulation a function that executes the run with the given checker attached, and returns the outcome
      */
     public void recordRun(String name, Function<Checker, ScenarioRun.Outcome> simulation) {
-        Recording recording = mapping.recordings().get();
+        TlaTraceRecorder recording = mapping.recordings().get();
         ScenarioRun.Outcome outcome = simulation.apply(recording);
         String violation = outcome.held() ? null : outcome.firstFailure();
         Run run = new Run(name, recording.events(), recording.stopReason().orElse(null), violation);
         events += 1 + run.events().size();
-        if (events > Recording.MAX_EVENTS) {
-            throw new IllegalArgumentException("with " + name + " there are more than " + Recording.MAX_EVENTS
+        if (events > TlaTraceRecorder.MAX_EVENTS) {
+            throw new IllegalArgumentException("with " + name + " there are more than " + TlaTraceRecorder.MAX_EVENTS
                     + " events to validate; use fewer seeds at a time");
         }
         runs.add(run);
@@ -159,9 +159,11 @@ public final class TraceValidation {
         Map<String, String> files = new TreeMap<>(mapping.files());
         files.put(
                 MODULE + ".tla",
-                Mapping.readResource("trace/" + MODULE + ".tla")
+                TlaTraceMapping.readResource("trace/" + MODULE + ".tla")
                         .replace("EXTENDS Mapping,", "EXTENDS " + mapping.module() + ",")
-                        .replace("TraceModelNext == Next", "TraceModelNext == " + (mapping.hasNext() ? "Next" : "TRUE"))
+                        .replace(
+                                "TraceModelNext == Next",
+                                "TraceModelNext == " + (mapping.definesNextAction() ? "Next" : "TRUE"))
                         .replace(
                                 "traceK) == <<>>",
                                 "traceK) == "
@@ -192,7 +194,7 @@ public final class TraceValidation {
                 : new Verdict(run.name(), Result.INCOMPLETE, accepted, steps, List.of(run.outside()), run.violation());
     }
 
-    private static List<String> explainRejection(Recording.Event event, MatchResult progress) {
+    private static List<String> explainRejection(TlaTraceRecorder.Event event, MatchResult progress) {
         int taken = Integer.parseInt(progress.group(2));
         List<List<Object>> steps = event.steps();
         List<String> lines = new ArrayList<>(List.of("event " + event.index() + ": " + event.text()));

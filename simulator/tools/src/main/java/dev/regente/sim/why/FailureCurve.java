@@ -11,7 +11,7 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.stats.Chart;
-import dev.regente.sim.stats.Interval;
+import dev.regente.sim.stats.ConfidenceInterval;
 import dev.regente.sim.stats.Proportion;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,13 +67,13 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
         /** Returns an SVG chart of the failure rate and its 95 % confidence interval. */
         public String toSvg(String title) {
             return new Chart(title, "event from which the run continues at random", "share that fails: " + property)
-                    .addLine("share", toChartPoints(Interval::estimate))
-                    .addLine("95 % from", toChartPoints(Interval::low))
-                    .addLine("95 % to", toChartPoints(Interval::high))
+                    .addLine("share", toChartPoints(ConfidenceInterval::estimate))
+                    .addLine("95 % from", toChartPoints(ConfidenceInterval::low))
+                    .addLine("95 % to", toChartPoints(ConfidenceInterval::high))
                     .toSvg();
         }
 
-        private List<Chart.Point> toChartPoints(ToDoubleFunction<Interval> height) {
+        private List<Chart.Point> toChartPoints(ToDoubleFunction<ConfidenceInterval> height) {
             return points.stream()
                     .map(point -> new Chart.Point(
                             point.event(), height.applyAsDouble(point.failed().confidenceInterval())))

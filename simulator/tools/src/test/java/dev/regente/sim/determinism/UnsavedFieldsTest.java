@@ -8,7 +8,7 @@ import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
@@ -110,7 +110,7 @@ class UnsavedFieldsTest {
     }
 
     static Stream<String> algorithms() {
-        return Algorithms.all().stream().map(SimulatedAlgorithm::name);
+        return AlgorithmCatalog.all().stream().map(SimulatedAlgorithm::name);
     }
 
     /** The explorer trusts these without a check. */

@@ -7,8 +7,8 @@ import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.explore.kernel.NodeState;
 import dev.regente.sim.explore.kernel.Step;
 import dev.regente.sim.explore.kernel.SystemState;
-import dev.regente.sim.explore.search.Finding;
-import dev.regente.sim.explore.search.Strategy;
+import dev.regente.sim.explore.search.ExplorationStrategy;
+import dev.regente.sim.explore.search.ViolationPath;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,15 +25,15 @@ class CounterexampleTest {
         return Searches.election("bully", "leased", bounds);
     }
 
-    private static Finding<SystemState> firstFinding(KernelModel model) {
-        return Searches.walk(model, Strategy.POS, 400_000).findings().get(0);
+    private static ViolationPath<SystemState> firstFinding(KernelModel model) {
+        return Searches.walk(model, ExplorationStrategy.POS, 400_000).findings().get(0);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"multiset", "set"})
     void everyStepStartsFromThePreviousStateOfItsNode(String network) {
         KernelModel model = model(BROKEN + " network=" + network);
-        Finding<SystemState> finding = firstFinding(model);
+        ViolationPath<SystemState> finding = firstFinding(model);
         Counterexample whole = Counterexample.of(model, finding);
         assertThat(whole.turns()).hasSameSizeAs(finding.steps());
         assertThat(whole.violation()).isEqualTo(finding.violation());
@@ -74,12 +74,12 @@ class CounterexampleTest {
     @Test
     void fileGivesTheSameCounterexample() {
         KernelModel model = model(BROKEN);
-        Finding<SystemState> finding = firstFinding(model);
-        ExploreFile file = ExploreFile.of("any", List.of(), Bounds.NONE, model, finding);
+        ViolationPath<SystemState> finding = firstFinding(model);
+        CounterexampleFile file = CounterexampleFile.of("any", List.of(), Bounds.NONE, model, finding);
         KernelModel again = model(BROKEN);
         Counterexample whole = Counterexample.of(
                 again,
-                ExploreFile.parse(file.toText())
+                CounterexampleFile.parse(file.toText())
                         .replay(again, (step, state) -> {})
                         .finding());
         assertThat(whole).isEqualTo(Counterexample.of(model, finding));

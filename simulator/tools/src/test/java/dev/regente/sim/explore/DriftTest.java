@@ -7,9 +7,9 @@ import dev.regente.sim.explore.kernel.Counterexample;
 import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.explore.kernel.NodeState;
 import dev.regente.sim.explore.kernel.SystemState;
-import dev.regente.sim.explore.search.Finding;
+import dev.regente.sim.explore.search.ExplorationStrategy;
 import dev.regente.sim.explore.search.SearchResult;
-import dev.regente.sim.explore.search.Strategy;
+import dev.regente.sim.explore.search.ViolationPath;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,8 +27,9 @@ class DriftTest {
     @Test
     void leaseThatIsNotShortenedOutlivesTheBarriers() {
         KernelModel wrong = model(BOUNDS + " drift-ppm=10000 without=drift-off-the-lease");
-        Finding<SystemState> finding =
-                Searches.walk(wrong, Strategy.POS, 1_000_000).findings().get(0);
+        ViolationPath<SystemState> finding = Searches.walk(wrong, ExplorationStrategy.POS, 1_000_000)
+                .findings()
+                .get(0);
         assertThat(finding.violation().property()).isEqualTo("one-leader-at-a-time");
         Counterexample whole = Counterexample.of(wrong, finding);
         assertThat(whole.turns().stream().filter(turn -> turn.step() == null)).hasSize(2);
@@ -46,7 +47,7 @@ class DriftTest {
     @CsvSource({"'', false", "drift-ppm=10000, false", "drift-ppm=50000, true"})
     void kernelHoldsOnlyWithinTheAssumedDrift(String drift, boolean breaks) {
         SearchResult<SystemState> result =
-                Searches.walk(model(BOUNDS + " " + drift), Strategy.POS, breaks ? 1_000_000 : 5_000);
+                Searches.walk(model(BOUNDS + " " + drift), ExplorationStrategy.POS, breaks ? 1_000_000 : 5_000);
         assertThat(result.findings()).hasSize(breaks ? 1 : 0);
         assertThat(result.findings())
                 .allMatch(finding -> finding.violation().property().equals("one-leader-at-a-time"));

@@ -71,14 +71,14 @@ class ExploreFromTest {
         ExploreTarget target = ExploreTarget.find(name, Bounds.NONE);
         SearchResult<SystemState> result = search(target, 8);
         assertThat(result.findings()).hasSize(1);
-        ExploreFile file = ExploreFile.of(
+        CounterexampleFile file = CounterexampleFile.of(
                 name,
                 List.of(),
                 target.bounds(),
                 (KernelModel) target.model(),
                 result.findings().get(0));
-        ExploreFile read = ExploreFile.parse(file.toText());
-        ExploreFile.Replay<SystemState> again =
+        CounterexampleFile read = CounterexampleFile.parse(file.toText());
+        CounterexampleFile.Replay<SystemState> again =
                 read.replay((KernelModel) ExploreTarget.of(read).model(), (step, state) -> {});
         assertThat(again.differences()).isEmpty();
         assertThat(again.finding().violation().property()).isEqualTo("one-leader-at-a-time");

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.explore.kernel.SystemState;
-import dev.regente.sim.explore.search.Finding;
-import dev.regente.sim.explore.search.Limits;
+import dev.regente.sim.explore.search.ExplorationStrategy;
 import dev.regente.sim.explore.search.PathShrinker;
-import dev.regente.sim.explore.search.RandomWalks;
+import dev.regente.sim.explore.search.RandomWalkSearch;
+import dev.regente.sim.explore.search.SearchLimits;
 import dev.regente.sim.explore.search.SearchResult;
-import dev.regente.sim.explore.search.Strategy;
+import dev.regente.sim.explore.search.ViolationPath;
 import dev.regente.sim.explore.system.ScenarioModels;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ class ExploreKernelsTest {
     void classicBullyHasTwoLeadersWithoutAnyFault() {
         SearchResult<SystemState> result = Searches.all(classic(), LIMITS);
         assertThat(result.findings()).hasSize(1);
-        Finding<SystemState> finding = result.findings().get(0);
+        ViolationPath<SystemState> finding = result.findings().get(0);
         assertThat(finding.violation().property()).isEqualTo("one-leader-at-a-time");
         assertThat(finding.steps()).hasSize(3);
     }
@@ -52,14 +52,15 @@ class ExploreKernelsTest {
     @Test
     void counterexampleFileReplaysTheSameViolation() {
         KernelModel model = classic();
-        Finding<SystemState> finding = Searches.all(model, LIMITS).findings().get(0);
-        ExploreFile file = ExploreFile.of("any", List.of(), Bounds.NONE, model, finding);
-        ExploreFile read = ExploreFile.parse(file.toText());
+        ViolationPath<SystemState> finding =
+                Searches.all(model, LIMITS).findings().get(0);
+        CounterexampleFile file = CounterexampleFile.of("any", List.of(), Bounds.NONE, model, finding);
+        CounterexampleFile read = CounterexampleFile.parse(file.toText());
         assertThat(read).isEqualTo(file);
-        ExploreFile.Replay<SystemState> again = read.replay(classic(), (step, state) -> {});
+        CounterexampleFile.Replay<SystemState> again = read.replay(classic(), (step, state) -> {});
         assertThat(again.differences()).isEmpty();
         assertThat(again.finding().violation()).isEqualTo(finding.violation());
-        ExploreFile.Replay<SystemState> elsewhere =
+        CounterexampleFile.Replay<SystemState> elsewhere =
                 read.replay(Searches.election("bully", "tokens", ""), (step, state) -> {});
         assertThat(elsewhere.finding()).isNull();
         assertThat(elsewhere.differences()).hasSize(2);
@@ -69,14 +70,15 @@ class ExploreKernelsTest {
     @Test
     void replayComparesThePropertyButNotTheWordingOfAViolation() {
         KernelModel model = classic();
-        Finding<SystemState> finding = Searches.all(model, LIMITS).findings().get(0);
-        String text =
-                ExploreFile.of("any", List.of(), Bounds.NONE, model, finding).toText();
+        ViolationPath<SystemState> finding =
+                Searches.all(model, LIMITS).findings().get(0);
+        String text = CounterexampleFile.of("any", List.of(), Bounds.NONE, model, finding)
+                .toText();
 
-        ExploreFile reworded =
-                ExploreFile.parse(text.replace(finding.violation().detail(), "in other words"));
-        ExploreFile otherProperty =
-                ExploreFile.parse(text.replace("violation one-leader-at-a-time", "violation other"));
+        CounterexampleFile reworded =
+                CounterexampleFile.parse(text.replace(finding.violation().detail(), "in other words"));
+        CounterexampleFile otherProperty =
+                CounterexampleFile.parse(text.replace("violation one-leader-at-a-time", "violation other"));
 
         assertThat(reworded.violation()).endsWith("in other words");
         assertThat(reworded.replay(classic(), (step, state) -> {}).differences())
@@ -87,16 +89,16 @@ class ExploreKernelsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"POS", "SWARM", "PORTFOLIO"})
-    void randomWalksFindTheSameWithAnyNumberOfThreads(Strategy strategy) {
-        Finding<SystemState> one = walk(strategy, 1);
-        Finding<SystemState> three = walk(strategy, 3);
+    void randomWalksFindTheSameWithAnyNumberOfThreads(ExplorationStrategy strategy) {
+        ViolationPath<SystemState> one = walk(strategy, 1);
+        ViolationPath<SystemState> three = walk(strategy, 3);
         assertThat(three.describeSteps(classic())).isEqualTo(one.describeSteps(classic()));
         assertThat(PathShrinker.shrink(classic(), one, 10_000_000_000L).steps()).hasSizeLessThanOrEqualTo(4);
     }
 
-    private static Finding<SystemState> walk(Strategy strategy, int threads) {
-        Limits limits = LIMITS.withDepth(60).withStates(200_000).withThreads(threads);
-        return new RandomWalks<>(classic(), strategy, 1, limits, line -> {})
+    private static ViolationPath<SystemState> walk(ExplorationStrategy strategy, int threads) {
+        SearchLimits limits = LIMITS.withDepth(60).withStates(200_000).withThreads(threads);
+        return new RandomWalkSearch<>(classic(), strategy, 1, limits, line -> {})
                 .run()
                 .findings()
                 .get(0);

@@ -3,11 +3,11 @@ package dev.regente.sim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.explore.kernel.SystemState;
-import dev.regente.sim.explore.search.Finding;
+import dev.regente.sim.explore.search.ExplorationStrategy;
 import dev.regente.sim.explore.search.Model;
 import dev.regente.sim.explore.search.PathShrinker;
 import dev.regente.sim.explore.search.SearchResult;
-import dev.regente.sim.explore.search.Strategy;
+import dev.regente.sim.explore.search.ViolationPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,16 +49,20 @@ class ExploreMutantsTest {
         List<String> rows = new ArrayList<>();
         for (Mutants.Mutant mutant : Mutants.all()) {
             StringBuilder row = new StringBuilder("| " + mutant.name() + " | " + mutant.where() + " |");
-            Finding<SystemState> shortest = null;
-            for (Strategy strategy : List.of(Strategy.BFS, Strategy.PCT, Strategy.POS, Strategy.SWARM)) {
+            ViolationPath<SystemState> shortest = null;
+            for (ExplorationStrategy strategy : List.of(
+                    ExplorationStrategy.BFS,
+                    ExplorationStrategy.PCT,
+                    ExplorationStrategy.POS,
+                    ExplorationStrategy.SWARM)) {
                 Model<SystemState> model = mutant.wrong().get();
-                SearchResult<SystemState> result = strategy == Strategy.BFS
+                SearchResult<SystemState> result = strategy == ExplorationStrategy.BFS
                         ? Searches.all(model, Searches.LIMITS.withStates(400_000))
                         : Searches.walk(model, strategy, 400_000);
                 boolean found = !result.findings().isEmpty();
                 row.append(found ? String.format(Locale.ROOT, " %,d |", result.generated()) : " - |");
                 if (found) {
-                    Finding<SystemState> shrunk =
+                    ViolationPath<SystemState> shrunk =
                             PathShrinker.shrink(model, result.findings().get(0), 5_000_000_000L);
                     shortest = shortest == null
                                     || shrunk.steps().size() < shortest.steps().size()

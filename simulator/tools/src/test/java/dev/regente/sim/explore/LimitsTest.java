@@ -3,25 +3,25 @@ package dev.regente.sim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.explore.kernel.KernelModel;
-import dev.regente.sim.explore.search.Limits;
-import dev.regente.sim.explore.search.RandomWalks;
+import dev.regente.sim.explore.search.ExplorationStrategy;
+import dev.regente.sim.explore.search.RandomWalkSearch;
+import dev.regente.sim.explore.search.SearchLimits;
 import dev.regente.sim.explore.search.SearchResult;
-import dev.regente.sim.explore.search.Strategy;
-import dev.regente.sim.explore.system.PackedRing;
+import dev.regente.sim.explore.system.PackedRingModel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A search that reaches a limit reports it, and its partial result is correct. */
 class LimitsTest {
     private static final int MIB = 1 << 20;
-    private static final Limits STANDARD = Limits.defaults().withThreads(2);
+    private static final SearchLimits STANDARD = SearchLimits.defaults().withThreads(2);
 
-    private static SearchResult<Long> search(Limits limits) {
-        return Searches.all(PackedRing.withAscendingIds(7), limits);
+    private static SearchResult<Long> search(SearchLimits limits) {
+        return Searches.all(PackedRingModel.withAscendingIds(7), limits);
     }
 
-    private static SearchResult<?> walk(KernelModel model, Limits limits) {
-        return new RandomWalks<>(model, Strategy.POS, 1, limits, line -> {}).run();
+    private static SearchResult<?> walk(KernelModel model, SearchLimits limits) {
+        return new RandomWalkSearch<>(model, ExplorationStrategy.POS, 1, limits, line -> {}).run();
     }
 
     private static KernelModel bully() {
@@ -69,7 +69,7 @@ class LimitsTest {
     @Test
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void endlessWalkStopsWhenTheTimeIsUp() {
-        Limits limits = STANDARD.withDepth(1_000_000_000).withNanos(200_000_000);
+        SearchLimits limits = STANDARD.withDepth(1_000_000_000).withNanos(200_000_000);
         assertThat(walk(bully(), limits).stopped()).isEqualTo("the time is up");
     }
 }

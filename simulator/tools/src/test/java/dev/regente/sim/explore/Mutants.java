@@ -1,8 +1,8 @@
 package dev.regente.sim.explore;
 
 import dev.regente.sim.explore.kernel.SystemState;
+import dev.regente.sim.explore.search.ExplorationStrategy;
 import dev.regente.sim.explore.search.Model;
-import dev.regente.sim.explore.search.Strategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -40,7 +40,7 @@ final class Mutants {
             String where,
             Supplier<Model<SystemState>> wrong,
             Supplier<Model<SystemState>> right,
-            Strategy quickest) {
+            ExplorationStrategy quickest) {
         @Override
         public String toString() {
             return name;
@@ -61,20 +61,20 @@ final class Mutants {
                         bounds,
                         () -> BallotCluster.model(mistake, bounds),
                         () -> BallotCluster.model(Ballot.Mistake.NONE, bounds),
-                        Strategy.PCT));
+                        ExplorationStrategy.PCT));
             }
         }
         all.add(election(
-                Strategy.PCT,
+                ExplorationStrategy.PCT,
                 "bully",
                 "tokens",
                 "terms=2 timers=12 slow-disk=0",
                 "pre-check",
                 "promise-once",
                 "one-acked-leader"));
-        all.add(election(Strategy.POS, "bully", "tokens", "terms=4 slow-disk=0", "", "ack-raises-promise"));
+        all.add(election(ExplorationStrategy.POS, "bully", "tokens", "terms=4 slow-disk=0", "", "ack-raises-promise"));
         all.add(election(
-                Strategy.SWARM,
+                ExplorationStrategy.SWARM,
                 "bully",
                 "tokens",
                 "terms=2 timers=8 slow-disk=0 crashes=1 wipes=1 restarts=1",
@@ -82,14 +82,14 @@ final class Mutants {
                 "mute-when-new",
                 "known-identity"));
         all.add(election(
-                Strategy.PCT,
+                ExplorationStrategy.PCT,
                 "bully",
                 "leased",
                 "terms=3 ticks=2 timers=6 slow-disk=0",
                 "pre-check",
                 "acks-before-active"));
         all.add(election(
-                Strategy.SWARM,
+                ExplorationStrategy.SWARM,
                 "bully",
                 "leased",
                 "terms=3 ticks=3 slow-disk=0",
@@ -97,30 +97,43 @@ final class Mutants {
                 "barrier-on-vote",
                 "barrier-on-ack"));
         all.add(election(
-                Strategy.SWARM,
+                ExplorationStrategy.SWARM,
                 "ring",
                 "leased",
                 "terms=3 ticks=2 timers=8 slow-disk=0",
                 "",
                 "barrier-on-vote",
                 "barrier-on-ack"));
-        all.add(election(Strategy.SWARM, "bully", "leased", "terms=3 ticks=3 slow-disk=0", "", "computed-answer"));
-        all.add(election(Strategy.POS, "bully", "leased", "terms=4 ticks=3 slow-disk=0", "", "one-lead-term"));
+        all.add(election(
+                ExplorationStrategy.SWARM, "bully", "leased", "terms=3 ticks=3 slow-disk=0", "", "computed-answer"));
+        all.add(election(
+                ExplorationStrategy.POS, "bully", "leased", "terms=4 ticks=3 slow-disk=0", "", "one-lead-term"));
 
-        all.add(election(Strategy.SWARM, "bully", "leased", "terms=3 ticks=3 slow-disk=0", "", "qth-newest-stamp"));
         all.add(election(
-                Strategy.PCT, "bully", "leased", "terms=2 timers=6 crashes=1 slow-disk=0", "pre-check", "quarantine"));
+                ExplorationStrategy.SWARM, "bully", "leased", "terms=3 ticks=3 slow-disk=0", "", "qth-newest-stamp"));
         all.add(election(
-                Strategy.SWARM,
+                ExplorationStrategy.PCT,
+                "bully",
+                "leased",
+                "terms=2 timers=6 crashes=1 slow-disk=0",
+                "pre-check",
+                "quarantine"));
+        all.add(election(
+                ExplorationStrategy.SWARM,
                 "bully",
                 "leased",
                 "terms=3 ticks=3 asks=2 slow-disk=0",
                 "",
                 "end-lease-before-handoff"));
         all.add(election(
-                Strategy.POS, "bully", "leased", "terms=3 ticks=3 asks=2 slow-disk=0", "", "ended-lead-stays-ended"));
+                ExplorationStrategy.POS,
+                "bully",
+                "leased",
+                "terms=3 ticks=3 asks=2 slow-disk=0",
+                "",
+                "ended-lead-stays-ended"));
         all.add(election(
-                Strategy.POS,
+                ExplorationStrategy.POS,
                 "bully",
                 "leased",
                 "terms=2 ticks=2 drift-ppm=10000 timers=4 slow-disk=0",
@@ -148,14 +161,14 @@ final class Mutants {
                 safety + ", " + all + "; behind the first change, which all nodes have stored",
                 () -> BehindScript.of(Searches.members(3, safety, all + " without=" + rule, voters), FIRST_CHANGE),
                 () -> BehindScript.of(Searches.members(3, safety, all, voters), FIRST_CHANGE),
-                Strategy.PCT);
+                ExplorationStrategy.PCT);
     }
 
     /** Mistakes that take more than twenty steps to show: the search starts after the first of these. */
     private static List<Mutant> behindScripts() {
         return List.of(
                 scripted(
-                        Strategy.PCT,
+                        ExplorationStrategy.PCT,
                         "two stand at once, and who promised one of them crashes",
                         List.of(
                                 "n3 timer LEADER-SILENT",
@@ -171,7 +184,7 @@ final class Mutants {
                         "promise-durable",
                         "one-acked-leader"),
                 scripted(
-                        Strategy.SWARM,
+                        ExplorationStrategy.SWARM,
                         "a hand-over, all promises but the heir's durable",
                         List.of(
                                 "n2 is asked: HandOff[target=n1]",
@@ -185,7 +198,7 @@ final class Mutants {
                         "own-promise-first",
                         "above-all-seen"),
                 scripted(
-                        Strategy.POS,
+                        ExplorationStrategy.POS,
                         "the leader hands over, and leads again before anybody hears of it",
                         List.of(
                                 "n2 is asked: HandOff[target=n1]",
@@ -199,7 +212,7 @@ final class Mutants {
                         "pre-check",
                         "release-exact-term"),
                 scripted(
-                        Strategy.POS,
+                        ExplorationStrategy.POS,
                         "an acknowledgement is late, but arrives within the lease",
                         List.of(
                                 "the clock jumps",
@@ -216,7 +229,7 @@ final class Mutants {
                         "pre-check",
                         "lease-from-send"),
                 scripted(
-                        Strategy.SWARM,
+                        ExplorationStrategy.SWARM,
                         "one voter keeps the lease alive, forgets in a crash, and is asked by the other one",
                         List.of(
                                 "the clock jumps",
@@ -235,7 +248,7 @@ final class Mutants {
     }
 
     private static Mutant scripted(
-            Strategy quickest,
+            ExplorationStrategy quickest,
             String behind,
             List<String> script,
             String safety,
@@ -253,7 +266,12 @@ final class Mutants {
 
     /** @param cover a rule removed from both models, because it hides the mistake; empty for none */
     private static Mutant election(
-            Strategy quickest, String algorithm, String safety, String bounds, String cover, String... rules) {
+            ExplorationStrategy quickest,
+            String algorithm,
+            String safety,
+            String bounds,
+            String cover,
+            String... rules) {
         String all = bounds + " network=multiset" + (cover.isEmpty() ? "" : " without=" + cover);
         return new Mutant(
                 algorithm + ": without " + String.join(" and ", rules),

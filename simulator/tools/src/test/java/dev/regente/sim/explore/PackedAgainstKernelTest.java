@@ -12,9 +12,9 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.RingMessage;
 import dev.regente.election.ring.ChangRoberts;
-import dev.regente.election.ring.ClassicSettings;
+import dev.regente.election.ring.ClassicRingSettings;
 import dev.regente.sim.explore.search.Action;
-import dev.regente.sim.explore.system.PackedRing;
+import dev.regente.sim.explore.system.PackedRingModel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,7 +51,7 @@ class PackedAgainstKernelTest {
             }
             for (NodeId node : order) {
                 nodes.add(new ChangRoberts(
-                        new ClassicSettings(
+                        new ClassicRingSettings(
                                 node, order, List.of(), starting.contains(node), true, 0, order.size() - 1, 0, 0, 0),
                         ChangRoberts.Variant.STARTERS_COMPETE));
             }
@@ -95,7 +95,7 @@ class PackedAgainstKernelTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5})
     void modelAndKernelAgreeAfterEveryStep(int size) {
-        PackedRing model = PackedRing.withAscendingIds(size);
+        PackedRingModel model = PackedRingModel.withAscendingIds(size);
         long compared = 0;
         int won = 0;
         for (int starters = 0; starters < 1 << size; starters++) {
@@ -130,9 +130,9 @@ class PackedAgainstKernelTest {
         assertThat(won).isPositive();
     }
 
-    private static Pair step(PackedRing model, Ring ring, Pair now, Action action, long packed) {
+    private static Pair step(PackedRingModel model, Ring ring, Pair now, Action action, long packed) {
         int place = action.node();
-        int id = ((PackedRing.Move) action).id();
+        int id = ((PackedRingModel.Move) action).id();
         List<Value> kernels = new ArrayList<>(now.kernels());
         Set<Integer> underWay = new TreeSet<>(now.underWay());
         Set<Integer> surplus = new TreeSet<>(now.surplus());

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.lease.kernel.LeaseRule;
 import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.explore.kernel.SystemState;
+import dev.regente.sim.explore.search.ExplorationStrategy;
 import dev.regente.sim.explore.search.SearchResult;
-import dev.regente.sim.explore.search.Strategy;
 import dev.regente.sim.explore.system.ScenarioModels;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Locale;
@@ -61,7 +61,7 @@ class RegisterExploreTest {
         "EXACT_RELEASE, POS, terms=4 ticks=3 asks=2",
         "ENDED_LEAD_STAYS_ENDED, POS, terms=4 ticks=3 asks=2"
     })
-    void missingRuleIsFoundAndTheCorrectKernelHolds(LeaseRule rule, Strategy strategy, String bounds) {
+    void missingRuleIsFoundAndTheCorrectKernelHolds(LeaseRule rule, ExplorationStrategy strategy, String bounds) {
         String without = " without=" + rule.name().toLowerCase(Locale.ROOT).replace('_', '-');
         assertThat(Searches.walk(model(2, "leased", bounds + without), strategy, 1_000_000)
                         .findings())

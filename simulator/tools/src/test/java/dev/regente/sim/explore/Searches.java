@@ -2,12 +2,12 @@ package dev.regente.sim.explore;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.explore.kernel.KernelModel;
-import dev.regente.sim.explore.search.BreadthFirst;
-import dev.regente.sim.explore.search.Limits;
+import dev.regente.sim.explore.search.BreadthFirstSearch;
+import dev.regente.sim.explore.search.ExplorationStrategy;
 import dev.regente.sim.explore.search.Model;
-import dev.regente.sim.explore.search.RandomWalks;
+import dev.regente.sim.explore.search.RandomWalkSearch;
+import dev.regente.sim.explore.search.SearchLimits;
 import dev.regente.sim.explore.search.SearchResult;
-import dev.regente.sim.explore.search.Strategy;
 import dev.regente.sim.explore.system.ScenarioModels;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
@@ -17,19 +17,19 @@ import java.util.List;
 /** Searches and models for tests: one thread, no progress messages. */
 public final class Searches {
     /** One thread. */
-    public static final Limits LIMITS = Limits.defaults().withThreads(1);
+    public static final SearchLimits LIMITS = SearchLimits.defaults().withThreads(1);
 
     private Searches() {}
 
     /** Searches all states, up to the first level with a violation. */
-    public static <S> SearchResult<S> all(Model<S> model, Limits limits) {
-        return new BreadthFirst<>(model, limits, false, line -> {}).run();
+    public static <S> SearchResult<S> all(Model<S> model, SearchLimits limits) {
+        return new BreadthFirstSearch<>(model, limits, false, line -> {}).run();
     }
 
     /** Random walks of up to 80 actions. */
-    public static <S> SearchResult<S> walk(Model<S> model, Strategy strategy, long actions) {
-        Limits limits = LIMITS.withDepth(80).withStates(actions);
-        return new RandomWalks<>(model, strategy, 1, limits, line -> {}).run();
+    public static <S> SearchResult<S> walk(Model<S> model, ExplorationStrategy strategy, long actions) {
+        SearchLimits limits = LIMITS.withDepth(80).withStates(actions);
+        return new RandomWalkSearch<>(model, strategy, 1, limits, line -> {}).run();
     }
 
     /** An election of three nodes. */

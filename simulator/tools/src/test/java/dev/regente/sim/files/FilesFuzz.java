@@ -79,13 +79,13 @@ class FilesFuzz {
     @FuzzTest
     @Timeout(60)
     void latenciesAndLinks(byte[] bytes) {
-        String text = DataFolder.decode(bytes);
+        String text = ScenarioDataFolder.decode(bytes);
         for (Runnable reading : List.<Runnable>of(
                 () -> new LinkListParser("x").parse(text),
                 () -> times(text, null, null),
                 () -> times(text, "2", "ms"))) {
             try {
-                DataFolder.checkSize("x", text);
+                ScenarioDataFolder.checkSize("x", text);
                 reading.run();
             } catch (ScenarioException expected) {
                 // status 2

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.PaperRun;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.algorithm.paper.AlgorithmKernel;
@@ -200,7 +200,7 @@ class SettingsTest {
     @Test
     void settingsThatAnAlgorithmDoesNotKnowAreNamed() {
         List<String> names =
-                Algorithms.all().stream().map(SimulatedAlgorithm::name).toList();
+                AlgorithmCatalog.all().stream().map(SimulatedAlgorithm::name).toList();
         for (String setting : List.of("safety: leased", "lease: 1s", "preemption: manual", "without: [quarantine]")) {
             String key = setting.substring(0, setting.indexOf(':'));
             for (String name : names) {

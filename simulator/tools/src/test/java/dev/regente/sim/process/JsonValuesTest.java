@@ -102,14 +102,15 @@ class JsonValuesTest {
                 Optional.of(Role.LEADER),
                 null,
                 0.5);
-        Value sent = read(JsonValues.write(RecordValues.toValue(append)));
-        assertThat(new RecordValues(List.of(Append.class, Entry.class, Role.class)).fromValue(sent, Message.class))
+        Value sent = read(JsonValues.write(RecordValueConverter.toValue(append)));
+        assertThat(new RecordValueConverter(List.of(Append.class, Entry.class, Role.class))
+                        .fromValue(sent, Message.class))
                 .isEqualTo(append);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new RecordValues(List.of(Append.class)).fromValue(sent, Message.class))
+                .isThrownBy(() -> new RecordValueConverter(List.of(Append.class)).fromValue(sent, Message.class))
                 .withMessageContaining("no $type \"Entry\"");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> RecordValues.toValue(new Random(1)))
+                .isThrownBy(() -> RecordValueConverter.toValue(new Random(1)))
                 .withMessageContaining("make it a record");
     }
 }

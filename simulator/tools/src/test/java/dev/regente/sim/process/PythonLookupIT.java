@@ -65,7 +65,7 @@ class PythonLookupIT {
         Map<String, String> path = Map.of("py", py, "python", python, "python3", python3);
         String found;
         try {
-            found = Python.find(named, windows, command -> builder(command, path))
+            found = PythonInstallation.find(named, windows, command -> builder(command, path))
                     .executable()
                     .toString();
         } catch (ScenarioException e) {

@@ -6,7 +6,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.election.ElectionScenarios;
 import dev.regente.sim.election.ElectionSystem;
-import dev.regente.sim.election.Nomination;
+import dev.regente.sim.election.NominationAlgorithm;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
@@ -33,7 +33,7 @@ class ElectionSweepTest {
 
     static Stream<Arguments> clusters() {
         List<Arguments> clusters = new ArrayList<>();
-        for (Nomination algorithm : List.of(Nomination.BULLY, Nomination.RING)) {
+        for (NominationAlgorithm algorithm : List.of(NominationAlgorithm.BULLY, NominationAlgorithm.RING)) {
             for (String safety : List.of("tokens", "leased")) {
                 for (int nodes : List.of(3, 4, 5, 7, 9)) {
                     clusters.add(Arguments.of(algorithm, safety, nodes));
@@ -49,7 +49,7 @@ class ElectionSweepTest {
 
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("clusters")
-    void promisesHoldForEverySeed(Nomination algorithm, String safety, int nodes) {
+    void promisesHoldForEverySeed(NominationAlgorithm algorithm, String safety, int nodes) {
         // runs are independent: the sum is the same in any order
         long events = LongStream.rangeClosed(1, SCHEDULES)
                 .parallel()
@@ -64,21 +64,21 @@ class ElectionSweepTest {
     /** 5 schedules of each in every build; {@code -Dregente.first} is the first seed, {@code -Dregente.schedules} their number. */
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("clusters")
-    void promisesHoldUnderEveryKindOfFault(Nomination algorithm, String safety, int nodes) {
+    void promisesHoldUnderEveryKindOfFault(NominationAlgorithm algorithm, String safety, int nodes) {
         checkSeeds(seed -> ElectionScenarios.swarm(algorithm, safety, nodes, seed, Choices.seeded(seed)));
     }
 
     /** The numbers are those of the test above. */
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("smallClusters")
-    void promisesHoldWhileTheMembersChange(Nomination algorithm, String safety, int nodes) {
+    void promisesHoldWhileTheMembersChange(NominationAlgorithm algorithm, String safety, int nodes) {
         checkSeeds(seed -> ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed));
     }
 
     /** In these runs a leader resigns in favour of a node that a voter does not have among its members. */
     @ParameterizedTest
     @CsvSource({"BULLY, tokens, 4, 5389", "BULLY, leased, 5, 3193", "RING, leased, 4, 5849"})
-    void successorThatIsNoMemberGetsNoVote(Nomination algorithm, String safety, int nodes, long seed) {
+    void successorThatIsNoMemberGetsNoVote(NominationAlgorithm algorithm, String safety, int nodes, long seed) {
         Scenario drawn = ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed);
         // the seeds lead there only if all nodes begin at once
         Scenario scenario = drawn.with(drawn.cluster().withStagger(false));
@@ -92,7 +92,7 @@ class ElectionSweepTest {
         // in run 28 the greeting of the new node is lost
         for (long seed : new long[] {1, 2, 3, 4, 5, 6, 7, 28}) {
             Scenario scenario =
-                    ElectionScenarios.withOtherMembers(Nomination.BULLY, "leased", seed == 28 ? 4 : 5, seed);
+                    ElectionScenarios.withOtherMembers(NominationAlgorithm.BULLY, "leased", seed == 28 ? 4 : 5, seed);
             List<Fault> faults = scenario.faults();
             assertThat(GeneratedRun.check(new ElectionSystem(), scenario)
                             .report()
@@ -116,7 +116,7 @@ class ElectionSweepTest {
 
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("clusters")
-    void repeatedRunIsIdentical(Nomination algorithm, String safety, int nodes) {
+    void repeatedRunIsIdentical(NominationAlgorithm algorithm, String safety, int nodes) {
         Scenario scenario = ElectionScenarios.draw(algorithm, safety, nodes, nodes, Choices.seeded(nodes));
         assertThat(new ScenarioRun(scenario).twin()).isEmpty();
     }

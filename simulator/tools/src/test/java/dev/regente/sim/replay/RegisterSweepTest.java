@@ -9,8 +9,8 @@ import dev.regente.sim.core.Violation;
 import dev.regente.sim.election.ElectionChecks;
 import dev.regente.sim.election.ElectionScenarios;
 import dev.regente.sim.election.ElectionSystem;
-import dev.regente.sim.election.Nomination;
-import dev.regente.sim.election.RegisterProgram;
+import dev.regente.sim.election.LeaseStoreElectionProgram;
+import dev.regente.sim.election.NominationAlgorithm;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.ScenarioRun;
@@ -59,11 +59,11 @@ class RegisterSweepTest {
             LeaderView view = new LeaderView();
             Simulation simulation = new Simulation(
                             scenario.conditions(),
-                            new RegisterProgram(
+                            new LeaseStoreElectionProgram(
                                     node -> ElectionSystem.createSettings(scenario, node),
                                     NodeId.of(5),
                                     Set.of(),
-                                    Nomination.RING),
+                                    NominationAlgorithm.RING),
                             Choices.seeded(seed))
                     .watch(view)
                     .watch(new ElectionChecks(safety.equals("leased")));

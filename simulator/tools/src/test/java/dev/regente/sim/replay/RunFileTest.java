@@ -7,7 +7,7 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Fingerprint;
 import dev.regente.sim.core.Latency;
-import dev.regente.sim.explore.ExploreFile;
+import dev.regente.sim.explore.CounterexampleFile;
 import dev.regente.sim.files.BundledScenarios;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.run.RunFile;
@@ -68,10 +68,10 @@ class RunFileTest {
     void counterexampleOfAnEarlierReleaseIsReplayedWithoutStagger() {
         Scenario scenario = Scenario.of("five", "election");
         String rest = "system five\nbounds nodes=5\nviolation none\nbegin 0\n";
-        ExploreFile old = ExploreFile.parse("regente explore 1 0.5.0\n" + rest);
+        CounterexampleFile old = CounterexampleFile.parse("regente explore 1 0.5.0\n" + rest);
         assertThat(old.applyFormatDefaults(scenario).cluster().staggers()).isFalse();
         assertThat(old.toText()).startsWith("regente explore 1");
-        assertThat(ExploreFile.parse("regente explore 2\n" + rest).applyFormatDefaults(scenario))
+        assertThat(CounterexampleFile.parse("regente explore 2\n" + rest).applyFormatDefaults(scenario))
                 .isEqualTo(scenario);
     }
 

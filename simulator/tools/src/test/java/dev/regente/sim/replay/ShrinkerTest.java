@@ -10,7 +10,7 @@ import dev.regente.sim.run.OnceRing;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
-import dev.regente.sim.shrink.Size;
+import dev.regente.sim.shrink.FailingRunSize;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,13 +24,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class ShrinkerTest {
     /** The result of shrinking a run, and the smallest size after each attempt; cached for all tests that use it. */
-    private record Shrunk(Shrinker.Result result, List<Size> sizes) {}
+    private record Shrunk(Shrinker.Result result, List<FailingRunSize> sizes) {}
 
     private static final Map<String, Shrunk> SHRUNK = new ConcurrentHashMap<>();
 
     private static Shrunk shrunk(FailingRuns.Failing failing) {
         return SHRUNK.computeIfAbsent(failing.name(), name -> {
-            List<Size> sizes = new ArrayList<>();
+            List<FailingRunSize> sizes = new ArrayList<>();
             Shrinker.Result result = new Shrinker(failing.system(), failing.file())
                     .withProgressListener(progress -> sizes.add(progress.size()))
                     .shrink();
@@ -45,7 +45,7 @@ class ShrinkerTest {
     @ParameterizedTest
     @MethodSource("runs")
     void shrunkRunBreaksTheSameAndCannotBeShrunkFurther(FailingRuns.Failing failing) {
-        List<Size> sizes = shrunk(failing).sizes();
+        List<FailingRunSize> sizes = shrunk(failing).sizes();
         Shrinker.Result result = shrunk(failing).result();
         assertThat(result.complete()).isTrue();
         assertThat(result.after()).isLessThanOrEqualTo(result.before());

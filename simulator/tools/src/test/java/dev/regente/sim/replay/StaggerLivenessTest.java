@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.election.ElectionScenarios;
-import dev.regente.sim.election.Nomination;
+import dev.regente.sim.election.NominationAlgorithm;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Fault;
@@ -40,7 +40,7 @@ class StaggerLivenessTest {
 
     @ParameterizedTest
     @CsvSource({"BULLY, tokens", "BULLY, leased", "RING, tokens", "RING, leased"})
-    void leaderIsReplacedOnSlowLinksWhenTheBestNodesCannotWin(Nomination algorithm, String safety) {
+    void leaderIsReplacedOnSlowLinksWhenTheBestNodesCannotWin(NominationAlgorithm algorithm, String safety) {
         LongStream.rangeClosed(1, SEEDS).parallel().forEach(seed -> {
             Choices.Stream draw = Choices.seeded(seed).stream("obstacle");
             Obstacle obstacle = Obstacle.values()[(int) (seed % Obstacle.values().length)];
@@ -81,7 +81,7 @@ class StaggerLivenessTest {
 
     @ParameterizedTest
     @CsvSource({"BULLY, tokens", "BULLY, leased", "RING, tokens", "RING, leased"})
-    void guaranteesHoldWithPrioritiesAndNodesThatDoNotWait(Nomination algorithm, String safety) {
+    void guaranteesHoldWithPrioritiesAndNodesThatDoNotWait(NominationAlgorithm algorithm, String safety) {
         LongStream.rangeClosed(1, SEEDS).parallel().forEach(seed -> {
             Choices.Stream draw = Choices.seeded(seed).stream("mixed");
             int nodes = List.of(4, 5, 7).get(draw.choose(3));

@@ -1,6 +1,6 @@
 package dev.regente.sim.replay;
 
-import dev.regente.sim.election.Nomination;
+import dev.regente.sim.election.NominationAlgorithm;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -12,7 +12,7 @@ import net.jqwik.api.ShrinkingMode;
 class SteadyLatencyProperties {
 
     @Property(tries = 40, seed = "1", shrinking = ShrinkingMode.OFF)
-    void leaderIsElectedAndReplaced(@ForAll Nomination algorithm, @ForAll boolean leased, @ForAll long seed) {
+    void leaderIsElectedAndReplaced(@ForAll NominationAlgorithm algorithm, @ForAll boolean leased, @ForAll long seed) {
         SteadyScenarios.check(SteadyScenarios.draw(algorithm, leased ? "leased" : "tokens", seed));
     }
 }

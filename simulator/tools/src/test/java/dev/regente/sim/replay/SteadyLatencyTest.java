@@ -2,7 +2,7 @@ package dev.regente.sim.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sim.election.Nomination;
+import dev.regente.sim.election.NominationAlgorithm;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Scenario;
@@ -22,10 +22,10 @@ class SteadyLatencyTest {
     private static final boolean LONG = Boolean.getBoolean("regente.long");
 
     @ParameterizedTest
-    @EnumSource(Nomination.class)
-    void leaderIsElectedAndReplaced(Nomination algorithm) {
+    @EnumSource(NominationAlgorithm.class)
+    void leaderIsElectedAndReplaced(NominationAlgorithm algorithm) {
         // random nomination meets a bound only with high probability: it misses this one in about 1 of 500 such runs
-        int seeds = !LONG ? 50 : algorithm == Nomination.RANDOM ? 250 : 2_000;
+        int seeds = !LONG ? 50 : algorithm == NominationAlgorithm.RANDOM ? 250 : 2_000;
         for (long seed = 1; seed <= seeds; seed++) {
             SteadyScenarios.check(SteadyScenarios.draw(algorithm, "tokens", seed));
             SteadyScenarios.check(SteadyScenarios.draw(algorithm, "leased", seed));

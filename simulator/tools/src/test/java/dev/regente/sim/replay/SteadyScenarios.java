@@ -7,7 +7,7 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Latency;
 import dev.regente.sim.election.ElectionSystem;
-import dev.regente.sim.election.Nomination;
+import dev.regente.sim.election.NominationAlgorithm;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Fault;
@@ -27,7 +27,7 @@ final class SteadyScenarios {
 
     private SteadyScenarios() {}
 
-    static Scenario draw(Nomination algorithm, String safety, long seed) {
+    static Scenario draw(NominationAlgorithm algorithm, String safety, long seed) {
         Choices.Stream draw = Choices.seeded(seed).stream("steady");
         long heartbeat = List.of(100 * MS, 50 * MS, 20 * MS).get(draw.choose(3));
         long timeout = List.of(500 * MS, 200 * MS, 1_100 * MS).get(draw.choose(3));

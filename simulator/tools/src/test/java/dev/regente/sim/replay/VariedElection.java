@@ -8,7 +8,7 @@ import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.election.ElectionProgram;
 import dev.regente.sim.election.ElectionSystem;
-import dev.regente.sim.election.RegisterProgram;
+import dev.regente.sim.election.LeaseStoreElectionProgram;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
@@ -68,8 +68,8 @@ record VariedElection(ToIntFunction<NodeId> priority, Predicate<NodeId> staggers
     }
 
     private Program vary(Program program) {
-        if (program instanceof RegisterProgram store) {
-            return new RegisterProgram(
+        if (program instanceof LeaseStoreElectionProgram store) {
+            return new LeaseStoreElectionProgram(
                     store.settings().andThen(this::vary), store.register(), store.removed(), store.nomination());
         }
         ElectionProgram majority = (ElectionProgram) program;

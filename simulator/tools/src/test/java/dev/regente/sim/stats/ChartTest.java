@@ -48,8 +48,8 @@ class ChartTest {
         "0.002, 0.04, true, 0.002 0.005 0.01 0.02 0.05",
     })
     void ticksAreRoundAndEncloseTheNumbers(double least, double most, boolean logarithmic, String ticks) {
-        Scale scale = Scale.of(DoubleStream.of(least, most).summaryStatistics(), logarithmic, 0, 100);
-        assertThat(scale.ticks().stream().map(Numbers::formatPlain)).containsExactly(ticks.split(" "));
+        ChartScale scale = ChartScale.of(DoubleStream.of(least, most).summaryStatistics(), logarithmic, 0, 100);
+        assertThat(scale.ticks().stream().map(NumberFormatting::formatPlain)).containsExactly(ticks.split(" "));
         assertThat(scale.low()).isLessThanOrEqualTo(least);
         assertThat(scale.high()).isGreaterThanOrEqualTo(most);
         assertThat(scale.toPixel(scale.low())).isZero();

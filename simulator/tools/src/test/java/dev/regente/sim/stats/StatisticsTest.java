@@ -19,7 +19,7 @@ class StatisticsTest {
     @Test
     void meanIntervalEqualsThatOfTheTextbook() {
         // Student's interval of 1..5: t(4, 0.975) = 2.776445
-        Interval mean = sample(1, 2, 3, 4, 5).meanInterval();
+        ConfidenceInterval mean = sample(1, 2, 3, 4, 5).meanInterval();
         assertThat(mean.estimate()).isEqualTo(3);
         assertThat(mean.halfWidth()).isCloseTo(2.776445 * Math.sqrt(2.5 / 5), within(1e-6));
         assertThat(mean).hasToString("3.00 [1.04, 4.96]");
@@ -45,10 +45,10 @@ class StatisticsTest {
 
     @Test
     void wilsonIntervalEqualsKnownValues() {
-        Interval none = new Proportion(0, 20).confidenceInterval();
+        ConfidenceInterval none = new Proportion(0, 20).confidenceInterval();
         assertThat(none.low()).isZero();
         assertThat(none.high()).isCloseTo(0.1611, within(1e-4));
-        Interval some = new Proportion(8, 10).confidenceInterval();
+        ConfidenceInterval some = new Proportion(8, 10).confidenceInterval();
         assertThat(some.low()).isCloseTo(0.4902, within(1e-4));
         assertThat(some.high()).isCloseTo(0.9433, within(1e-4));
         assertThatIllegalArgumentException().isThrownBy(() -> new Proportion(3, 2));

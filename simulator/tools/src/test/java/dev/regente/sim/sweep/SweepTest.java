@@ -64,7 +64,7 @@ class SweepTest {
     }
 
     private byte[] merged(List<Path> files) throws IOException {
-        Merge merge = Merge.of(files);
+        MergedSweep merge = MergedSweep.of(files);
         Path rows = directory.resolve("merged.jsonl");
         Path table = directory.resolve("merged.csv");
         merge.writeJsonLines(rows);
@@ -115,7 +115,7 @@ class SweepTest {
     /** A statistics program reads numbers as numbers, and every run is there: also without a leader. */
     @Test
     void tableHasNumbersInUnitsAndNeighbouringColumns() throws IOException {
-        RunTable table = new RunTable();
+        SweepCsvTable table = new SweepCsvTable();
         List<String> rows = List.of(
                 "{\"i\":0,\"point\":{\"until\":\"500us\",\"a\":\"\\\"class:X\\\"\"},\"held\":true,"
                         + "\"messages\":{\"OK\":{\"sent\":2}},\"electedAtMillis\":1.5,\"regente\":\"0.3\"}",
@@ -198,9 +198,9 @@ class SweepTest {
         run(Shard.WHOLE);
         Path file = file(Shard.WHOLE);
         Files.writeString(file, "{\"i\":3,", StandardOpenOption.APPEND);
-        assertThat(Merge.of(List.of(file)).runCount()).isEqualTo(120);
+        assertThat(MergedSweep.of(List.of(file)).runCount()).isEqualTo(120);
         Files.write(file, java.util.Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 20));
-        assertThatThrownBy(() -> Merge.of(List.of(file))).hasMessageContaining("1 of 120 runs are missing");
+        assertThatThrownBy(() -> MergedSweep.of(List.of(file))).hasMessageContaining("1 of 120 runs are missing");
     }
 
     @Test
@@ -209,7 +209,7 @@ class SweepTest {
         Shard second = new Shard(1, 2);
         run(first);
         run(second);
-        assertThat(Merge.of(List.of(file(first), file(second))).hasShardsFromDifferentBuilds())
+        assertThat(MergedSweep.of(List.of(file(first), file(second))).hasShardsFromDifferentBuilds())
                 .isFalse();
         String[] lines = Files.readString(file(first)).split("(?<=\n)", 2);
         String released = lines[0].replaceAll(",\"program\":.*", "}"); // as release 0.2.0 wrote it
@@ -217,7 +217,7 @@ class SweepTest {
         for (String head : List.of(released.strip(), released.replaceAll("}\\s*$", ",\"program\":\"0\"}"))) {
             Files.writeString(file(first), head + '\t' + ShardFile.computeChecksum(head) + '\n' + lines[1]);
             assertThatThrownBy(() -> run(first)).hasMessageContaining("has runs of another build of the program");
-            assertThat(Merge.of(List.of(file(first), file(second))).hasShardsFromDifferentBuilds())
+            assertThat(MergedSweep.of(List.of(file(first), file(second))).hasShardsFromDifferentBuilds())
                     .isTrue();
         }
     }

@@ -46,7 +46,7 @@ class TraceValidationIT {
     private static Scenario scenario(String settings) throws IOException {
         return ScenarioYaml.read(
                 "faults.yaml",
-                Mapping.readResource("faults.yaml"),
+                TlaTraceMapping.readResource("faults.yaml"),
                 Stream.of(settings.split("; ")).map(ScenarioSetting::parse).toList());
     }
 
@@ -66,7 +66,7 @@ class TraceValidationIT {
 
     /** Checks runs of the variants, and of the mutants, in one process of TLC. */
     private void validate(List<String> variants, List<Mutant> mutants) throws IOException {
-        TraceValidation validation = new TraceValidation(Mapping.of(scenario(variants.get(0))));
+        TraceValidation validation = new TraceValidation(TlaTraceMapping.of(scenario(variants.get(0))));
         for (String variant : variants) {
             add(validation, variant, SEEDS);
         }

@@ -2,7 +2,7 @@ package dev.regente.sim.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.files.BundledScenarios;
 import dev.regente.sim.yaml.ScenarioYaml;
@@ -31,7 +31,7 @@ class PlaygroundAlgorithmsTest {
         List<String> others = list("playground-setup.js", "ALL");
         List<String> rings = list("playground-setup.js", "RINGS");
         String words = ViewerPage.readResource("playground-words.js");
-        assertThat(Algorithms.all())
+        assertThat(AlgorithmCatalog.all())
                 .isNotEmpty()
                 .extracting(SimulatedAlgorithm::name)
                 .allSatisfy(name -> {

@@ -48,7 +48,7 @@ abstract class RingKernel extends AlgorithmKernel<RingMessage> {
         sendToSuccessor(new RingMessage.Elected(id));
     }
 
-    /** Passes an announcement on around the ring, and hands every other message to {@link #handleMessage}. */
+    /** Passes an announcement on around the ring, and hands every other message to {@code handleMessage}. */
     @Override
     public final void received(NodeId from, RingMessage message, Host<RingMessage> current) {
         if (!(message instanceof RingMessage.Elected elected)) {

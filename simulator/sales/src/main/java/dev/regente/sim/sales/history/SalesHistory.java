@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>Sales are independent, so a history without totals is checked one sale at a time. A request for the total reads
  * all sales at one moment, so a history with totals is also checked as a whole. That check is too expensive for long
- * histories. They therefore record only the number of sales in each total, which {@link CountCheck} checks cheaply.
+ * histories. They therefore record only the number of sales in each total, which {@link SaleCountCheck} checks cheaply.
  *
  * <p>Thread-safe. A check uses time and memory up to its budget, and reports if the budget was not enough.
  */
@@ -168,7 +168,7 @@ public final class SalesHistory {
             verdicts.add(
                     "all sales", List.of(), LinearizationSearch.check(all, new AllSalesState(Map.of(), 0, 0), budget));
         }
-        new CountCheck(bySale.values()).findViolations(counts).forEach(verdicts::addViolation);
+        new SaleCountCheck(bySale.values()).findViolations(counts).forEach(verdicts::addViolation);
         return new Judgement(verdicts.worst, verdicts.faults, verdicts.tried);
     }
 

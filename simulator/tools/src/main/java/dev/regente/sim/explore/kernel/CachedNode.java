@@ -37,7 +37,7 @@ final class CachedNode {
      */
     record Outcome(
             CachedNode after,
-            List<Message> sent,
+            List<InFlightMessage> sent,
             Step step,
             String choice,
             BrokenProperty violation,

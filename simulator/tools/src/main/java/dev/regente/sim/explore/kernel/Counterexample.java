@@ -2,7 +2,7 @@ package dev.regente.sim.explore.kernel;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.explore.search.BrokenProperty;
-import dev.regente.sim.explore.search.Finding;
+import dev.regente.sim.explore.search.ViolationPath;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -53,7 +53,7 @@ public record Counterexample(
     }
 
     /** Executes the steps that led to a violation again, and records all events and messages. */
-    public static Counterexample of(KernelModel model, Finding<SystemState> finding) {
+    public static Counterexample of(KernelModel model, ViolationPath<SystemState> finding) {
         List<NodeState> begin = new ArrayList<>();
         for (int node = 0; node < model.nodes().size(); node++) {
             begin.add(finding.start().node(node).state);
@@ -85,7 +85,7 @@ public record Counterexample(
             this.model = model;
         }
 
-        NumberedMessage recordSent(Message message) {
+        NumberedMessage recordSent(InFlightMessage message) {
             NumberedMessage sent = new NumberedMessage(
                     ++lastNumber,
                     model.nodes().get(message.from()),
@@ -96,7 +96,7 @@ public record Counterexample(
             return sent;
         }
 
-        Turn replayTurn(String words, SystemState before, Finding.Step<SystemState> taken) {
+        Turn replayTurn(String words, SystemState before, ViolationPath.Step<SystemState> taken) {
             KernelAction action = (KernelAction) taken.action();
             if (action.kind() == Step.Kind.TICK) {
                 return new Turn(words, null, null, List.of());

@@ -13,15 +13,15 @@ final class InFlightMessages {
     private static final int SPARE_CAPACITY = 16;
 
     private final Network network;
-    private final Message[] all;
+    private final InFlightMessage[] all;
     final long hash;
 
-    private InFlightMessages(Network network, Message... all) {
+    private InFlightMessages(Network network, InFlightMessage... all) {
         this.network = network;
         this.all = all;
         long sum = all.length;
-        for (Message each : all) {
-            sum = Hash.of(sum, each.hash());
+        for (InFlightMessage each : all) {
+            sum = ContentHashes.of(sum, each.hash());
         }
         this.hash = sum;
     }
@@ -30,13 +30,13 @@ final class InFlightMessages {
         return new InFlightMessages(network);
     }
 
-    InFlightMessages with(List<Message> sent) {
+    InFlightMessages with(List<InFlightMessage> sent) {
         if (sent.isEmpty()) {
             return this;
         }
-        List<Message> more = new ArrayList<>(all.length + SPARE_CAPACITY);
+        List<InFlightMessage> more = new ArrayList<>(all.length + SPARE_CAPACITY);
         more.addAll(List.of(all));
-        for (Message message : sent) {
+        for (InFlightMessage message : sent) {
             int at = 0;
             while (at < more.size() && !isBefore(message, more.get(at))) {
                 at++;
@@ -46,10 +46,10 @@ final class InFlightMessages {
                 more.add(at, message);
             }
         }
-        return new InFlightMessages(network, more.toArray(Message[]::new));
+        return new InFlightMessages(network, more.toArray(InFlightMessage[]::new));
     }
 
-    private boolean isBefore(Message one, Message other) {
+    private boolean isBefore(InFlightMessage one, InFlightMessage other) {
         if (one.to() != other.to()) {
             return one.to() < other.to();
         }
@@ -57,20 +57,20 @@ final class InFlightMessages {
     }
 
     /** Returns a copy from which the first occurrence of {@code message} is removed. */
-    InFlightMessages without(Message message) {
-        List<Message> less = new ArrayList<>(List.of(all));
+    InFlightMessages without(InFlightMessage message) {
+        List<InFlightMessage> less = new ArrayList<>(List.of(all));
         less.remove(message);
-        return new InFlightMessages(network, less.toArray(Message[]::new));
+        return new InFlightMessages(network, less.toArray(InFlightMessage[]::new));
     }
 
     /**
      * Returns the messages that {@code node} may receive next. Equal messages are listed once. In a FIFO network, only
      * the oldest message of each link is listed.
      */
-    List<Message> findDeliverable(int node) {
-        List<Message> next = new ArrayList<>();
-        Message last = null;
-        for (Message each : all) {
+    List<InFlightMessage> findDeliverable(int node) {
+        List<InFlightMessage> next = new ArrayList<>();
+        InFlightMessage last = null;
+        for (InFlightMessage each : all) {
             if (each.to() == node) {
                 boolean isBehind =
                         last != null && (network == Network.FIFO ? last.from() == each.from() : last.equals(each));
@@ -83,7 +83,7 @@ final class InFlightMessages {
         return next;
     }
 
-    List<Message> all() {
+    List<InFlightMessage> all() {
         return List.of(all);
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 record KernelAction(
         Step.Kind kind,
         int node,
-        Message message,
+        InFlightMessage message,
         String timer,
         long number,
         boolean connected,
@@ -29,7 +29,7 @@ record KernelAction(
         return new KernelAction(kind, node, null, null, number, false, null);
     }
 
-    static KernelAction of(Step.Kind kind, Message message) {
+    static KernelAction of(Step.Kind kind, InFlightMessage message) {
         return new KernelAction(kind, message.to(), message, null, 0, false, null);
     }
 

@@ -34,11 +34,11 @@ public final class KernelModel implements Model<SystemState> {
     private final Bounds bounds;
     private final int[] limits = new int[Bound.values().length];
     private final Network network;
-    private final Clocks clocks;
+    private final ClockJumps clocks;
     private final int size;
     private final ThreadLocal<KernelRunner> runner;
     private final Map<Long, CachedNode> nodes = new ConcurrentHashMap<>();
-    private final Map<Long, Message> messages = new ConcurrentHashMap<>();
+    private final Map<Long, InFlightMessage> messages = new ConcurrentHashMap<>();
     /** Interns the top-level fields of kernel states to save memory, because most steps change only a few of them. */
     private final Map<Value, Value> parts = new ConcurrentHashMap<>();
 
@@ -80,17 +80,17 @@ public final class KernelModel implements Model<SystemState> {
                 limits[kind.bound().ordinal()] = number;
             }
         }
-        this.clocks = new Clocks(cluster.nodes(), bounds, jumpNanos);
+        this.clocks = new ClockJumps(cluster.nodes(), bounds, jumpNanos);
         boolean slowDisk = bounds.get(Bound.SLOW_DISK) != 0;
         this.runner = ThreadLocal.withInitial(() -> new KernelRunner(cluster, slowDisk));
-        InitialStates initial = new InitialStates(this, cluster, network);
+        InitialStateFactory initial = new InitialStateFactory(this, cluster, network);
         this.start = snapshot == null ? initial.createStartedState() : initial.createFromSnapshot(snapshot);
     }
 
     // ------------------------------------------------------------------ shared objects
 
     CachedNode internNode(int nodeIndex, NodeState state) {
-        long hash = Hash.of(StableHash.of(state), nodeIndex);
+        long hash = ContentHashes.of(StableHash.of(state), nodeIndex);
         CachedNode known = nodes.get(hash);
         if (known != null) {
             return known;
@@ -112,10 +112,10 @@ public final class KernelModel implements Model<SystemState> {
         return state.afterEvent(new Value.Rec(whole.name(), fields), state.timers(), state.pending(), state.tickets());
     }
 
-    Message internMessage(int from, int to, Object content) {
+    InFlightMessage internMessage(int from, int to, Object content) {
         String type = cluster.messageType(content);
-        long hash = Hash.of(from + ">" + to + type + Long.toHexString(StableHash.of(content)));
-        return messages.computeIfAbsent(hash, key -> new Message(from, to, content, type, hash));
+        long hash = ContentHashes.of(from + ">" + to + type + Long.toHexString(StableHash.of(content)));
+        return messages.computeIfAbsent(hash, key -> new InFlightMessage(from, to, content, type, hash));
     }
 
     // ------------------------------------------------------------------ states
@@ -192,7 +192,7 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     private void addNodeActions(SystemState state, int node, NodeState here, List<Action> actions) {
-        for (Message message : state.messages.findDeliverable(node)) {
+        for (InFlightMessage message : state.messages.findDeliverable(node)) {
             actions.add(KernelAction.of(Step.Kind.DELIVER, message));
             if (network != Network.SET && allowsAnotherAction(state, Bound.DUPLICATES)) {
                 actions.add(KernelAction.of(Step.Kind.DUPLICATE, message));
@@ -331,7 +331,7 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     private CachedNode.Outcome createOutcome(int node, Step step, CachedNode after) {
-        List<Message> sent = step.sent().stream()
+        List<InFlightMessage> sent = step.sent().stream()
                 .map(each -> internMessage(node, cluster.nodes().indexOf(each.to()), each.message()))
                 .toList();
         return new CachedNode.Outcome(
@@ -391,7 +391,7 @@ public final class KernelModel implements Model<SystemState> {
                     + (here.up() ? " " + here.kernel() : " down")
                     + (here.timers().isEmpty() ? "" : " timers=" + here.timers())
                     + (here.pending().isEmpty() ? "" : " writing=" + here.pending()));
-            for (Message each : state.messages.all()) {
+            for (InFlightMessage each : state.messages.all()) {
                 if (each.to() == node) {
                     lines.add("under way: " + each.type() + " "
                             + cluster.nodes().get(each.from()) + "->" + id + ": " + each.content());

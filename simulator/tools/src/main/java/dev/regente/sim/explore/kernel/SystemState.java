@@ -29,11 +29,11 @@ public final class SystemState {
         this.checks = checks;
         this.application = application;
         this.actionCounts = actionCounts;
-        long sum = Hash.of(messages.hash, Arrays.hashCode(actionCounts));
+        long sum = ContentHashes.of(messages.hash, Arrays.hashCode(actionCounts));
         for (CachedNode node : nodes) {
-            sum = Hash.of(sum, node.hash);
+            sum = ContentHashes.of(sum, node.hash);
         }
-        this.hash = Hash.of(Hash.of(sum, checks.hash()), application.hash());
+        this.hash = ContentHashes.of(ContentHashes.of(sum, checks.hash()), application.hash());
     }
 
     CachedNode node(int nodeIndex) {

@@ -9,9 +9,9 @@ import java.util.Optional;
 /** Shortens the path to a violation by removing steps for as long as the remaining steps violate the same property. */
 public final class PathShrinker<S> {
     private final Model<S> model;
-    private final Finding<S> found;
+    private final ViolationPath<S> found;
 
-    private PathShrinker(Model<S> model, Finding<S> found) {
+    private PathShrinker(Model<S> model, ViolationPath<S> found) {
         this.model = model;
         this.found = found;
     }
@@ -21,11 +21,12 @@ public final class PathShrinker<S> {
      *
      * @param nanos the time limit
      */
-    public static <S> Finding<S> shrink(Model<S> model, Finding<S> found, long nanos) {
+    public static <S> ViolationPath<S> shrink(Model<S> model, ViolationPath<S> found, long nanos) {
         long begun = System.nanoTime();
         PathShrinker<S> shrinker = new PathShrinker<>(model, found);
-        List<Finding.Step<S>> all =
-                shrinker.execute(shrinker.findCausalSteps()).map(Finding::steps).orElse(found.steps());
+        List<ViolationPath.Step<S>> all = shrinker.execute(shrinker.findCausalSteps())
+                .map(ViolationPath::steps)
+                .orElse(found.steps());
         return shrinker.execute(DeltaDebugging.minimize(
                         all,
                         steps -> System.nanoTime() - begun < nanos
@@ -37,9 +38,9 @@ public final class PathShrinker<S> {
      * Returns the last step and all steps on which it may depend, directly or not. A step depends on the earlier steps
      * of the same node and, if it receives a message, on those of the sender.
      */
-    private List<Finding.Step<S>> findCausalSteps() {
+    private List<ViolationPath.Step<S>> findCausalSteps() {
         BitSet nodes = new BitSet();
-        List<Finding.Step<S>> kept = new ArrayList<>();
+        List<ViolationPath.Step<S>> kept = new ArrayList<>();
         for (int i = found.steps().size() - 1; i >= 0; i--) {
             Action action = found.steps().get(i).action();
             if (kept.isEmpty() || action.node() < 0 || nodes.get(action.node())) {
@@ -59,10 +60,10 @@ public final class PathShrinker<S> {
      * Executes the steps, skipping any that are no longer possible. Returns the resulting counterexample, or empty if
      * the steps do not violate the original property.
      */
-    private Optional<Finding<S>> execute(List<Finding.Step<S>> steps) {
-        List<Finding.Step<S>> taken = new ArrayList<>();
+    private Optional<ViolationPath<S>> execute(List<ViolationPath.Step<S>> steps) {
+        List<ViolationPath.Step<S>> taken = new ArrayList<>();
         S state = found.start();
-        for (Finding.Step<S> step : steps) {
+        for (ViolationPath.Step<S> step : steps) {
             if (!model.actions(state).contains(step.action())) {
                 continue;
             }
@@ -70,12 +71,12 @@ public final class PathShrinker<S> {
                     .filter(each -> each.choice().equals(step.outcome().choice()))
                     .findFirst();
             if (outcome.isPresent()) {
-                taken.add(new Finding.Step<>(step.action(), outcome.get()));
+                taken.add(new ViolationPath.Step<>(step.action(), outcome.get()));
                 state = outcome.get().state();
                 BrokenProperty violation = model.violation(outcome.get());
                 if (violation != null) {
                     return violation.property().equals(found.violation().property())
-                            ? Optional.of(new Finding<>(violation, found.start(), taken))
+                            ? Optional.of(new ViolationPath<>(violation, found.start(), taken))
                             : Optional.empty();
                 }
             }

@@ -7,12 +7,12 @@ import java.util.function.Consumer;
 final class SearchMonitor {
     private static final long SECOND = 1_000_000_000L;
 
-    private final Limits limits;
+    private final SearchLimits limits;
     private final Consumer<String> progress;
     private final long start = System.nanoTime();
     private long lastReport = start;
 
-    SearchMonitor(Limits limits, Consumer<String> progress) {
+    SearchMonitor(SearchLimits limits, Consumer<String> progress) {
         this.limits = limits;
         this.progress = progress;
     }
@@ -32,7 +32,7 @@ final class SearchMonitor {
      * @param unit the unit of {@code used}, for the description
      * @param bytes the memory used in addition to the table of visited states
      */
-    String describeReachedLimit(StateTable seen, long used, String unit, long bytes) {
+    String describeReachedLimit(VisitedStateTable seen, long used, String unit, long bytes) {
         if (used >= limits.states()) {
             return "the budget of " + limits.states() + " " + unit + " is used up";
         }

@@ -14,7 +14,13 @@ import java.util.List;
  * @param findings one counterexample for each violated property, shortest first
  */
 public record SearchResult<S>(
-        long generated, long distinct, int depth, String stopped, long left, long nanos, List<Finding<S>> findings) {
+        long generated,
+        long distinct,
+        int depth,
+        String stopped,
+        long left,
+        long nanos,
+        List<ViolationPath<S>> findings) {
     /** Copies the list. */
     public SearchResult {
         findings = List.copyOf(findings);

@@ -40,7 +40,7 @@ public class ChangRobertsTla implements Explorable {
 
     /** Creates the model of a ring with the given number of nodes. */
     Model<Long> createRing(int nodes) {
-        return PackedRing.withAscendingIds(nodes);
+        return PackedRingModel.withAscendingIds(nodes);
     }
 
     /** A variant that explores every order of the ids around the ring, instead of only the ascending order. */
@@ -62,7 +62,7 @@ public class ChangRobertsTla implements Explorable {
 
         @Override
         Model<Long> createRing(int nodes) {
-            return PackedRing.withEveryIdOrder(nodes);
+            return PackedRingModel.withEveryIdOrder(nodes);
         }
     }
 }

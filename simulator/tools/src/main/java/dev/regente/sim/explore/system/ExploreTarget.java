@@ -1,9 +1,9 @@
 package dev.regente.sim.explore.system;
 
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.explore.Bounds;
+import dev.regente.sim.explore.CounterexampleFile;
 import dev.regente.sim.explore.Explorable;
-import dev.regente.sim.explore.ExploreFile;
 import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.explore.search.Model;
 import dev.regente.sim.files.RunFiles;
@@ -32,7 +32,12 @@ import java.util.function.UnaryOperator;
  * @param coverage which expectations of the scenario the model checks, and which settings it ignores
  */
 public record ExploreTarget(
-        String name, List<String> scenario, boolean ownKernel, Bounds bounds, Model<?> model, Coverage coverage) {
+        String name,
+        List<String> scenario,
+        boolean ownKernel,
+        Bounds bounds,
+        Model<?> model,
+        ExplorationCoverage coverage) {
 
     /**
      * Resolves a name to a target. The name is tried as an explorable system, as {@code RUN-FILE@TIME}, as a scenario
@@ -48,19 +53,19 @@ public record ExploreTarget(
         var system = Explorable.named(name);
         if (system.isPresent()) {
             Bounds all = bounds.or(system.get().standard());
-            return new ExploreTarget(name, List.of(), false, all, system.get().open(all), Coverage.NONE);
+            return new ExploreTarget(name, List.of(), false, all, system.get().open(all), ExplorationCoverage.NONE);
         }
         int at = name.lastIndexOf('@');
         if (at > 0 && Files.isRegularFile(Path.of(name.substring(0, at)))) {
             RunFile file = RunFiles.load(Path.of(name.substring(0, at)));
             Bounds all = bounds.or(ScenarioModels.defaultBounds(file.scenario()));
             long nanos = Units.nanos(name.substring(at + 1));
-            Coverage coverage = Coverage.of(file.scenario(), all, wanted);
+            ExplorationCoverage coverage = ExplorationCoverage.of(file.scenario(), all, wanted);
             KernelModel model = ScenarioModels.createModelFromRun(file, nanos, all, coverage.checked());
             return new ExploreTarget(
                     name,
                     List.of(),
-                    Algorithms.usesKernelClass(file.scenario().cluster()),
+                    AlgorithmCatalog.usesKernelClass(file.scenario().cluster()),
                     model.bounds(),
                     model,
                     coverage);
@@ -77,7 +82,7 @@ public record ExploreTarget(
     }
 
     /** Returns the target on which a saved counterexample was found. */
-    public static ExploreTarget of(ExploreFile file) throws IOException {
+    public static ExploreTarget of(CounterexampleFile file) throws IOException {
         // Check only the recorded property, because the violation of another expectation could end the replay before
         // its last step.
         Predicate<Proposition> wanted = what -> what.toString().equals(file.property());
@@ -101,12 +106,12 @@ public record ExploreTarget(
             UnaryOperator<Scenario> asExplored) {
         Scenario scenario = asExplored.apply(source.scenario());
         Bounds all = bounds.or(ScenarioModels.defaultBounds(scenario));
-        Coverage coverage = Coverage.of(scenario, all, wanted);
+        ExplorationCoverage coverage = ExplorationCoverage.of(scenario, all, wanted);
         boolean hasFiles = source.files() != null && !source.files().texts().isEmpty();
         return new ExploreTarget(
                 source.name(),
                 hasFiles ? ScenarioYaml.write(scenario).lines().toList() : lines,
-                Algorithms.usesKernelClass(scenario.cluster()),
+                AlgorithmCatalog.usesKernelClass(scenario.cluster()),
                 all,
                 ScenarioModels.createModel(scenario, all, coverage.checked()),
                 coverage);

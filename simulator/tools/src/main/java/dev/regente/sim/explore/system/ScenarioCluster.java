@@ -9,7 +9,7 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
-import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.determinism.UserKernelChecks;
 import dev.regente.sim.election.MembershipOperator;
@@ -107,7 +107,7 @@ final class ScenarioCluster implements ExploredCluster {
 
     @Override
     public boolean isSaveKnownComplete() {
-        return !Algorithms.usesKernelClass(scenario.cluster());
+        return !AlgorithmCatalog.usesKernelClass(scenario.cluster());
     }
 
     @Override

@@ -38,7 +38,9 @@ public final class ScenarioModels {
     /** Creates the state space of a scenario within the given bounds. */
     public static KernelModel createModel(Scenario scenario, Bounds bounds) {
         return createModel(
-                scenario, bounds, Coverage.of(scenario, bounds, what -> true).checked());
+                scenario,
+                bounds,
+                ExplorationCoverage.of(scenario, bounds, what -> true).checked());
     }
 
     static KernelModel createModel(Scenario scenario, Bounds bounds, Expect.Goals goals) {

@@ -6,7 +6,7 @@ import dev.regente.election.NotLeaderException;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.spring.CurrentToken;
 import dev.regente.election.spring.TransactionFence;
-import dev.regente.election.spring.internal.database.DatabaseSettings;
+import dev.regente.election.spring.internal.database.DatabaseStoreFactory;
 import dev.regente.election.spring.internal.database.DedicatedConnections;
 import dev.regente.election.spring.internal.database.HikariPoolCopy;
 import java.sql.Connection;
@@ -43,7 +43,7 @@ public final class GuardedTransactions implements TransactionFence, SmartInitial
     private static final int MYSQL_READ_ONLY_SERVER = 1290;
     private static final int ORACLE_READ_ONLY_TRANSACTION = 1456;
 
-    private final DatabaseSettings settings;
+    private final DatabaseStoreFactory settings;
     private final ObjectProvider<LeaderElection> election;
     private final ObjectProvider<PlatformTransactionManager> managers;
     private final FenceWaits waits;
@@ -62,7 +62,7 @@ public final class GuardedTransactions implements TransactionFence, SmartInitial
 
     public GuardedTransactions(
             DataSource bean,
-            DatabaseSettings settings,
+            DatabaseStoreFactory settings,
             ObjectProvider<LeaderElection> election,
             ObjectProvider<PlatformTransactionManager> managers,
             FenceWaits waits) {

@@ -11,7 +11,7 @@ import dev.regente.election.spring.LeaderOnly;
 import dev.regente.election.spring.internal.config.NodeSettings;
 import dev.regente.election.spring.internal.config.SettingException;
 import dev.regente.election.spring.internal.database.ApplicationDatabase;
-import dev.regente.election.spring.internal.database.DatabaseSettings;
+import dev.regente.election.spring.internal.database.DatabaseStoreFactory;
 import dev.regente.election.spring.internal.node.ApplicationEligibility;
 import java.io.IOException;
 import java.time.Duration;
@@ -80,7 +80,7 @@ public record GroupNodeFactory(
                         + " elections. To give each group its own leader, add a DataSource");
                 return null;
             }
-            store = new DatabaseSettings(environment, database).createLeaseStore(properties);
+            store = new DatabaseStoreFactory(environment, database).createLeaseStore(properties);
             lease = Collections.max(List.of(lease, MIN_DATABASE_LEASE));
             if (cluster.equals(NodeSettings.DEFAULT_CLUSTER)) {
                 // With peers the cluster may have the default name, but applications that share a database need

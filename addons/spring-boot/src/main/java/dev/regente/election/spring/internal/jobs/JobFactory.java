@@ -138,7 +138,7 @@ public final class JobFactory {
             JobLock lock =
                     JobLock.of(given == null || given.isEmpty() ? beanQualifiedName(method) : shorten(given), store);
             setSilenceLimit(method, lock::silenceLimit);
-            method.setExclusiveCalls(new ExclusiveCalls(method.name(), lock, store));
+            method.setExclusiveCalls(new ExclusiveCallRunner(method.name(), lock, store));
         }
     }
 
@@ -169,7 +169,7 @@ public final class JobFactory {
                         schedule.combinedSchedule(),
                         store,
                         (slot, token) ->
-                                method.runSlot(slot, token, () -> method.callForJob(MethodInvocation::proceed)));
+                                method.runSlot(slot, token, () -> method.invokeFromJob(MethodInvocation::proceed)));
         if (method.isAsync()) {
             LOG.warn(
                     "{} is @Async, so a run counts as done as soon as it has started, and a shutdown does not"

@@ -187,7 +187,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         method.exclusiveCalls().lookForTableOnce();
         if (method.exclusiveCalls().isWaiting()
                 && !groupOf(method).runningWork().isPaused()) {
-            method.callAgain();
+            method.retrySchedulerCall();
         }
     }
 
@@ -314,7 +314,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
             Duration time = Duration.ofNanos(System.nanoTime() - start);
             listener.ran(name, Instant.now(), time, thrown[0]);
         });
-        ExclusiveCalls exclusive = method == null ? null : method.exclusiveCalls();
+        ExclusiveCallRunner exclusive = method == null ? null : method.exclusiveCalls();
         if (exclusive != null && method.isCalledByScheduler()) {
             exclusive.run(() -> !group.runningWork().isPaused() && election.isLeader(), call);
         } else {

@@ -34,11 +34,11 @@ import org.springframework.util.ReflectionUtils;
  * tracks whether the current call comes from the scheduler, the job or the application.
  *
  * <p>A method that is scheduled at fixed times has a <em>job</em>: a {@link ScheduledJob}, which runs it once for each
- * due time (<em>slot</em>). Any other method may have {@link ExclusiveCalls} instead, a lock that keeps its runs on two
+ * due time (<em>slot</em>). Any other method may have {@link ExclusiveCallRunner} instead, a lock that keeps its runs on two
  * nodes from overlapping.
  */
 public final class LeaderOnlyMethod {
-    /** The method that {@link #callAgain} calls on this thread. */
+    /** The method that {@link #retrySchedulerCall} calls on this thread. */
     private static final ThreadLocal<LeaderOnlyMethod> CALLED_AGAIN = new ThreadLocal<>();
 
     private final Object proxy;
@@ -72,7 +72,7 @@ public final class LeaderOnlyMethod {
     private volatile @Nullable SpringRunReporter reports;
     private volatile @Nullable JobGroup group;
     private volatile @Nullable ScheduledJob job;
-    private volatile @Nullable ExclusiveCalls exclusiveCalls;
+    private volatile @Nullable ExclusiveCallRunner exclusiveCalls;
     private volatile @Nullable ScheduledTask pollTask;
 
     public LeaderOnlyMethod(Object proxy, Object target, String beanName, Method method, LeaderOnly annotation) {
@@ -155,11 +155,11 @@ public final class LeaderOnlyMethod {
 
     /** Returns the lock around the method's calls, or null if it has a job instead or needs no lock. */
     @Nullable
-    ExclusiveCalls exclusiveCalls() {
+    ExclusiveCallRunner exclusiveCalls() {
         return exclusiveCalls;
     }
 
-    void setExclusiveCalls(ExclusiveCalls calls) {
+    void setExclusiveCalls(ExclusiveCallRunner calls) {
         exclusiveCalls = calls;
     }
 
@@ -211,7 +211,7 @@ public final class LeaderOnlyMethod {
     }
 
     /**
-     * Runs the work of a slot with {@link CurrentSlot} and {@link CurrentToken} set. The work is {@link #callForJob},
+     * Runs the work of a slot with {@link CurrentSlot} and {@link CurrentToken} set. The work is {@link #invokeFromJob},
      * or a transaction around it.
      */
     public void runSlot(Instant slot, long token, Callable<?> work) throws Exception {
@@ -248,7 +248,7 @@ public final class LeaderOnlyMethod {
      * @param continuation the interceptor that runs in place of the {@link LeaderOnly} advice
      */
     @Nullable
-    public Object callForJob(MethodInterceptor continuation) throws Exception {
+    public Object invokeFromJob(MethodInterceptor continuation) throws Exception {
         jobCall.set(continuation);
         try {
             return proxyMethod.invoke(proxy);
@@ -261,7 +261,7 @@ public final class LeaderOnlyMethod {
     }
 
     /** Repeats a call from the scheduler that found another run in progress. */
-    void callAgain() {
+    void retrySchedulerCall() {
         CALLED_AGAIN.set(this);
         try {
             ReflectionUtils.invokeMethod(proxyMethod, proxy);
@@ -271,7 +271,7 @@ public final class LeaderOnlyMethod {
     }
 
     /**
-     * Proceeds with a call that the job did not make. A retry by {@link #callAgain} is reported here, because Spring
+     * Proceeds with a call that the job did not make. A retry by {@link #retrySchedulerCall} is reported here, because Spring
      * reports only its own calls.
      */
     void runWithoutSlot(MethodInvocation call) throws Throwable {
@@ -333,7 +333,7 @@ public final class LeaderOnlyMethod {
     }
 
     /**
-     * Returns whether the current call comes from {@link #callForJob}, perhaps repeated by advice such as that of
+     * Returns whether the current call comes from {@link #invokeFromJob}, perhaps repeated by advice such as that of
      * {@code @Retryable}.
      */
     boolean isCalledByJob() {

@@ -194,7 +194,7 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
         Object runAndCommit() throws Exception {
             try {
                 begin(definition);
-                method.callForJob(call -> AttemptInvocation.proceed((ProxyMethodInvocation) call, this::runAttempt));
+                method.invokeFromJob(call -> AttemptInvocation.proceed((ProxyMethodInvocation) call, this::runAttempt));
                 checkMayContinue();
                 // This is registered after the method's own callbacks, so that the slot's row is locked as briefly as
                 // possible.

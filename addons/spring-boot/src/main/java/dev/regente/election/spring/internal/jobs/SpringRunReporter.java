@@ -28,14 +28,14 @@ final class SpringRunReporter {
 
     private final LeaderOnlyMethod method;
     private final ScheduledTaskRegistrar registrar;
-    private final @Nullable TaskOutcome outcome;
+    private final @Nullable TaskOutcomePublisher outcome;
 
     /** Creates the reporter of one method. {@code tasks} supplies all scheduled tasks of the application. */
     SpringRunReporter(
             LeaderOnlyMethod method, ScheduledTaskRegistrar registrar, Supplier<Iterable<ScheduledTask>> tasks) {
         this.method = method;
         this.registrar = registrar;
-        this.outcome = HAS_OUTCOMES ? new TaskOutcome(method, tasks) : null;
+        this.outcome = HAS_OUTCOMES ? new TaskOutcomePublisher(method, tasks) : null;
     }
 
     private static boolean isPresent(String type) {

@@ -1,0 +1,150 @@
+package dev.regente.election.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.election.lease.Candidate;
+import dev.regente.election.lease.LeaseRecord;
+import dev.regente.election.lease.LeaseStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Reads and updates the Kubernetes Lease object that all elections of a cluster share. The object lists the candidates.
+ * It also stores the highest fencing token and the longest lease duration, so that both survive the deletion of an
+ * election's own Lease. If this object is deleted, each candidate restores what it has seen with its next heartbeat.
+ * Only one thread may use this class at a time.
+ *
+ * <p>A <em>record</em> is the leader and token of one election, as stored in that election's Lease.
+ */
+final class ClusterStateLease {
+    private static final String STATE = "state";
+    private static final long SLOW_MILLIS = 500;
+
+    private final LeaseApiClient leases;
+    private final String name;
+    /** The highest token that this process has seen or tried to write. */
+    private long highestToken;
+
+    private long longestMillis;
+    /** The highest token in the Lease when it was last read or written. */
+    private long storedToken;
+
+    private long storedMillis;
+    private List<Candidate> candidates = List.of();
+    private LeaseStore.Operations renewals = () -> {};
+
+    ClusterStateLease(LeaseApiClient leases, String name) {
+        this.leases = leases;
+        this.name = name;
+    }
+
+    /** Raises the highest known token and the longest known lease duration, which the next write stores. */
+    void recordTokenAndLease(long token, Duration lease) {
+        highestToken = Math.max(highestToken, token);
+        longestMillis = Math.max(longestMillis, lease.toMillis());
+    }
+
+    /** Sets the lease renewals to run between the requests of a slow update; see {@link LeaseStore.Session#yieldTo}. */
+    void yieldTo(LeaseStore.Operations work) {
+        renewals = work;
+    }
+
+    /**
+     * Stores the token and the lease duration of a record <em>before</em> the record is written, because the election's
+     * Lease may be deleted at any moment. Throws an exception if storing them used up too much of the lease duration.
+     * The caller's next attempt then starts a new lease, and is faster because both values are already stored.
+     */
+    void storeTokenAndLeaseInAdvance(LeaseRecord next) throws IOException {
+        recordTokenAndLease(next.token(), next.lease());
+        if (next.token() > storedToken || next.lease().toMillis() > storedMillis) {
+            long began = System.nanoTime();
+            refresh();
+            long millis = (System.nanoTime() - began) / 1_000_000;
+            if (next.holder() != 0
+                    && millis > Math.max(SLOW_MILLIS, next.lease().toMillis() / 4)) {
+                throw new IOException("storing the next fencing token in the Lease " + name + " took " + millis
+                        + " ms, which is too long for the lease duration. This node will try again");
+            }
+        }
+    }
+
+    /** Returns a record with an unknown holder, whose token and lease are at least those of all earlier records. */
+    LeaseRecord refreshAndCreateUnknownRecord() throws IOException {
+        refresh();
+        return LeaseRecord.unknown(highestToken, Duration.ofMillis(longestMillis));
+    }
+
+    /** Reads the Lease, and updates it if this process has seen a higher token or a longer lease. */
+    void refresh() throws IOException {
+        update(listed -> true);
+    }
+
+    /** Returns the candidates as of the last read or write. */
+    List<Candidate> candidates() {
+        return candidates;
+    }
+
+    /**
+     * Atomically changes the map of candidates. After a write conflict, {@code change} is called again. Returns the
+     * result of its last call.
+     */
+    boolean update(Predicate<SortedMap<Integer, Candidate>> change) throws IOException {
+        for (int attempt = 0; attempt < LeaseApiClient.ATTEMPTS; attempt++) {
+            renewals.run();
+            Lease lease = leases.get(name);
+            renewals.run(); // Run before the write is built, because a renewal may raise the highest token.
+            JsonNode before = lease.annotation(STATE);
+            recordTokenAndLease(
+                    before.path("highestToken").asLong(),
+                    Duration.ofMillis(before.path("longestLeaseMillis").asLong()));
+            SortedMap<Integer, Candidate> listed = parseCandidates(before);
+            boolean result = change.test(listed);
+            JsonNode after = toJson(listed);
+            if (after.toString().equals(before.toString())
+                    || leases.write(lease.withAnnotation(STATE, after)) != null) {
+                storedToken = highestToken;
+                storedMillis = longestMillis;
+                candidates = List.copyOf(listed.values());
+                return result;
+            }
+        }
+        throw leases.tooManyConflictsException(name);
+    }
+
+    private static SortedMap<Integer, Candidate> parseCandidates(JsonNode state) {
+        SortedMap<Integer, Candidate> listed = new TreeMap<>();
+        for (JsonNode each : state.path("candidates")) {
+            Candidate candidate = new Candidate(
+                    each.path("number").asInt(),
+                    each.path("identity").asLong(),
+                    each.path("address").textValue(),
+                    each.path("heartbeats").asLong(),
+                    each.path("settings").asText(),
+                    "");
+            listed.put(candidate.number(), candidate);
+        }
+        return new TreeMap<>(listed.tailMap(1));
+    }
+
+    private JsonNode toJson(SortedMap<Integer, Candidate> listed) {
+        ObjectNode state = LeaseApiClient.JSON
+                .createObjectNode()
+                .put("highestToken", highestToken)
+                .put("longestLeaseMillis", longestMillis);
+        ArrayNode all = state.putArray("candidates");
+        for (Candidate each : listed.values()) {
+            all.addObject()
+                    .put("number", each.number())
+                    .put("identity", each.identity())
+                    .put("address", each.address())
+                    .put("heartbeats", each.heartbeats())
+                    .put("settings", each.settings());
+        }
+        return state;
+    }
+}

@@ -1,0 +1,138 @@
+package dev.regente.kit;
+
+import dev.regente.sim.files.RunFiles;
+import dev.regente.sim.jvm.HandlerWatchdog;
+import dev.regente.sim.replay.FailureMessage;
+import dev.regente.sim.replay.LauncherCommand;
+import dev.regente.sim.replay.Replay;
+import dev.regente.sim.run.RunFile;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.view.ViewFiles;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Saves a failed simulation run and describes it in the test's error, and replays a saved run on request. */
+final class FailedRunReporter {
+    private static final Set<String> TEST_ANNOTATIONS =
+            Set.of("Property", "Example", "Test", "ParameterizedTest", "RepeatedTest");
+    private static final Set<String> PASSED_REPLAYS = ConcurrentHashMap.newKeySet();
+
+    private FailedRunReporter() {}
+
+    /**
+     * Saves a failed run to a file. Returns a message with the violated check, the commands that replay the run, and
+     * the run's last events.
+     *
+     * @param test the Surefire selector of the failed test, so that no other test replays the run; empty if unknown
+     * @param place identifies the run in the message, such as {@code seed 7}
+     */
+    static String saveAndDescribe(
+            ScenarioRun run,
+            ScenarioRun.Outcome outcome,
+            String place,
+            String test,
+            Function<Path, List<String>> commands) {
+        FailureMessage text = new FailureMessage(run, outcome).withPage(FailedRunReporter::writePage);
+        return (run.system() instanceof ServerSystem ? text.withDetailsInFile() : text)
+                .saveRunsAndBuildMessage(place, file -> {
+                    List<String> all = new ArrayList<>(commands.apply(file));
+                    String selection = test.isEmpty()
+                            ? ""
+                            : (test.contains("$") ? LauncherCommand.quote("-Dtest=" + test) : "-Dtest=" + test) + " ";
+                    all.add("mvn test " + selection + LauncherCommand.quote("-Dregente.replay=" + file));
+                    return all;
+                });
+    }
+
+    /** Saves a failed run, and returns the error that the calling test should throw. */
+    static AssertionError saveAndCreateError(ScenarioRun run, ScenarioRun.Outcome outcome, String place) {
+        String test = findCallingTest();
+        return new AssertionError(
+                HandlerWatchdog.callUnchecked(() -> saveAndDescribe(run, outcome, place, test, file -> List.of())));
+    }
+
+    /**
+     * Returns the Surefire selector ({@code Class#method}) of the test on this thread's stack, or an empty string if
+     * there is none.
+     */
+    private static String findCallingTest() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.filter(FailedRunReporter::isTest).findFirst())
+                .map(frame -> frame.getClassName()
+                                .substring(frame.getClassName().lastIndexOf('.') + 1) + "#" + frame.getMethodName())
+                .orElse("");
+    }
+
+    private static boolean isTest(StackWalker.StackFrame frame) {
+        return Stream.of(frame.getDeclaringClass().getDeclaredMethods())
+                .filter(method -> method.getName().equals(frame.getMethodName()))
+                .flatMap(method -> Stream.of(method.getAnnotations()))
+                .anyMatch(annotation ->
+                        TEST_ANNOTATIONS.contains(annotation.annotationType().getSimpleName()));
+    }
+
+    private static void writePage(ScenarioRun run, RunFile recorded, Path file) throws IOException {
+        try (ViewFiles page = new ViewFiles(recorded.scenario(), file, null)) {
+            page.finish(Replay.of(run, recorded, page.checkers()).outcome());
+        }
+    }
+
+    /**
+     * Repeats a saved run like {@link #replay}, unless that run has already passed in an earlier try of the same jqwik
+     * property.
+     */
+    static void replayOnce(ScenarioRun run, RunFile file) {
+        String key = findCallingTest() + " " + file.fingerprint();
+        if (!PASSED_REPLAYS.contains(key)) {
+            replay(run, file);
+            PASSED_REPLAYS.add(key);
+        }
+    }
+
+    /**
+     * Returns a shell command that replays the run. It puts the directory or jar that contains {@code kernel}, the
+     * class under test, on the class path.
+     */
+    static String formatReplayCommand(Class<?> kernel, Path file) {
+        String place;
+        try {
+            place = Path.of(kernel.getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
+                    .toString();
+        } catch (URISyntaxException e) {
+            place = System.getProperty("java.class.path").split(File.pathSeparator)[0];
+        }
+        return LauncherCommand.of(place, "sim", "replay", file.toString());
+    }
+
+    /** Repeats a saved run, prints its trace, and throws an AssertionError if the run fails again. */
+    static void replay(ScenarioRun run, RunFile file) {
+        Replay.Result again = Replay.of(run, file, System.out::println);
+        again.differences().forEach(System.out::println);
+        if (!again.outcome().held()) {
+            throw new AssertionError(again.outcome().firstFailure());
+        }
+    }
+
+    /** Returns the recorded run that {@code -Dregente.replay} names, or null if that property is not set. */
+    static RunFile loadRequestedReplay() {
+        String name = System.getProperty("regente.replay", "");
+        try {
+            return name.isBlank() ? null : RunFiles.load(Path.of(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "cannot read the recorded run " + Path.of(name) + " given in -Dregente.replay", e);
+        }
+    }
+}

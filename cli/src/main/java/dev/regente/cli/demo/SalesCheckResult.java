@@ -1,0 +1,94 @@
+package dev.regente.cli.demo;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * The result of the demo's final check that every node has every acknowledged sale exactly once, with the right amount.
+ * A missing sale is found by its id. A duplicate shows only in the totals, which must have grown by exactly the
+ * acknowledged sales.
+ *
+ * @param lost the number of sales that are missing on some node
+ * @param doubled the largest number of additional sales on any node
+ * @param faults one sentence for each error
+ */
+record SalesCheckResult(int lost, long doubled, List<String> faults) {
+    private static final int MAX_FAULTS = 20;
+
+    /**
+     * Checks every node against the ledger of sales that the clients sent.
+     *
+     * @param before the totals of each seller before the first sale, equal on all nodes
+     */
+    static SalesCheckResult of(
+            SaleLedger ledger, Map<String, ReplicaReader.Totals> before, List<Integer> nodes, ReplicaReader copies)
+            throws InterruptedException {
+        List<String> faults = new ArrayList<>();
+        ledger.unresolved().forEach(id -> faults.add("sale " + id + ": no server confirmed whether it was recorded"));
+        ledger.refused().forEach(text -> faults.add("refused: sale " + text));
+        Map<String, ReplicaReader.Totals> expected = new TreeMap<>(before);
+        ledger.acknowledged()
+                .forEach(sale ->
+                        expected.compute(sale.cpf(), (cpf, had) -> (had == null ? new ReplicaReader.Totals(0, 0) : had)
+                                .plus(sale.cents())));
+        Set<UUID> lost = new TreeSet<>();
+        long doubled = 0;
+        for (int node : nodes) {
+            try {
+                for (SaleLedger.Acknowledged sale : ledger.acknowledged()) {
+                    if (!checkSale(node, sale, copies, faults)) {
+                        lost.add(sale.id());
+                    }
+                }
+                long surplus = 0;
+                for (Map.Entry<String, ReplicaReader.Totals> seller : expected.entrySet()) {
+                    surplus += checkTotals(node, seller.getKey(), seller.getValue(), copies, faults);
+                }
+                doubled = Math.max(doubled, surplus);
+            } catch (IOException e) {
+                faults.add("node " + node + " could not be checked: " + e.getMessage());
+            }
+        }
+        if (faults.size() > MAX_FAULTS + 1) {
+            String more = "and " + (faults.size() - MAX_FAULTS) + " more";
+            faults.subList(MAX_FAULTS, faults.size()).clear();
+            faults.add(more);
+        }
+        return new SalesCheckResult(lost.size(), doubled, List.copyOf(faults));
+    }
+
+    private static boolean checkSale(int node, SaleLedger.Acknowledged sale, ReplicaReader copies, List<String> faults)
+            throws IOException, InterruptedException {
+        Optional<Long> cents = copies.fetchAmountInCents(node, sale.id());
+        if (cents.isEmpty()) {
+            faults.add("lost: node " + node + " does not have sale " + sale.id() + " of " + sale.cents() + " cents");
+        } else if (cents.get() != sale.cents()) {
+            faults.add("altered: node " + node + " has sale " + sale.id() + " with " + cents.get()
+                    + " cents instead of " + sale.cents());
+        }
+        return cents.isPresent();
+    }
+
+    /**
+     * Compares a seller's totals on a node with the expected ones, and adds any difference to {@code faults}. Returns
+     * the number of surplus sales; missing sales are not counted.
+     */
+    private static long checkTotals(
+            int node, String cpf, ReplicaReader.Totals want, ReplicaReader copies, List<String> faults)
+            throws IOException, InterruptedException {
+        ReplicaReader.Totals have = copies.fetchTotals(node, cpf);
+        if (!have.equals(want)) {
+            String word = have.count() > want.count() ? "doubled" : "wrong total";
+            faults.add(word + ": node " + node + " counts " + have.count() + " sales of " + have.cents()
+                    + " cents for seller " + cpf + ", not " + want.count() + " of " + want.cents());
+        }
+        return Math.max(0, have.count() - want.count());
+    }
+}

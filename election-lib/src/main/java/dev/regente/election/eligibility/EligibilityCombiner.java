@@ -1,0 +1,94 @@
+package dev.regente.election.eligibility;
+
+import dev.regente.election.protocol.ElectionAsk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Combines all reasons why this node should not be the leader of an election, from the application's requests and from
+ * its eligibility checks. A single objection makes the node ineligible. Used on the event loop only.
+ */
+public final class EligibilityCombiner {
+    private final List<EligibilityWatch> checks;
+    private final BooleanSupplier leads;
+    private final Consumer<ElectionAsk> election;
+    private final Runnable listener = this::onCheckResultChanged;
+    private ElectionAsk.Eligible requested = new ElectionAsk.Eligible(true, "");
+
+    /**
+     * Creates an instance that has no objections yet.
+     *
+     * @param leads whether this node leads
+     * @param election receives the requests to the election that follow from objections
+     */
+    public EligibilityCombiner(List<EligibilityWatch> checks, BooleanSupplier leads, Consumer<ElectionAsk> election) {
+        this.checks = List.copyOf(checks);
+        this.leads = leads;
+        this.election = election;
+    }
+
+    /** Keeps the application's last eligibility request when the node restarts after a failure. */
+    public void inheritRequestFrom(EligibilityCombiner failed) {
+        requested = failed.requested;
+    }
+
+    /** Starts the checks. The node is no candidate before they have answered. */
+    public void start() {
+        checks.forEach(check -> check.addListener(listener));
+        if (!checks.isEmpty() || !requested.eligible()) {
+            onCheckResultChanged();
+        }
+    }
+
+    /** Stops the checks. */
+    public void stop() {
+        checks.forEach(check -> check.removeListener(listener));
+    }
+
+    /** Combines a request of the application with the checks' answers. */
+    public ElectionAsk applyRequest(ElectionAsk.Eligible request) {
+        requested = request;
+        return combineObjections();
+    }
+
+    private void onCheckResultChanged() {
+        election.accept(combineObjections());
+        stepDownIfObjected();
+    }
+
+    /**
+     * Called when this node has become the leader. Steps down if a check has meanwhile reported that it must not lead.
+     */
+    public void onElected() {
+        stepDownIfObjected();
+    }
+
+    private void stepDownIfObjected() {
+        // Only a leader steps down here. On another node the request would shorten a pause that the application asked
+        // for with stepDown().
+        if (leads.getAsBoolean()) {
+            for (EligibilityWatch check : checks) {
+                if (check.lastResult().endsLead()) {
+                    election.accept(
+                            new ElectionAsk.StepDown(0, check.lastResult().reason()));
+                    return;
+                }
+            }
+        }
+    }
+
+    private ElectionAsk.Eligible combineObjections() {
+        List<String> reasons = new ArrayList<>();
+        if (!requested.eligible()) {
+            reasons.add(requested.reason());
+        }
+        for (EligibilityWatch check : checks) {
+            if (!check.lastResult().equals(LeadershipObjection.NONE)) {
+                reasons.add(check.lastResult().reason());
+            }
+        }
+        return reasons.isEmpty() ? requested : new ElectionAsk.Eligible(false, String.join("; ", reasons));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.regente.election.members;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.tcp.AdminRequest;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Decides who may change the cluster's member list. Only certificates identify a client; with a shared key, everybody
+ * who has the key may change the list.
+ *
+ * @param named the nodes whose certificates may change the list; if it is empty, every certificate may
+ */
+public record MembershipPermissions(Set<NodeId> named) {
+    /** Allows every certificate to change the list, except that of a removed node. */
+    public static final MembershipPermissions ALL = new MembershipPermissions(Set.of());
+
+    /** Makes an immutable copy of {@code named}. */
+    public MembershipPermissions {
+        named = Set.copyOf(named);
+    }
+
+    /** Returns why the client may not make this change, or empty if it may. */
+    Optional<String> findRefusalReason(AdminRequest.Asker asker, MemberRequest.Change change, Set<NodeId> removed) {
+        if (asker.certified().isEmpty()) {
+            return Optional.empty();
+        }
+        Set<NodeId> numbers = new TreeSet<>(asker.certified());
+        // A node that removes itself asks once more afterwards, to learn that a majority has stored the change.
+        boolean endsOwnRemoval = change instanceof MemberRequest.Remove && numbers.contains(change.id());
+        if (!endsOwnRemoval) {
+            numbers.removeAll(removed);
+        }
+        if (numbers.isEmpty()) {
+            return Optional.of(asker.certified()
+                    + " was removed, so its certificate may not change the members any more: use another certificate");
+        }
+        if (!named.isEmpty() && numbers.stream().noneMatch(named::contains)) {
+            return Optional.of("only the certificates of " + new TreeSet<>(named)
+                    + " may change the members (--members-changed-by), but this certificate belongs to " + numbers);
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,45 @@
+package dev.regente.election.protocol;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.History.Step;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A divergence between two membership histories, which can only arise if a data directory was lost or restored (rule
+ * R15).
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ *
+ * @param soleVoter the only voter of the last common version, whose data directory must have forgotten one of the
+ *     branches; null if that version had several voters or is not known
+ */
+public record MembershipFork(@Nullable NodeId soleVoter) {
+
+    /**
+     * Returns the fork of two versions of the member list; empty if they may belong to one cluster, as far as their
+     * histories show.
+     */
+    public static Optional<MembershipFork> detect(Configuration a, Configuration b) {
+        long lower = Math.min(a.version(), b.version());
+        long shared = lower;
+        // Find the earliest difference, because two branches may later arrive at the same members again.
+        for (long version = lower; version >= lower - History.MOST_STEPS; version--) {
+            shared = differ(a.findHistoryStep(version), b.findHistoryStep(version)) ? version - 1 : shared;
+        }
+        if (shared == lower) {
+            return Optional.empty();
+        }
+        Step last = a.findHistoryStep(shared);
+        NodeId soleVoter = last != null && last.equals(b.findHistoryStep(shared)) ? last.soleVoter() : null;
+        // A single differing change is normal: a leader may fail before a majority has stored its last change, and the
+        // next leader may make a different one.
+        Configuration older = a.id().compareTo(b.id()) < 0 ? a : b;
+        boolean isLostChange = shared == older.version() - 1 && a.term() != b.term() && soleVoter == null;
+        return isLostChange ? Optional.empty() : Optional.of(new MembershipFork(soleVoter));
+    }
+
+    private static boolean differ(@Nullable Step a, @Nullable Step b) {
+        return a != null && b != null && !a.equals(b);
+    }
+}

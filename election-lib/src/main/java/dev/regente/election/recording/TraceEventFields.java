@@ -1,0 +1,68 @@
+package dev.regente.election.recording;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Value;
+import java.util.Map;
+
+/**
+ * Writes the fields of a trace event ({@code docs/simulator/trace-format.md}) that real nodes and simulated runs have
+ * in common.
+ *
+ * <p>A trace records each event that a kernel (a protocol, written as a deterministic state machine) has handled.
+ */
+public final class TraceEventFields {
+    private TraceEventFields() {}
+
+    /**
+     * Describes what an event concerns: a timer, a disk write, a peer or a request. Returns {@code otherwise} for all
+     * other events.
+     */
+    public static String describeSubject(Event<?> event, String otherwise) {
+        if (event instanceof Event.TimerFired<?> timer) {
+            return timer.timer();
+        } else if (event instanceof Event.Durable<?> durable) {
+            return "#" + durable.ticket();
+        } else if (event instanceof Event.PersistFailed<?> failed) {
+            return "#" + failed.ticket();
+        } else if (event instanceof Event.LinkUp<?> link) {
+            return link.peer().toString();
+        } else if (event instanceof Event.LinkDown<?> link) {
+            return link.peer().toString();
+        } else if (event instanceof Event.Asked<?> asked) {
+            return asked.ask().toString();
+        }
+        return otherwise;
+    }
+
+    /**
+     * Adds to {@code event} a record that the kernel has asked to write to disk. The ticket is the sequence number of
+     * the write.
+     */
+    public static void addWrite(JsonLine event, String store, long ticket, Value record) {
+        event.add(
+                "wrote",
+                new JsonLine().with("store", store).with("ticket", ticket).with("record", record));
+    }
+
+    /** Adds the reason that the kernel gave for a decision. */
+    public static void addExplanation(JsonLine event, Explanation why) {
+        JsonLine each = new JsonLine().with("key", why.key());
+        why.details()
+                .forEach(detail -> each.with("key".equals(detail.name()) ? "key " : detail.name(), detail.value()));
+        event.add("explained", each);
+    }
+
+    /**
+     * Adds the state of the kernel after the event.
+     *
+     * @param before the state before the event, in which case only the changes are written; or null to write the whole
+     *     state
+     */
+    public static void addState(JsonLine event, Value before, Value after) {
+        Map<String, String> shown = before == null ? StateFlattener.of(after) : StateFlattener.diff(before, after);
+        if (before == null || !shown.isEmpty()) {
+            event.with(before == null ? "state" : "change", shown);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.regente.election.ring;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.protocol.ElectionSettings;
+import java.util.List;
+
+/**
+ * The settings of a node in a textbook ring election (safety level {@code classic}). Durations are nanoseconds.
+ *
+ * @param self this node; if it is not listed in {@code order}, it only follows the leader
+ * @param order the nodes in the direction of travel, which must be the same on all nodes
+ * @param observers nodes outside the ring that hear its leader's heartbeats
+ * @param starts whether this node holds an election when its process starts
+ * @param mayLead whether it competes in elections, or only forwards messages
+ * @param hopNanos how long to wait for a successor's acknowledgement before the next one is tried; 0 for none: messages
+ *     are sent once, without acknowledgement
+ * @param successors how many of the next nodes are known; they are tried in this order
+ * @param hopLimit the hops after which a message is dropped; 0 for never, as in the papers
+ * @param heartbeatNanos the time between two heartbeats of a leader; 0 for no failure detector
+ * @param timeoutNanos how long a leader may be silent before it is suspected; not used without heartbeats
+ */
+public record ClassicRingSettings(
+        NodeId self,
+        List<NodeId> order,
+        List<NodeId> observers,
+        boolean starts,
+        boolean mayLead,
+        long hopNanos,
+        int successors,
+        int hopLimit,
+        long heartbeatNanos,
+        long timeoutNanos) {
+
+    private static final int MAX_LAPS = 8;
+
+    /** Copies the lists, and rejects an empty ring and invalid values. */
+    public ClassicRingSettings {
+        order = List.copyOf(order);
+        observers = List.copyOf(observers);
+        if (order.isEmpty() || order.stream().distinct().count() != order.size()) {
+            throw new IllegalArgumentException("a ring needs at least one node and no duplicates, but was " + order);
+        }
+        if (hopNanos < 0 || successors < 1 || hopLimit < 0 || heartbeatNanos < 0) {
+            throw new IllegalArgumentException(
+                    "a ring needs at least one successor, and no negative times or limits, but has hopNanos " + hopNanos
+                            + ", successors " + successors + ", hopLimit " + hopLimit + ", heartbeatNanos "
+                            + heartbeatNanos);
+        }
+    }
+
+    /**
+     * Creates the settings for a real cluster, which detect a failed leader, skip dead successors and limit the hops.
+     */
+    public static ClassicRingSettings of(ElectionSettings settings) {
+        return of(settings, false, settings.timeoutNanos() / 4);
+    }
+
+    /** Creates the settings for a real cluster, with the given values of {@code starts} and {@code hopNanos}. */
+    public static ClassicRingSettings of(ElectionSettings settings, boolean starts, long hopNanos) {
+        Roster roster = settings.roster();
+        List<NodeId> order = roster.voters();
+        return new ClassicRingSettings(
+                settings.self(),
+                order,
+                roster.ids().stream().filter(id -> !order.contains(id)).toList(),
+                starts,
+                roster.member(settings.self()).role() == Roster.Role.VOTER,
+                hopNanos,
+                Math.max(1, order.size() - 1),
+                MAX_LAPS * order.size(),
+                settings.heartbeatNanos(),
+                settings.timeoutNanos());
+    }
+}

@@ -1,0 +1,297 @@
+package dev.regente.election.schedule;
+
+import dev.regente.election.Election;
+import dev.regente.election.ElectionRequest;
+import dev.regente.election.LeaderElection;
+import dev.regente.election.loop.Log;
+import dev.regente.election.schedule.kernel.DueSlots;
+import dev.regente.election.schedule.kernel.JobEventListener;
+import dev.regente.election.schedule.kernel.JobSettings.Mode;
+import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports the events of a job to the log, to its listener and to health checks, and asks the election for a larger
+ * fencing token when the job needs one. Used by one thread at a time.
+ *
+ * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due.
+ */
+final class JobReporter implements JobEventListener {
+    private static final Log LOG = Log.of(ScheduledJob.class);
+
+    private final String job;
+    private final Schedule schedule;
+    private volatile JobListener listener = new JobListener() {};
+    /** Why no slot can run now, or null. */
+    private volatile @Nullable String trouble;
+
+    private @Nullable LeaderElection election;
+    private volatile Predicate<Throwable> isLoggedElsewhere = failure -> false;
+    private String lastFailure = "";
+    private long comparedFingerprint;
+
+    JobReporter(String job, Schedule schedule) {
+        this.job = job;
+        this.schedule = schedule;
+    }
+
+    void setListener(JobListener receiver) {
+        listener = receiver;
+        notifyListener(it -> it.added(job));
+    }
+
+    void setLoggedElsewhere(Predicate<Throwable> predicate) {
+        isLoggedElsewhere = predicate;
+    }
+
+    void setElection(LeaderElection current) {
+        election = current;
+    }
+
+    void notifyListener(Consumer<JobListener> result) {
+        try {
+            result.accept(listener);
+        } catch (RuntimeException e) {
+            LOG.error("{}: the JobListener threw an exception", job, e);
+        }
+    }
+
+    /** Returns why no slot can run now, or null. Thread-safe. */
+    @Nullable
+    String blockingProblem() {
+        return trouble;
+    }
+
+    /**
+     * Records why no slot can run. Logs the reason only when it changes, because the job is polled once a second.
+     *
+     * @param isLogged whether the caller has logged the reason already
+     */
+    void setBlockingProblem(@Nullable String newTrouble, boolean isLogged) {
+        if (newTrouble != null && !isLogged && !newTrouble.equals(trouble)) {
+            LOG.warn("{}: {}", job, newTrouble);
+        }
+        trouble = newTrouble;
+    }
+
+    void setOutOfMemory() {
+        trouble = "the job cannot run because of an OutOfMemoryError";
+    }
+
+    String describeFailedSlot(Instant slot) {
+        return "the run scheduled for " + slot + " has failed, and later runs wait while it is retried: " + lastFailure;
+    }
+
+    void reportRun(Instant slot, Mode mode, SlotWorkRunner.Result result) {
+        logFailure(slot, mode, result);
+        lastFailure = String.valueOf(result.thrown());
+        if (result.outcome() != Outcome.UNFINISHED || result.thrown() != null) {
+            notifyListener(it -> it.ran(job, slot, result.time(), result.thrown()));
+        }
+    }
+
+    private void logFailure(Instant slot, Mode mode, SlotWorkRunner.Result result) {
+        Throwable failure = result.thrown();
+        if (failure == null || failure instanceof InterruptedException) {
+            return;
+        }
+        String consequence;
+        if (failure instanceof PartialCommitException) {
+            consequence = "This instance has stopped the job";
+        } else if (result.outcome() == Outcome.ENDED) {
+            consequence = "It will not be retried";
+        } else if (mode == Mode.PLAIN) {
+            consequence = "It will be retried, and later runs wait for it";
+        } else {
+            consequence = "It will be retried. (If only the reply to its commit was lost, Regente notices that and does"
+                    + " not repeat it.)";
+        }
+        if (isLoggedElsewhere.test(failure)) {
+            LOG.info("{}: the run scheduled for {} did not succeed. {}", job, slot, consequence);
+        } else {
+            LOG.error("{}: the run scheduled for {} failed. {}", job, slot, consequence, failure);
+        }
+    }
+
+    @Override
+    public void onWaitingForLock(long limitMillis) {
+        LOG.info(
+                "{}: waiting for a run on another node to end. If that node sends no heartbeat for {} ms,"
+                        + " this node takes over",
+                job,
+                limitMillis);
+    }
+
+    @Override
+    public void onLockTakenOver(long silentMillis) {
+        LOG.warn(
+                "{}: taking over the job's lock, because the node that was running the job has sent no"
+                        + " heartbeat for {} ms and is presumed dead",
+                job,
+                silentMillis);
+    }
+
+    @Override
+    public void onUnfinishedRunFound(Run open, boolean isRepeated) {
+        LOG.warn(
+                "{}: the run scheduled for {} was started by the leader with token {} but never finished."
+                        + " It is now {}",
+                job,
+                open.slot(),
+                open.token(),
+                isRepeated ? "repeated" : "skipped");
+    }
+
+    @Override
+    public void onRunEndedLate(Run run) {
+        LOG.warn(
+                "{}: the run scheduled for {} ended after a newer leader had taken over, so it may have"
+                        + " overlapped with that leader's runs",
+                job,
+                run.slot());
+    }
+
+    @Override
+    public void onRunsMissed(int count) {
+        notifyListener(it -> it.missed(job, count));
+    }
+
+    @Override
+    public void onRunsDropped(Instant first, Instant next, int count) {
+        LOG.warn(
+                "{}: {}{} scheduled run(s) did not happen and are dropped, from {} until before {}. No "
+                        + "leader was free to run them in"
+                        + " time, and only the newest are caught up; raise catchUp if you need them all",
+                job,
+                count < DueSlots.MAX_COUNTED ? "" : "at least ",
+                count,
+                first,
+                next);
+        onRunsMissed(count);
+    }
+
+    @Override
+    public void onRunsLostToScheduleChange(Instant lastSlot, Instant deployed, int count) {
+        LOG.warn(
+                "{}: its schedule has changed, so runs that were due between its last run ({}) and the"
+                        + " deployment ({}) will not happen. The new schedule has {} run(s) in that period. If"
+                        + " their work is still needed, start it yourself",
+                job,
+                lastSlot,
+                deployed,
+                count);
+        if (count > 0) {
+            onRunsMissed(count);
+        }
+    }
+
+    @Override
+    public void onLargerTokenNeeded(long stored, long own) {
+        trouble =
+                "the job's last run has the fencing token " + stored + ", but this leader has the smaller token " + own
+                        + ". This happens when all nodes restart without their data directories, or the job moves"
+                        + " to another group";
+        if (election instanceof Election real) {
+            LOG.warn("{}: {}. Asking the election for a larger token", job, trouble);
+            real.control().request(new ElectionRequest.TermFloor(stored));
+        } else {
+            LOG.warn(
+                    "{}: {}. The job waits until the election has a larger token. In a test, call lead({}) on"
+                            + " the FakeElection",
+                    job,
+                    trouble,
+                    stored + 1);
+        }
+    }
+
+    /**
+     * Warns if a job that is new in the store may be a renamed one. A rename cannot be distinguished from a job with
+     * the same schedule that only other instances have.
+     */
+    void warnIfRenamed(JobRows rows) {
+        try {
+            Map<String, Instant> others = rows.findOtherJobsWithSchedule(computeFingerprint(schedule));
+            if (!others.isEmpty()) {
+                LOG.warn(
+                        "{} is a new job with the same schedule as these earlier jobs (with their last runs): {}."
+                                + " If you have not renamed one of them or its class, ignore this warning. If you have,"
+                                + " check the runs around this deployment: overdue runs are lost, and others may run under"
+                                + " both names. To prevent that, give the job a fixed name, as in @LeaderOnly(name = ...)",
+                        job,
+                        others);
+            }
+        } catch (IOException | SQLException e) {
+            LOG.debug("{}: could not read the other jobs in the store to check for a rename", job, e);
+        }
+    }
+
+    /** Warns of a run that may hang. The heartbeat thread calls this, so the line is queued instead of written. */
+    void warnOfOverrun(Instant slot, long millis) {
+        LOG.alwaysQueued()
+                .warn(
+                        "{}: the run scheduled for {} has been running for {} s, and the next one is due. No"
+                                + " instance starts another run until it ends, and other jobs on the same thread wait too."
+                                + " If it hangs, restart this instance. A lost database connection hangs forever unless the"
+                                + " driver has a socket timeout, such as socketTimeout in the JDBC URL",
+                        job,
+                        slot,
+                        millis / 1000);
+    }
+
+    boolean dependsOnZone() {
+        return !schedule.equals(schedule.inDefaultZone(ZoneOffset.UTC));
+    }
+
+    /**
+     * Warns if the previous leader had this job's schedule, but in another time zone. Any other difference comes from a
+     * new release, and needs no warning.
+     */
+    @Override
+    public void onScheduleMismatch(long fingerprint) {
+        if (!dependsOnZone() || fingerprint == comparedFingerprint || fingerprint == computeFingerprint(schedule)) {
+            return;
+        }
+        comparedFingerprint = fingerprint;
+        Set<List<ZoneOffset>> tried = new HashSet<>();
+        Set<String> names = new TreeSet<>(ZoneId.getAvailableZoneIds());
+        // UTC is the usual zone of a container, and this name for it sorts first.
+        names.add("+00:00");
+        for (String name : names) {
+            ZoneId zone = ZoneId.of(name).normalized();
+            // The schedule's fingerprint (its hash) samples the years 2001 to 2004. Skip a zone whose offsets in each
+            // week of those years equal those of a zone that was tried already.
+            List<ZoneOffset> offsets = LongStream.range(1617, 1828)
+                    .mapToObj(week -> zone.getRules().getOffset(Instant.ofEpochSecond(week * 604_800)))
+                    .toList();
+            if (tried.add(offsets) && computeFingerprint(schedule.inDefaultZone(zone)) == fingerprint) {
+                LOG.warn(
+                        "{}: this instance uses the time zone {}, but the last leader used {} or an equivalent,"
+                                + " so they run the job at different times. When the leader changes, the job can run twice"
+                                + " or not at all. Name the zone in its schedule, as in @Scheduled(zone = \"UTC\"), or give"
+                                + " all instances the same zone",
+                        job,
+                        ZoneId.systemDefault(),
+                        zone.equals(ZoneOffset.UTC) ? "UTC" : name);
+                return;
+            }
+        }
+    }
+
+    private static long computeFingerprint(Schedule schedule) {
+        return new DueSlots(schedule::next).computeFingerprint();
+    }
+}

@@ -1,0 +1,108 @@
+package dev.regente.election.schedule;
+
+import dev.regente.election.loop.Log;
+import dev.regente.election.schedule.kernel.DueSlots;
+import dev.regente.election.schedule.kernel.Row.RowKey;
+import dev.regente.election.schedule.kernel.Row.ScheduleVersion;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a follower count the scheduled runs (<em>slots</em>) of a job that no node has run in time. The leader cannot
+ * always report them, because it may be an instance that does not have this job. Reads the store once at the start, and
+ * then only when a slot should have been started. Used by one thread at a time.
+ */
+final class OverdueSlotCounter {
+    private static final Log LOG = Log.of(ScheduledJob.class);
+    /** How late a slot may be before it counts. This is longer than a failover with the default lease. */
+    private static final Duration GRACE = Duration.ofSeconds(10);
+
+    private static final Duration BETWEEN_READS = Duration.ofSeconds(5);
+
+    private final DueSlots slots;
+    private final Instant createdAt;
+    private final JobRows rows;
+    private final RunLockDriver lock;
+    private final JobReporter reports;
+    /** Whether slots also count while they wait for an earlier run, as those of exactly-once jobs do. */
+    private final boolean countsDuringRuns;
+    /** The time of the last read; null before the first. */
+    private @Nullable Instant readAt;
+    /** No slot is overdue before this time. */
+    private Instant quietUntil = Instant.MIN;
+
+    private volatile int count;
+
+    OverdueSlotCounter(
+            DueSlots slots,
+            Instant createdAt,
+            JobRows rows,
+            RunLockDriver lock,
+            JobReporter reports,
+            boolean countsDuringRuns) {
+        this.countsDuringRuns = countsDuringRuns;
+        this.slots = slots;
+        this.createdAt = createdAt;
+        this.rows = rows;
+        this.lock = lock;
+        this.reports = reports;
+    }
+
+    /** Returns the number of overdue slots. Thread-safe. */
+    int count() {
+        return count;
+    }
+
+    /** Sets the count to 0. Called when this node leads, and so runs the slots itself. */
+    void reset() {
+        setCount(0);
+    }
+
+    void update(Instant now) {
+        boolean isQuiet = readAt != null
+                && !now.isBefore(readAt)
+                && (now.isBefore(quietUntil) || now.isBefore(readAt.plus(BETWEEN_READS)));
+        if (isQuiet) {
+            return;
+        }
+        boolean isFirst = readAt == null;
+        readAt = now;
+        try {
+            if (isFirst && reports.dependsOnZone() && rows.read(RowKey.SCHEDULE) instanceof ScheduleVersion stored) {
+                reports.onScheduleMismatch(stored.fingerprint());
+            }
+            // Slots from before this job's creation may belong to another schedule or a former name.
+            Instant from = rows.readLastSlotAt(now).filter(createdAt::isBefore).orElse(createdAt);
+            Instant next = slots.nextSlotAfter(from);
+            quietUntil = next == null ? Instant.MAX : next.plus(GRACE);
+            int late = slots.countBetween(from, now.minus(GRACE));
+            int overdue = late == 0 || (!countsDuringRuns && lock.observeOtherRun()) ? 0 : late;
+            if (overdue > 0 && count == 0) {
+                LOG.warn(
+                        "{}: no node has started the run scheduled for {}, and this node is not the leader. The"
+                                + " leader's scheduler may be busy with other jobs or an earlier run, or the leader may"
+                                + " lack this job or have another schedule. If instances have different jobs, use job"
+                                + " groups or separate cluster names",
+                        rows.job(),
+                        next);
+            }
+            setCount(overdue);
+        } catch (IOException | SQLException e) {
+            lock.kernel().onStoreFailure();
+            LOG.debug("{}: could not read the job's last run from the store", rows.job(), e);
+        }
+    }
+
+    private void setCount(int overdue) {
+        if (overdue != count) {
+            if (overdue == 0) {
+                LOG.info("{}: no scheduled run is overdue any more", rows.job());
+            }
+            count = overdue;
+            reports.notifyListener(it -> it.overdue(rows.job(), overdue));
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package dev.regente.election.schedule;
+
+import dev.regente.election.fencing.StaleTokenException;
+import dev.regente.election.loop.Log;
+import dev.regente.election.loop.NanoClock;
+import dev.regente.election.schedule.kernel.JobSettings.Mode;
+import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
+import dev.regente.election.schedule.kernel.Step;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the application's work for a scheduled run (<em>slot</em>) in one of the three {@linkplain Mode modes}, and
+ * translates its result or exception into an {@link Outcome} for the job's state machine.
+ */
+record SlotWorkRunner(Mode mode, Call call) {
+    private static final Log LOG = Log.of(ScheduledJob.class);
+    private static final int MAX_CAUSES = 20;
+
+    /** One call of the application's work. */
+    @FunctionalInterface
+    interface Call {
+        Outcome run(String row, Step.Work slot, Duration silenceLimit) throws Exception;
+    }
+
+    record Result(Outcome outcome, Duration time, @Nullable Throwable thrown) {}
+
+    static SlotWorkRunner createPlain(ScheduledJob.Work work) {
+        Objects.requireNonNull(work, "work");
+        return new SlotWorkRunner(Mode.PLAIN, (row, slot, limit) -> {
+            work.run(slot.run().slot(), slot.run().token());
+            return Outcome.ENDED;
+        });
+    }
+
+    static SlotWorkRunner createInTransaction(JdbcSlots store, ScheduledJob.TransactionWork work) {
+        Objects.requireNonNull(work, "work");
+        return new SlotWorkRunner(Mode.IN_TRANSACTION, (row, slot, limit) -> {
+            boolean isTaken = store.replaceAndRunInTransaction(
+                    row,
+                    JobRows.encode(slot.before()),
+                    JobRows.encode(slot.run().asDone()),
+                    connection -> {
+                        work.run(slot.run().slot(), connection);
+                        return true;
+                    });
+            return isTaken ? Outcome.COMMITTED : Outcome.UNFINISHED;
+        });
+    }
+
+    static SlotWorkRunner createExactlyOnce(JdbcSlots store, ScheduledJob.CommittingWork work) {
+        Objects.requireNonNull(work, "work");
+        return new SlotWorkRunner(Mode.EXACTLY_ONCE, (row, slot, limit) -> {
+            OpenSlot open = new OpenSlot(store, row, slot.run(), limit);
+            try {
+                work.run(open);
+            } catch (Exception e) {
+                if (open.detectPartialCommit()) {
+                    PartialCommitException partial = new PartialCommitException(open.time());
+                    partial.addSuppressed(e);
+                    throw partial;
+                } else if (!open.isLost()) {
+                    throw e;
+                }
+                LOG.warn(
+                        "{}: another instance has taken over the run scheduled for {}, so this attempt is rolled"
+                                + " back",
+                        row,
+                        open.time());
+                return Outcome.UNFINISHED;
+            }
+            if (!open.isMarked()) {
+                throw new IllegalStateException(
+                        "the work of an exactly-once job returned without calling OpenSlot.markDone: call it"
+                                + " before the commit");
+            }
+            return Outcome.COMMITTED;
+        });
+    }
+
+    Result run(String row, Step.Work slot, Duration silenceLimit, boolean repeatsInterrupted) {
+        long began = NanoClock.nanos();
+        Outcome outcome;
+        Throwable thrown = null;
+        try {
+            outcome = call.run(row, slot, silenceLimit);
+        } catch (InterruptedException e) {
+            // The slot of interrupted work stays unfinished in the store, and the leader that finds it logs a warning.
+            Thread.currentThread().interrupt();
+            thrown = mode == Mode.EXACTLY_ONCE ? e : null;
+            outcome = mode == Mode.EXACTLY_ONCE ? Outcome.FAILED : Outcome.UNFINISHED;
+        } catch (Throwable e) {
+            thrown = e;
+            outcome = switch (mode) {
+                case PLAIN -> repeatsInterrupted && isCausedByStaleToken(e) ? Outcome.FAILED : Outcome.ENDED;
+                case IN_TRANSACTION -> Outcome.UNFINISHED;
+                case EXACTLY_ONCE -> Outcome.FAILED;
+            };
+        }
+        return new Result(outcome, Duration.ofNanos(NanoClock.nanos() - began), thrown);
+    }
+
+    private static boolean isCausedByStaleToken(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(StaleTokenException.class::isInstance);
+    }
+}

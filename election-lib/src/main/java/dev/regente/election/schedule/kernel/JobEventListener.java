@@ -1,0 +1,45 @@
+package dev.regente.election.schedule.kernel;
+
+import dev.regente.election.schedule.kernel.Row.Run;
+import java.time.Instant;
+
+/**
+ * The events that the state machines of a scheduled job report, for logs and metrics. An implementation must not change
+ * those state machines.
+ *
+ * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due. A leader <em>claims</em>
+ * a slot in the store before it runs it. The <em>run lock</em> keeps runs of the job on two nodes from overlapping.
+ */
+public interface JobEventListener {
+    /** Called when this node starts to wait for a run on another node. */
+    default void onWaitingForLock(long limitMillis) {}
+
+    /** Called when this node has taken over the run lock from a node that stopped sending heartbeats. */
+    default void onLockTakenOver(long silentMillis) {}
+
+    /** Called when a slot is claimed but not done, although no run is in progress. */
+    default void onUnfinishedRunFound(Run open, boolean isRepeated) {}
+
+    /** Called when the work of a slot ends after another leader has claimed the slot or marked it as done. */
+    default void onRunEndedLate(Run run) {}
+
+    /** Called when slots will never run. */
+    default void onRunsMissed(int count) {}
+
+    /** Called when the slots from {@code first} (inclusive) to {@code next} (exclusive) are too old to catch up. */
+    default void onRunsDropped(Instant first, Instant next, int count) {
+        onRunsMissed(count);
+    }
+
+    /** Called when the previous leader had a different schedule, whose hash is {@code fingerprint}. */
+    default void onScheduleMismatch(long fingerprint) {}
+
+    /**
+     * Called when an exactly-once job loses the slots between {@code lastSlot} and {@code deployed} because its
+     * schedule has changed.
+     */
+    default void onRunsLostToScheduleChange(Instant lastSlot, Instant deployed, int count) {}
+
+    /** Called when the job cannot continue until the election issues a token above {@code stored}. */
+    default void onLargerTokenNeeded(long stored, long own) {}
+}

@@ -1,0 +1,54 @@
+package dev.regente.election.schedule.kernel;
+
+import dev.regente.election.schedule.kernel.Row.Run;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how long a leader can skip reading the store: until the next scheduled run (<em>slot</em>) is due, or until a
+ * failed run may be retried. Only a newer leader could change the job's row meanwhile, so a pause holds only for the
+ * fencing token under which it began.
+ */
+final class JobPollBackoff {
+    private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(1);
+
+    private @Nullable Pause pause;
+    private @Nullable Failure failure;
+
+    private record Pause(long token, Instant from, @Nullable Instant until) {}
+
+    private record Failure(Run run, Duration retryDelay) {}
+
+    /** Begins a pause. If {@code until} is null, it lasts as long as the leadership. */
+    void pause(long token, Instant from, @Nullable Instant until) {
+        pause = new Pause(token, from, until);
+    }
+
+    /** Returns whether a pause is in effect. The pause ends early if the clock is set back to before its start. */
+    boolean isPaused(long token, Instant now) {
+        return pause != null
+                && pause.token() == token
+                && !now.isBefore(pause.from())
+                && (pause.until() == null || now.isBefore(pause.until()));
+    }
+
+    /** Pauses until the failed run may be retried. The delay doubles with each consecutive failure. */
+    void recordFailure(Run run, Instant pollTime, Duration workTime) {
+        Duration doubled =
+                failure == null ? FIRST_RETRY_DELAY : failure.retryDelay().multipliedBy(2);
+        failure = new Failure(run, doubled.compareTo(MAX_RETRY_DELAY) < 0 ? doubled : MAX_RETRY_DELAY);
+        pause(run.token(), pollTime, pollTime.plus(workTime).plus(failure.retryDelay()));
+    }
+
+    void clearFailure() {
+        failure = null;
+    }
+
+    /** Returns the slot that waits for a retry, or null. */
+    @Nullable
+    Instant failedSlot() {
+        return failure == null ? null : failure.run().slot();
+    }
+}

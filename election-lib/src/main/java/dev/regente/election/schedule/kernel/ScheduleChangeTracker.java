@@ -1,0 +1,68 @@
+package dev.regente.election.schedule.kernel;
+
+import dev.regente.election.schedule.kernel.Row.RowKey;
+import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.Row.ScheduleVersion;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines, once in each leadership, the time from which a job's schedule applies. A changed schedule applies only
+ * from its deployment, so a job that was moved to a time that has just passed does not run at once. A renamed job
+ * continues after the last run that was recorded under its former name.
+ */
+final class ScheduleChangeTracker {
+    private final JobRowCache rows;
+    private final DueSlots slots;
+    private final JobEventListener notices;
+    private long fingerprint;
+    private Instant since = Instant.MAX;
+    private long sinceToken;
+
+    ScheduleChangeTracker(JobRowCache rows, DueSlots slots, JobEventListener notices) {
+        this.rows = rows;
+        this.slots = slots;
+        this.notices = notices;
+    }
+
+    Instant effectiveSince() {
+        return since;
+    }
+
+    /**
+     * Returns the next step, or null when {@link #since} is known.
+     *
+     * @param deployed when this node began to use the schedule; not after {@code now}
+     * @param onChange called when the stored schedule has been replaced by a different one
+     */
+    @Nullable
+    Step nextStep(long token, Instant deployed, Instant now, boolean hasFormerName, Runnable onChange) {
+        if (sinceToken == token && !since.isAfter(now)) {
+            return null;
+        } else if (rows.needsRead(RowKey.SCHEDULE)) {
+            return rows.createReadStep(RowKey.SCHEDULE);
+        }
+        fingerprint = fingerprint == 0 ? slots.computeFingerprint() : fingerprint;
+        ScheduleVersion stored = (ScheduleVersion) rows.get(RowKey.SCHEDULE);
+        boolean differs = stored != null && stored.fingerprint() != fingerprint;
+        // A stored time in the future was written by a node whose clock was ahead.
+        if (stored == null || differs || stored.since().isAfter(now)) {
+            // Older releases wrote no such row. Assume that the schedule has not changed.
+            ScheduleVersion own = new ScheduleVersion(stored == null ? Instant.EPOCH : deployed, fingerprint);
+            return rows.createReplaceStep(RowKey.SCHEDULE, stored, own, isWritten -> {
+                if (isWritten && differs) {
+                    notices.onScheduleMismatch(stored.fingerprint());
+                    onChange.run();
+                }
+            });
+        } else if (hasFormerName && rows.needsRead(RowKey.FORMER)) {
+            return rows.createReadStep(RowKey.FORMER);
+        }
+        since = stored.since();
+        sinceToken = token;
+        if (rows.get(RowKey.FORMER) instanceof Run former && !former.slot().isAfter(now)) {
+            since = former.slot().isAfter(since) ? former.slot() : since;
+        }
+        return null;
+    }
+}

@@ -1,0 +1,208 @@
+package dev.regente.election.tcp;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.loop.Log;
+import dev.regente.election.loop.LogPhrases;
+import dev.regente.election.wire.ControlFrames;
+import dev.regente.election.wire.FrameFormat;
+import dev.regente.election.wire.Hello;
+import java.util.Set;
+
+/**
+ * Handles the first message on a new connection. The connection then becomes the link with a peer, is refused, or gets
+ * the answer to an admin request. Used on the event loop only.
+ *
+ * <p>The greeting is the message in which each side of a new connection introduces itself. It includes a random number
+ * that identifies the sender's data directory (its "disk"). A clone is a second process that runs on a copy of that
+ * directory. A probe is a small frame that the peer must answer, to show that it is alive.
+ */
+final class HandshakeHandler {
+    private static final Log LOG = Log.of(Mesh.class);
+
+    private final Mesh mesh;
+    private final PeerList peers;
+
+    HandshakeHandler(Mesh mesh, PeerList peers) {
+        this.mesh = mesh;
+        this.peers = peers;
+    }
+
+    void handleHello(Link link, Hello hello) {
+        Peer known = peers.find(hello.from());
+        boolean isDuplicate = known != null && known.isDuplicate(hello);
+        if (!link.isOutgoing() && !isDuplicate && peers.isDialledByThisNode(hello)) {
+            // Both nodes connected to each other at the same time, and one connection is enough.
+            mesh.closeLink(link, "this node is connecting to it already");
+            return;
+        }
+        boolean mayBeUnknown = peers.allowsUnlistedPeers() || GreetingPolicy.hasChangedMembers(hello);
+        String refusal = mesh.greeting.findRefusalReason(hello, link.isOutgoing() ? link.peer() : null, mayBeUnknown);
+        if (refusal == null
+                && link.authentication().provenNodes() != null
+                && !link.authentication().provenNodes().contains(hello.from())) {
+            refusal = "its key or certificate identifies it as "
+                    + link.authentication().provenNodes() + ", but it claims to be " + hello.from();
+        }
+        if (refusal == null && isDuplicate) {
+            rejectDuplicate(link, known, hello);
+            return;
+        }
+        if (refusal == null) {
+            refusal = findDuplicateIdRefusal(hello, mayBeUnknown);
+        }
+        if (refusal != null) {
+            refuse(link, hello.from(), refusal);
+            return;
+        }
+        Peer peer = peers.find(hello.from());
+        if (!link.isOutgoing()) {
+            link.send(FrameFormat.CONTROL, ControlFrames.encodeHello(mesh.greeting.create(peer.id)));
+        }
+        if (peer.link != null) {
+            Link old = peer.link;
+            if (old.hello().identity() != hello.identity()) {
+                closeLinkWithUnknownDirectory(peer, old);
+            } else {
+                mesh.closeLink(old, "replaced by a new connection");
+            }
+            if (mesh.isClosing()) {
+                // The listener has stopped the node: this connection is closing already.
+                return;
+            }
+        }
+        link.markEstablished();
+        peer.onConnected(link);
+        if (mesh.compareDataDirectory(hello) == Mesh.Disk.UNKNOWN) {
+            mesh.warnings.warn(
+                    peer.id,
+                    "the data directory of " + LogPhrases.formatNode(peer.id)
+                            + " was wiped or replaced, so that node cannot vote."
+                            + " Restore the old directory, or run 'regente node replace' there. If neither happened,"
+                            + " the two nodes belong to different clusters");
+        }
+        mesh.listener.onLinkUp(peer.id, hello.profile());
+    }
+
+    /**
+     * Rejects a second process that claims a connected peer's id and data directory, and probes the connected process.
+     * If the connected process is dead, its connection closes, and the second process succeeds at its next attempt. So
+     * neither a clone nor a delayed greeting can displace a live process.
+     */
+    private void rejectDuplicate(Link link, Peer peer, Hello duplicate) {
+        peer.link.probe(mesh.config.times().answerNanos());
+        if (peer.recordDuplicateAndCheckAlive(duplicate)) {
+            refuse(link, peer.id, formatCloneRefusal(peer.id));
+        } else {
+            mesh.closeLink(link, "another process with the same node id may still be connected");
+        }
+    }
+
+    /**
+     * Returns the reason with which a clone of node {@code id} is refused. The refused node compares this text to
+     * recognise that it has a clone, so the text must never change.
+     */
+    private static String formatCloneRefusal(NodeId id) {
+        return "another process is connected with the id and a copy of the data of " + id + ": stop one of them";
+    }
+
+    /**
+     * Closes the connection with a process that has an unknown data directory, because a process with the peer's known
+     * directory has connected.
+     */
+    private void closeLinkWithUnknownDirectory(Peer peer, Link unknown) {
+        String reason = formatDuplicateIdRefusal(peer.id);
+        warnOfRefusal(unknown, peer.id, reason);
+        unknown.send(FrameFormat.CONTROL, ControlFrames.encodeRefusal(reason));
+        unknown.closeGracefully();
+        peer.link = null;
+        mesh.listener.onLinkDown(peer.id);
+    }
+
+    /**
+     * Returns why the sender of a greeting is refused, or null if it is accepted. It is refused if another process with
+     * the same id but a different data directory is connected and takes precedence.
+     */
+    private String findDuplicateIdRefusal(Hello hello, boolean mayBeUnknown) {
+        Peer peer = peers.findOrAdd(hello.from(), mayBeUnknown);
+        if (peer == null) {
+            return "there are too many nodes: the limit of peers is reached";
+        }
+        if (peer.link != null
+                && peer.link.hello().identity() != hello.identity()
+                && (mesh.compareDataDirectory(hello) != Mesh.Disk.KNOWN
+                        || mesh.compareDataDirectory(peer.link.hello()) == Mesh.Disk.KNOWN)) {
+            peer.link.probe(mesh.config.times().answerNanos());
+            return formatDuplicateIdRefusal(hello.from());
+        }
+        return null;
+    }
+
+    private static String formatDuplicateIdRefusal(NodeId id) {
+        return "another process is connected as " + id + ": two nodes must not have one id";
+    }
+
+    /**
+     * Sends a refusal and closes the connection.
+     *
+     * @param claimed the node that the other side claims to be; null if unknown
+     */
+    void refuse(Link link, NodeId claimed, String why) {
+        String reason = NetworkWarningLog.toPrintable(why);
+        Peer peer = peers.find(claimed);
+        warnOfRefusal(link, peer == null ? null : claimed, reason);
+        if (peer != null && peer.link == null) {
+            peer.problem = "refused: " + reason;
+        }
+        link.send(FrameFormat.CONTROL, ControlFrames.encodeRefusal(reason));
+        if (link.isOutgoing()) {
+            mesh.endAttempt(link, "refused: " + reason);
+        }
+        link.closeGracefully();
+    }
+
+    private void warnOfRefusal(Link link, NodeId peer, String reason) {
+        // Count these warnings separately from the peer's own, because the other side may only pretend to be that peer.
+        String source = peer == null
+                ? NetworkWarningLog.UNKNOWN_CALLERS
+                : link.isOutgoing() ? peer.toString() : "who calls itself " + peer;
+        mesh.warnings.warn(
+                source,
+                "refused a connection from " + (peer == null ? link.describeRemoteAddress() : peer) + ": " + reason);
+    }
+
+    void handleRefusal(Link link, String reason) {
+        Peer peer = peers.find(link.peer());
+        if (peer != null && mesh.listener.adminRequest() == null && !reason.equals(peer.loggedRefusal)) {
+            peer.loggedRefusal = reason;
+            LOG.warn(
+                    "{}: {} refused the connection: {}",
+                    mesh.config.self(),
+                    peer.id,
+                    NetworkWarningLog.toPrintable(reason));
+        }
+        // Anybody can send a refusal before the authentication.
+        boolean isAuthenticated = link.state() == Link.State.GREETING || link.state() == Link.State.UP;
+        mesh.closeLink(link, "it refused: " + NetworkWarningLog.toPrintable(reason));
+        if (peer != null && isAuthenticated && reason.equals(formatCloneRefusal(mesh.config.self()))) {
+            mesh.listener.onCloneDetected(peer.id);
+        }
+    }
+
+    /** Answers an admin request, and closes the connection. */
+    void answerAdminRequest(Link link, String cluster, String question) {
+        String refusal = mesh.greeting.findClusterMismatch(cluster);
+        if (refusal != null) {
+            refuse(link, AdminRequest.ASKER, refusal);
+            return;
+        }
+        Set<NodeId> certified = link.authentication().tls() == null
+                ? Set.of()
+                : link.authentication().provenNodes();
+        String host = link.describeRemoteAddress().replaceAll("^/|:[0-9]+$", "");
+        link.send(
+                FrameFormat.CONTROL,
+                ControlFrames.encodeAdminAnswer(
+                        mesh.listener.answerAdminRequest(question, new AdminRequest.Asker(certified, host))));
+        link.closeGracefully();
+    }
+}

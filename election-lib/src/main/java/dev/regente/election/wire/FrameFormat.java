@@ -1,0 +1,224 @@
+package dev.regente.election.wire;
+
+import dev.regente.election.kernel.MalformedMessage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.channels.WritableByteChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+/**
+ * The format of a frame: {@code length(4) crc32c(4) channel(1) payload}. Both length and checksum cover channel and
+ * payload. A channel is a stream of messages within the connection. Channel 0 controls the connection; the other
+ * channels are announced in the greeting ({@link Hello}) that opens the connection. With a shared key, each payload
+ * ends with the tag of a {@link FrameAuthenticator}.
+ */
+public final class FrameFormat {
+    /** The number of bytes before the channel: length and checksum. */
+    public static final int PREFIX = 8;
+
+    /** The protocol version; a peer with another one is refused. */
+    public static final int PROTOCOL_VERSION = 1;
+
+    /** The channel that controls the connection: greetings, refusals, liveness probes. */
+    public static final int CONTROL = 0;
+
+    /** The maximum size of a frame's channel and payload, in bytes. */
+    public static final int MAX_FRAME = 1024 * 1024;
+
+    /** The lower maximum size that applies until the peer's greeting has been accepted. */
+    public static final int MAX_HELLO_FRAME = 8 * 1024;
+
+    private FrameFormat() {}
+
+    /** A bounded queue of outgoing frames, which are written as a stream of bytes. Not thread-safe. */
+    public static final class Queue {
+        private static final int MAX_WRITE = 64 * 1024;
+
+        private final int maxBytes;
+        private final ArrayDeque<ByteBuffer> frames = new ArrayDeque<>();
+        /** The part of the stream that is being written. */
+        private ByteBuffer chunk = ByteBuffer.allocate(0);
+        /** Adds a tag to each frame; null without a shared key. */
+        private FrameAuthenticator authenticator;
+
+        private int pending;
+
+        /** Creates a queue for at most {@code maxBytes} bytes. */
+        public Queue(int maxBytes) {
+            this.maxBytes = maxBytes;
+        }
+
+        /** Adds a tag to all later frames. */
+        public void enableAuthentication(FrameAuthenticator outgoing) {
+            authenticator = outgoing;
+        }
+
+        /** Adds a frame, or returns false if it does not fit. */
+        public boolean add(int channel, byte[] payload) {
+            int tag = authenticator == null ? 0 : FrameAuthenticator.TAG_BYTES;
+            if ((long) pending + PREFIX + 1 + payload.length + tag > maxBytes) {
+                // Return before signing, because a dropped frame must not use up a sequence number.
+                return false;
+            }
+            byte[] body = authenticator == null ? payload : authenticator.sign(channel, payload);
+            ByteBuffer frame = ByteBuffer.allocate(PREFIX + 1 + body.length);
+            frame.putInt(body.length + 1).putInt(0).put((byte) channel).put(body);
+            CRC32C crc = new CRC32C();
+            crc.update(frame.array(), PREFIX, body.length + 1);
+            frames.add(frame.putInt(4, (int) crc.getValue()).flip());
+            pending += frame.remaining();
+            return true;
+        }
+
+        /** Returns the number of queued bytes. */
+        public int pendingBytes() {
+            return pending;
+        }
+
+        /** Writes as much as the target accepts. Returns true if the queue is then empty. */
+        public boolean drainTo(WritableByteChannel target) throws IOException {
+            while (pending > 0) {
+                if (!chunk.hasRemaining()) {
+                    chunk = nextChunk();
+                }
+                pending -= target.write(chunk);
+                if (chunk.hasRemaining()) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        /** Combines small frames, so that they need only one write. */
+        private ByteBuffer nextChunk() {
+            ByteBuffer next = ByteBuffer.allocate(Math.min(MAX_WRITE, pending));
+            while (next.hasRemaining()) {
+                ByteBuffer frame = frames.element();
+                int count = Math.min(frame.remaining(), next.remaining());
+                next.put(frame.slice(frame.position(), count));
+                frame.position(frame.position() + count);
+                if (!frame.hasRemaining()) {
+                    frames.remove();
+                }
+            }
+            return next.flip();
+        }
+    }
+
+    /**
+     * Splits a stream of bytes into frames. Buffers at most one frame of the permitted size and one read. Not
+     * thread-safe.
+     */
+    public static final class Reader {
+        private static final int SMALL = 8 * 1024;
+
+        /** The first bytes of a TLS handshake and, below, of a TLS alert. No valid length begins with them. */
+        private static final int TLS_HANDSHAKE = 0x1603;
+
+        private static final int TLS_ALERT = 0x1503;
+
+        /** The first four bytes of common HTTP requests, read as the length of a frame. */
+        private static final Set<Integer> HTTP_METHODS = Stream.of(
+                        "GET ", "HEAD", "POST", "PUT ", "DELE", "PATC", "OPTI")
+                .map(start -> ByteBuffer.wrap(start.getBytes(StandardCharsets.US_ASCII))
+                        .getInt())
+                .collect(Collectors.toUnmodifiableSet());
+
+        private final CRC32C crc = new CRC32C();
+        private ByteBuffer buffer = ByteBuffer.allocate(SMALL);
+        /** Checks the tag of each frame; null without a shared key. */
+        private FrameAuthenticator authenticator;
+
+        private int maxFrame;
+        private int channel;
+
+        /**
+         * Creates a reader at the start of a stream.
+         *
+         * @param maxFrame the maximum size of a frame's channel and payload, in bytes
+         */
+        public Reader(int maxFrame) {
+            this.maxFrame = maxFrame;
+        }
+
+        /** Changes the largest permitted frame. */
+        public void setMaxFrame(int bytes) {
+            maxFrame = bytes;
+        }
+
+        /** Checks and removes the tags of all later frames. */
+        public void enableAuthentication(FrameAuthenticator incoming) {
+            authenticator = incoming;
+        }
+
+        /**
+         * Reads from the source once. Returns the number of bytes, 0 if there are none now, -1 at the end of the
+         * stream.
+         */
+        public int readFrom(ReadableByteChannel source) throws IOException {
+            return source.read(buffer);
+        }
+
+        /**
+         * Returns the payload of the next frame, or null if it is not complete. {@link #channel} returns its channel.
+         *
+         * @throws MalformedMessage if the next bytes are not a frame, or the frame is too large or has a wrong tag
+         */
+        public byte[] nextPayload() throws MalformedMessage {
+            int available = buffer.position();
+            if (available < PREFIX) {
+                return null;
+            }
+            int length = buffer.getInt(0);
+            if (length >>> 16 == TLS_HANDSHAKE || length >>> 16 == TLS_ALERT) {
+                throw new MalformedMessage("TLS data, but this node has no certificate");
+            }
+            if (length > maxFrame && HTTP_METHODS.contains(length)) {
+                throw new MalformedMessage("an HTTP request, but this is the election port. HTTP clients must use the"
+                        + " port of the application (--http)");
+            }
+            if (length < 1 || length > maxFrame) {
+                throw new MalformedMessage(
+                        "a frame of " + Integer.toUnsignedString(length) + " bytes, but the limit is " + maxFrame);
+            }
+            if (available < PREFIX + length) {
+                if (buffer.capacity() < PREFIX + length) {
+                    buffer = ByteBuffer.allocate(PREFIX + length).put(buffer.flip());
+                }
+                return null;
+            }
+            crc.reset();
+            crc.update(buffer.array(), PREFIX, length);
+            if (buffer.getInt(4) != (int) crc.getValue()) {
+                throw new MalformedMessage("a frame with a wrong checksum");
+            }
+            channel = buffer.get(PREFIX) & 0xFF;
+            byte[] payload = new byte[length - 1];
+            buffer.get(PREFIX + 1, payload);
+            consume(PREFIX + length);
+            return authenticator == null ? payload : authenticator.verify(channel, payload);
+        }
+
+        /** Returns the channel of the frame that {@link #nextPayload} returned last. */
+        public int channel() {
+            return channel;
+        }
+
+        /** Returns the present size of the buffer. */
+        int capacity() {
+            return buffer.capacity();
+        }
+
+        private void consume(int bytes) {
+            buffer.flip().position(bytes);
+            boolean shrinks = buffer.capacity() > SMALL && buffer.remaining() <= SMALL;
+            buffer = shrinks ? ByteBuffer.allocate(SMALL).put(buffer) : buffer.compact();
+        }
+    }
+}

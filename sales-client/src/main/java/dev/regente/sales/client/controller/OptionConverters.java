@@ -1,0 +1,97 @@
+package dev.regente.sales.client.controller;
+
+import dev.regente.sales.client.model.NodeAddress;
+import dev.regente.sales.client.model.TrustedAuthorities;
+import dev.regente.sales.client.view.LocalizedMessages;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Locale;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * Converts the values of options. An invalid date or tax number (CPF or CNPJ) is passed on unchanged, so that the
+ * server can reject it with a specific message.
+ */
+final class OptionConverters {
+    private OptionConverters() {}
+
+    /** Converts a date such as 31/01/2023, 31012023 or 2023-01-31 to ISO format. */
+    static final class Day implements ITypeConverter<String> {
+        @Override
+        public String convert(String text) {
+            return LocalizedMessages.parseDate(text).map(LocalDate::toString).orElse(text);
+        }
+    }
+
+    /** Removes the punctuation from a CPF, the Brazilian taxpayer number that identifies a user. */
+    static final class Cpf implements ITypeConverter<String> {
+        @Override
+        public String convert(String text) {
+            String digits = text.replaceAll("[\\s.-]", "");
+            return digits.matches("\\d{11}") ? digits : text;
+        }
+    }
+
+    /**
+     * Removes the punctuation from a CNPJ, the Brazilian company number of a store. Its first twelve characters may be
+     * letters.
+     */
+    static final class Cnpj implements ITypeConverter<String> {
+        @Override
+        public String convert(String text) {
+            String plain = text.replaceAll("[\\s./-]", "").toUpperCase(Locale.ROOT);
+            return plain.matches("[0-9A-Z]{12}\\d{2}") ? plain : text;
+        }
+    }
+
+    /** Parses a server address such as {@code http://host:port}. */
+    static final class Server implements ITypeConverter<NodeAddress> {
+        @Override
+        public NodeAddress convert(String text) {
+            try {
+                return NodeAddress.parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
+        }
+    }
+
+    /** Loads a PEM file with trusted CA certificates. */
+    static final class Authority implements ITypeConverter<TrustedAuthorities> {
+        @Override
+        public TrustedAuthorities convert(String text) {
+            try {
+                return TrustedAuthorities.ofFile(Path.of(text));
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
+        }
+    }
+
+    /** Parses a language: {@code pt} or {@code en}. */
+    static final class Language implements ITypeConverter<Locale> {
+        @Override
+        public Locale convert(String text) {
+            if (!text.matches("pt|en")) {
+                throw new TypeConversionException("'" + text + "' is not a supported language: use pt or en");
+            }
+            return Locale.forLanguageTag(text);
+        }
+    }
+
+    /** Parses a duration such as {@code 500ms}, {@code 30s} or {@code 2m}. */
+    static final class DurationConverter implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            if (!text.matches("[1-9]\\d{0,8}(ms|s|m)")) {
+                throw new TypeConversionException("'" + text + "' is not a duration like 500ms, 30s or 2m");
+            }
+            long number = Long.parseLong(text.replaceAll("\\D", ""));
+            return text.endsWith("ms")
+                    ? Duration.ofMillis(number)
+                    : text.endsWith("s") ? Duration.ofSeconds(number) : Duration.ofMinutes(number);
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.regente.sales.client.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/**
+ * An HTTP request, which is repeated unchanged on every attempt.
+ *
+ * @param method GET, POST or DELETE
+ * @param path the path and query, already encoded
+ * @param body the body, or null
+ * @param token the session's token, or null if none is needed
+ * @param changes whether the request changes data, so that a lost response leaves its outcome unknown
+ * @param conflictIsFinal whether status 409 proves that no attempt was carried out, not even an attempt whose response
+ *     was lost. This holds for sales, because a retry of a recorded sale gets status 200
+ */
+record ApiRequest(String method, String path, JsonNode body, String token, boolean changes, boolean conflictIsFinal) {
+    static ApiRequest forRead(String path, String token) {
+        return new ApiRequest("GET", path, null, token, false, false);
+    }
+
+    static ApiRequest forWrite(String path, JsonNode body, String token) {
+        return new ApiRequest("POST", path, body, token, true, false);
+    }
+
+    static ApiRequest forRecordingSales(String path, JsonNode body, String token) {
+        return new ApiRequest("POST", path, body, token, true, true);
+    }
+
+    boolean carriesSecret() {
+        return token != null || body != null;
+    }
+}

@@ -1,0 +1,360 @@
+package dev.regente.sales.file;
+
+import dev.regente.sales.file.id.SaleIdGenerator;
+import dev.regente.sales.file.id.SuppliedIdTracker;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.model.SaleVisitor;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
+import dev.regente.sales.file.parse.EntryClassifier;
+import dev.regente.sales.file.parse.FileFormat;
+import dev.regente.sales.file.parse.FormatDetector;
+import dev.regente.sales.file.parse.InvalidLineException;
+import dev.regente.sales.file.parse.OrderLineMerger;
+import dev.regente.sales.file.parse.RepeatedTableDetector;
+import dev.regente.sales.file.parse.SaleParser;
+import dev.regente.sales.file.parse.TotalLineDetector;
+import dev.regente.sales.file.question.AmbiguityDetector;
+import dev.regente.sales.file.text.TextSanitizer;
+import dev.regente.sales.table.ColumnMapping;
+import dev.regente.sales.table.ParsedDate;
+import dev.regente.sales.table.SaleField;
+import dev.regente.sales.table.Table;
+import dev.regente.sales.table.TableFile;
+import dev.regente.sales.table.TextNormalizer;
+import dev.regente.sales.table.UnusableFileException;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads a file once, from its first line to its last: passes the sales to a visitor, and detects the formats of dates
+ * and amounts.
+ *
+ * @param <E> the exception that the visitor may throw to stop reading
+ */
+final class SalesFileScanner<E extends Exception> {
+    /** Matches a text that might be a date, because it has at least two numbers with a separator. */
+    private static final Pattern DATE = Pattern.compile(".*\\d[-/., ].*\\d.*");
+
+    private static final Pattern DECIMAL_NUMBER = Pattern.compile("\\d+[.,]\\d+");
+
+    /** Headings of numeric columns that never hold dates. */
+    private static final Pattern MEASUREMENT_HEADING =
+            Pattern.compile("\\b(volume|litros|peso|weight|kg|km|saldo|balance|custo|cost)\\b");
+
+    private final TableFile file;
+    private final FileFormat format;
+    private final Supplier<String> ids;
+    /**
+     * The generators of sale ids. There is one for each way in which an earlier import may have assigned roles to the
+     * columns; see {@link TableFile#buildColumnsForIds}.
+     */
+    private final List<SaleIdGenerator> idGenerators;
+
+    private final SuppliedIdTracker suppliedIds = new SuppliedIdTracker();
+    private final AmbiguityDetector ambiguityDetector;
+    private final OrderLineMerger orders;
+    private final Set<String> reportedNotes = new HashSet<>();
+    /** For each unrecognized column, whether all its values so far could be spreadsheet serial dates. */
+    private final Map<Integer, Boolean> onlySerialDays = new TreeMap<>();
+
+    private final SaleVisitor<E> visitor;
+    private final ColumnMapping columns;
+    private final ImportOptions options;
+    private final FormatDetector detector;
+    private final SaleParser parser;
+    private final TotalLineDetector totals;
+    private final RepeatedTableDetector tables = new RepeatedTableDetector();
+
+    /** The most recent date in the file, which applies to following lines without a date; null if there is none. */
+    private LocalDate dateAbove;
+
+    private boolean inOtherTable;
+    private boolean encodingReported;
+    /**
+     * The number of sale lines, valid or not. {@link #splitAmounts} counts those in which a decimal comma seems to have
+     * been read as a field separator.
+     */
+    private int saleLines;
+
+    private int splitAmounts;
+
+    /**
+     * Creates a scanner for one pass over the file.
+     *
+     * @param format the format in which to read the file
+     * @param idColumns the column assignments for which to hash the file; sale ids are later derived from these hashes.
+     *     If the list is empty, the scanner also skips the detection of ambiguities.
+     * @param ids supplies the id of each line that is not blank, or null during the first pass, when the ids are not
+     *     known yet
+     */
+    SalesFileScanner(
+            TableFile file,
+            ImportOptions options,
+            StoreAndSellerCatalog catalog,
+            FileFormat format,
+            List<ColumnMapping> idColumns,
+            Supplier<String> ids,
+            SaleVisitor<E> visitor) {
+        this.file = file;
+        this.options = options;
+        this.format = format;
+        this.ids = ids;
+        this.visitor = visitor;
+        columns = file.columns();
+        idGenerators = idColumns.stream().map(SaleIdGenerator::new).toList();
+        detector = new FormatDetector(file);
+        parser = new SaleParser(file, catalog, options);
+        ambiguityDetector = idColumns.isEmpty()
+                ? null
+                : new AmbiguityDetector(columns, options, parser.valueAnswers(), format.decimals());
+        orders = new OrderLineMerger(columns, options.answers(), format, parser);
+        totals = new TotalLineDetector(columns, catalog);
+        encodingReported = file.guessedEncoding().isEmpty();
+    }
+
+    /** Returns the id generators, which have seen all lines read so far. */
+    List<SaleIdGenerator> idGenerators() {
+        return idGenerators;
+    }
+
+    /** Returns the ids that the file itself supplies. */
+    SuppliedIdTracker suppliedIds() {
+        return suppliedIds;
+    }
+
+    /**
+     * Returns the detector that collects questions for the user, or null if this scanner does not look for ambiguities.
+     */
+    AmbiguityDetector ambiguityDetector() {
+        return ambiguityDetector;
+    }
+
+    /** Reads the file up to line {@code lastLine}, and returns the format detected from those lines. */
+    FileFormat scan(int lastLine) throws IOException, E {
+        try (Table table = file.open()) {
+            for (Table.Line line = table.next(); line != null && line.number() <= lastLine; line = table.next()) {
+                if (line.number() > file.headerLine()) {
+                    readLine(line);
+                } else if (line.number() < file.headerLine() && !line.isBlank() && !TableFile.isSeparatorLine(line)) {
+                    readTitle(line.text());
+                }
+            }
+        }
+        if (saleLines > 0 && splitAmounts == saleLines) {
+            throw new UnusableFileException("file-commas");
+        }
+        for (Map.Entry<Integer, Boolean> column : onlySerialDays.entrySet()) {
+            if (column.getValue()
+                    && !MEASUREMENT_HEADING
+                            .matcher(columns.normalizedHeading(column.getKey()))
+                            .find()) {
+                throw columns.unknownDateError(column.getKey());
+            }
+        }
+        return detector.buildFormat(
+                options.order() != null
+                        ? options.order()
+                        : options.answers().dateOrder().orElse(null),
+                tables.finish(),
+                orders.computeRemaining());
+    }
+
+    private void readTitle(String text) {
+        idGenerators.forEach(idGenerator -> idGenerator.addTitle(text));
+        tables.endSection(text);
+        if (ambiguityDetector != null) {
+            ambiguityDetector.addTitle(text);
+        }
+    }
+
+    private void readLine(Table.Line line) throws IOException, E {
+        if (line.isBlank() || TableFile.isSeparatorLine(line)) {
+            tables.endSection();
+            return;
+        }
+        String id = ids == null ? null : ids.get();
+        for (SaleIdGenerator idGenerator : idGenerators) {
+            idGenerator.add(line);
+        }
+        reportEncoding(line.text());
+        if (columns.isRepeatedHeader(line.cells())) {
+            inOtherTable = false;
+            tables.endSection("");
+        } else if (columns.isOtherHeader(line.cells())) {
+            inOtherTable = true;
+            visitor.onInvalidLine(new InvalidLineException(
+                            "other-table", "another table begins here: delete it, or import it as a file of its own")
+                    .toBadLine(line));
+        } else if (!inOtherTable) {
+            switch (totals.classify(line, format, visitor)) {
+                case TOTAL -> {
+                    if (columns.cellText(SaleField.AMOUNT, line.cells()).isEmpty()) {
+                        tables.endSection(line.text());
+                    } else {
+                        tables.endSection();
+                    }
+                }
+                case SENTENCE -> tables.endSection(line.text());
+                case SALE -> readSale(line, id);
+            }
+        }
+    }
+
+    private void readSale(Table.Line line, String id) throws IOException, E {
+        OrderLineMerger.Item item = orders.add(line, dateAbove);
+        if (item != null && item.first() != line.number()) {
+            readAdditionalItem(item);
+            return;
+        }
+        detectFormat(line);
+        rejectMisreadColumns(line);
+        int firstLine = tables.registerLine(line.number());
+        boolean repeated = format.repeatedTables().contains(firstLine);
+        if (repeated && line.number() == firstLine) {
+            visitor.onInvalidLine(new InvalidLineException(
+                            "repeated-table",
+                            "the section that starts here repeats or summarizes other sales, or has no sales: delete it")
+                    .toBadLine(line));
+        }
+        try {
+            SaleRow row = parser.parse(format, dateAbove, id);
+            if (ids == null) {
+                tables.add(row);
+            }
+            if (!repeated) {
+                acceptSale(line, row, item != null);
+            }
+        } catch (InvalidLineException e) {
+            if (!repeated) {
+                if (ambiguityDetector != null && line.fault() == null) {
+                    ambiguityDetector.addExcludedLine(line, parser.buildGroupKey(format, dateAbove), item != null, e);
+                }
+                if (e.reason().equals(EntryClassifier.ZERO_AMOUNT)) {
+                    reportNoteOnce("free", line);
+                }
+                visitor.onInvalidLine(e.toBadLine(line));
+            }
+        }
+    }
+
+    private void acceptSale(Table.Line line, SaleRow row, boolean beginsOrder) throws E {
+        BigDecimal amount = new BigDecimal(row.amount());
+        totals.add(amount, line);
+        if (ambiguityDetector != null) {
+            ambiguityDetector.addSale(line, parser.buildGroupKey(format, dateAbove), beginsOrder, row);
+            String ownId = parser.fieldText(SaleField.ID);
+            if (ownId.isEmpty()) {
+                idGenerators.forEach(SaleIdGenerator::markLastLineWithoutId);
+            } else {
+                suppliedIds.add(ownId, line.text());
+            }
+        }
+        visitor.onSale(row);
+    }
+
+    /** Reads a line that belongs, or may belong, to an order whose total was counted at an earlier line. */
+    private void readAdditionalItem(OrderLineMerger.Item item) throws E {
+        Table.Line line = item.whole();
+        parser.setLine(line);
+        if (item.isGuess()) {
+            rejectRepeatedTotal(line, item.fault());
+            return;
+        }
+        reportNoteOnce("order", line);
+        Long left = format.orders().get(item.first());
+        boolean isCause = left != null && left == OrderLineMerger.UNCLEAR && item.fault() != null;
+        if (ambiguityDetector != null) {
+            ambiguityDetector.addAdditionalItem(line, item.first(), left, isCause ? item.fault() : null);
+        }
+        if (isCause && !item.fault().reason().equals(EntryClassifier.VOIDED)) {
+            visitor.onInvalidLine(item.fault().toBadLine(line));
+        }
+    }
+
+    /**
+     * Rejects a line that may repeat the total of the order above it. If the line is left out for a reason of its own,
+     * such as a refund, that reason is reported instead.
+     */
+    private void rejectRepeatedTotal(Table.Line line, InvalidLineException fault) throws E {
+        if (ambiguityDetector != null && fault == null) {
+            ambiguityDetector.addRepeatedOrder(line, parser.buildGroupKey(format, dateAbove));
+        } else if (ambiguityDetector != null) {
+            ambiguityDetector.addExcludedLine(line, parser.buildGroupKey(format, dateAbove), false, fault);
+        }
+        String question = "{} could be the order total repeated, or another item: use --once-per or --each-line";
+        visitor.onInvalidLine((fault != null
+                        ? fault
+                        : new InvalidLineException("order-total", question, parser.fieldText(SaleField.AMOUNT)))
+                .toBadLine(line));
+    }
+
+    private void reportNoteOnce(String messageKey, Table.Line line) {
+        if (reportedNotes.add(messageKey)) {
+            visitor.onNote(messageKey, line.number());
+        }
+    }
+
+    /**
+     * Rejects the file if a line has both a debit and a credit. Also rejects a file without a date column if an
+     * unrecognized column holds dates.
+     */
+    private void rejectMisreadColumns(Table.Line line) throws UnusableFileException {
+        if (columns.hasBothDebitAndCredit(line.cells())) {
+            throw columns.debitCreditError();
+        }
+        for (int index : columns.has(SaleField.DATE) ? List.<Integer>of() : columns.unknownColumns()) {
+            String text = ColumnMapping.cellAt(line.cells(), index);
+            if (text.length() > ParsedDate.MAX_LENGTH || !DATE.matcher(text).matches()) {
+                continue;
+            }
+            boolean isDate = parser.parseDate(text).isPresent();
+            if (DECIMAL_NUMBER.matcher(text).matches()) {
+                onlySerialDays.merge(index, isDate, Boolean::logicalAnd);
+            } else if (isDate) {
+                throw columns.unknownDateError(index);
+            }
+        }
+    }
+
+    /** Tells the visitor once that the encoding was guessed, with the first word that is not ASCII as an example. */
+    private void reportEncoding(String text) {
+        if (!encodingReported && !TextNormalizer.isAscii(text)) {
+            encodingReported = true;
+            String example = Stream.of(text.split("[;,\\t|\"]"))
+                    .filter(messageKey -> !TextNormalizer.isAscii(messageKey))
+                    .findFirst()
+                    .orElse("");
+            visitor.onNote("encoding", file.guessedEncoding().get(), TextSanitizer.of(example));
+        }
+    }
+
+    private void detectFormat(Table.Line line) {
+        String day = parser.fieldText(SaleField.DATE);
+        Optional<ParsedDate> read = day.isEmpty() ? Optional.empty() : parser.parseDate(day);
+        if (ids == null && line.fault() == null) {
+            String amount = parser.fieldText(SaleField.AMOUNT);
+            detector.add(
+                    day, read, amount, line.cells(), parser.entryClassifier().isPayment(line.cells()));
+            saleLines++;
+            boolean isSplit = file.isCommaSeparated()
+                    && splitAmounts == saleLines - 1
+                    && amount.matches("\\d+")
+                    && columns.textAfter(SaleField.AMOUNT, line.cells()).matches("\\d{2}");
+            splitAmounts += isSplit ? 1 : 0;
+        }
+        if (format.carriesDatesDown() && !day.isEmpty()) {
+            dateAbove = read.flatMap(days -> days.resolve(format.order())).orElse(null);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.regente.sales.file.id;
+
+import dev.regente.sales.file.text.HashedTextList;
+import dev.regente.sales.file.text.HashedTextMap;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Tracks the sale ids that a file supplies in its id column, to detect ids that are not unique.
+ *
+ * <p>Such an id is often a receipt number. Each till has its own sequence, which may restart every day. Two different
+ * sales can then share an id, and the servers would treat the second as a retry of the first.
+ */
+public final class SuppliedIdTracker {
+    /** The number of ids to keep as text, so that they can be looked up on the servers. */
+    private static final int MAX_RECEIPT_NUMBERS = 20;
+
+    /** Ids of at least this length are assumed to be globally unique, like UUIDs. */
+    private static final int UNIQUE_LENGTH = 16;
+
+    /** Maps each id to the hash of the first line that contains it. */
+    private final HashedTextMap lines = new HashedTextMap();
+
+    private final List<String> receiptNumbers = new ArrayList<>();
+    private String repeated;
+
+    /** Adds the id of a line. */
+    public void add(String id, String line) {
+        long own = HashedTextList.hash(line);
+        long earlier = lines.putIfAbsent(id, own);
+        if (earlier == 0) {
+            if (mayBeReceiptNumber(id) && receiptNumbers.size() < MAX_RECEIPT_NUMBERS) {
+                receiptNumbers.add(id);
+            }
+        } else if (earlier != own && repeated == null) {
+            repeated = id;
+        }
+    }
+
+    /** Returns whether an id looks like a receipt number, which another till may also use. */
+    public static boolean mayBeReceiptNumber(String id) {
+        return id.length() < UNIQUE_LENGTH && Character.isDigit(id.charAt(id.length() - 1));
+    }
+
+    /** Returns the first ids in the file that look like receipt numbers, at most {@link #MAX_RECEIPT_NUMBERS}. */
+    public List<String> receiptNumbers() {
+        return receiptNumbers;
+    }
+
+    /** Returns an id that occurs on two different lines, or null if there is none. */
+    public String repeatedId() {
+        return repeated;
+    }
+}

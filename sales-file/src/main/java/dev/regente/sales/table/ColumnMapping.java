@@ -1,0 +1,498 @@
+package dev.regente.sales.table;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Maps the columns of a table of sales to their roles, such as amount, date or store. A role is a {@link SaleField}. It is
+ * recognised by the column's heading, or assigned by the user.
+ */
+public final class ColumnMapping {
+    /** Matches an amount with a debit or credit suffix, as in bank statements: {@code 50,00 D}. */
+    private static final Pattern DEBIT_OR_CREDIT = Pattern.compile("(?i)([^a-z]*\\d[.,]\\d{2})\\s*(c|cr|d|dr|db)");
+
+    /** Fields that may have several columns; their texts are joined. */
+    private static final Set<SaleField> JOINED_FIELDS = Set.of(
+            SaleField.VOIDED,
+            SaleField.NOTE,
+            SaleField.PRODUCT,
+            SaleField.PAYMENT,
+            SaleField.CUSTOMER,
+            SaleField.STATUS,
+            SaleField.PAID,
+            SaleField.KIND,
+            SaleField.SIDE,
+            SaleField.REFUNDED,
+            SaleField.CURRENCY,
+            SaleField.ORDER);
+
+    private final Map<SaleField, List<Integer>> indexes = new EnumMap<>(SaleField.class);
+    /**
+     * For each field, the rank of the heading that matched, where a lower rank means a better match; see {@link
+     * Field#hasName(String, int)}.
+     */
+    private final Map<SaleField, Integer> ranks = new EnumMap<>(SaleField.class);
+
+    private final List<String> header;
+    private final List<String> labels;
+    private final List<String> names;
+    private final List<Integer> unknown;
+    private final List<Integer> tills;
+    private final boolean instalmentAmounts;
+    private final boolean amountsInCents;
+    private final boolean mayHaveOrderTotals;
+    /** The column by which the amounts are multiplied; -1 unless the amounts are unit prices. */
+    private final int quantityColumn;
+
+    private final boolean[] partsOfId;
+
+    /** The roles that the user gave, by column index. A null role means that the column is ignored. */
+    private final Map<Integer, SaleField> answered = new TreeMap<>();
+
+    private UnusableFileException refusal;
+    private boolean amountUnclear;
+
+    /**
+     * Assigns a role to each column.
+     *
+     * @param header the headings as they are in the file
+     * @param newNames the headings after the user's renaming, which determine the roles
+     * @param answers the roles that the user assigned; each must name a column of this table
+     */
+    ColumnMapping(List<String> header, List<String> newNames, List<ImportAnswers.Column> answers) {
+        this.header = List.copyOf(header);
+        labels = ColumnLabels.createLabels(header);
+        names = newNames.stream().map(HeadingPatterns::normalize).toList();
+        answers.forEach(answer -> answered.put(ColumnLabels.find(header, answer.label()), answer.role()));
+        for (SaleField field : SaleField.values()) {
+            findColumns(field);
+        }
+        if (!has(SaleField.AMOUNT)) {
+            indexes.put(
+                    SaleField.AMOUNT,
+                    HeadingPatterns.findCreditAndDebitColumns(names).stream().anyMatch(answered::containsKey)
+                            ? List.of()
+                            : HeadingPatterns.findCreditAndDebitColumns(names));
+            ranks.put(SaleField.AMOUNT, 1);
+            if (has(SaleField.AMOUNT) && hasCardColumns()) {
+                recordHeaderError(debitCreditError(), false);
+            }
+        }
+        unknown = IntStream.range(0, names.size())
+                .filter(i ->
+                        !answered.containsKey(i) && indexes.values().stream().noneMatch(found -> found.contains(i)))
+                .boxed()
+                .toList();
+        tills = unknown.stream()
+                .filter(i -> names.get(i).matches(HeadingPatterns.TILL))
+                .toList();
+        instalmentAmounts = unknown.stream()
+                .anyMatch(i -> names.get(i).matches("(valor|amount|preco).*\\b(parcela|instal+ment)\\b.*"));
+        amountsInCents = has(SaleField.AMOUNT)
+                && HeadingPatterns.IN_CENTS
+                        .matcher(HeadingPatterns.normalize(heading(SaleField.AMOUNT)))
+                        .matches();
+        mayHaveOrderTotals = has(SaleField.AMOUNT)
+                && normalizedAmountHeading().matches(".*\\btotal\\b.*")
+                && names.stream()
+                        .noneMatch(name -> HeadingPatterns.QUANTITIES.contains(name)
+                                || HeadingPatterns.ITEM_WORD.matcher(name).matches());
+        boolean hasUnitPrices = answers.stream().anyMatch(ImportAnswers.Column::isUnitPrice);
+        quantityColumn = hasUnitPrices ? HeadingPatterns.findQuantityColumn(names) : -1;
+        if (hasUnitPrices && quantityColumn < 0) {
+            recordHeaderError(new UnusableFileException("file-quantity"), false);
+        }
+        partsOfId = new boolean[header.size()];
+        SaleField.ID_FIELDS.stream().filter(field -> ranks.get(field) < 2).forEach(field -> indexes.get(field)
+                .forEach(index -> partsOfId[index] = true));
+        rejectUnitPrice();
+        rejectUnknownDate();
+    }
+
+    private void findColumns(SaleField field) {
+        List<Integer> found = new ArrayList<>();
+        answered.forEach((index, role) -> {
+            if (role == field) {
+                found.add(index);
+            }
+        });
+        int rank = 0;
+        if (found.isEmpty() || mayHaveSeveral(field)) {
+            List<Integer> named = findIndexes(field, rank);
+            while (named.isEmpty() && rank < SaleField.LAST_RANK) {
+                named = findIndexes(field, ++rank);
+            }
+            found.addAll(named);
+            found.sort(null);
+        }
+        if (found.size() > 1 && !mayHaveSeveral(field)) {
+            String both = header.get(found.get(0)) + ", " + header.get(found.get(1));
+            String answer = ImportAnswers.assignColumnRole(field, label(found.get(0)));
+            recordHeaderError(new UnusableFileException("file-columns", both, answer), field == SaleField.AMOUNT);
+            found.subList(1, found.size()).clear();
+        }
+        indexes.put(field, found);
+        ranks.put(field, rank);
+    }
+
+    static boolean mayHaveSeveral(SaleField field) {
+        return JOINED_FIELDS.contains(field);
+    }
+
+    /**
+     * Remembers why the table cannot be read. Only the first reason is kept. However, if the first reason concerns the
+     * choice of the amount column, a later reason of another kind replaces it.
+     */
+    private void recordHeaderError(UnusableFileException reason, boolean isAboutAmount) {
+        if (refusal == null || (amountUnclear && !isAboutAmount)) {
+            refusal = reason.withHeadings(header);
+            amountUnclear = isAboutAmount;
+        }
+    }
+
+    /** Returns the error that prevents the table from being read with these headings, or empty if there is none. */
+    public Optional<UnusableFileException> headerError() {
+        return Optional.ofNullable(refusal);
+    }
+
+    /**
+     * Returns whether the {@link #refusal} concerns only the choice of the amount column. The table can then still be
+     * read, to show the total of each candidate.
+     */
+    public boolean isAmountUnclear() {
+        return amountUnclear;
+    }
+
+    /** Returns whether the user chose the column for {@code field}. */
+    public boolean isAssignedByUser(SaleField field) {
+        return answered.containsValue(field) || (has(field) && isRenamed(firstIndex(field)));
+    }
+
+    /** Returns whether the user renamed the column at {@code index}. */
+    public boolean isRenamed(int index) {
+        return !names.get(index).equals(HeadingPatterns.normalize(header.get(index)));
+    }
+
+    /** Returns the indexes of the columns that hold a field. */
+    public List<Integer> indexes(SaleField field) {
+        return indexes.get(field);
+    }
+
+    /** Returns the index of the first column that holds a field. The table must have the field. */
+    public int firstIndex(SaleField field) {
+        return indexes.get(field).get(0);
+    }
+
+    private String normalizedAmountHeading() {
+        return names.get(firstIndex(SaleField.AMOUNT));
+    }
+
+    /** Returns the heading of a column without case, accents and punctuation. */
+    public String normalizedHeading(int index) {
+        return names.get(index);
+    }
+
+    /** Returns the name by which import options refer to a column. */
+    public String label(int index) {
+        return labels.get(index);
+    }
+
+    /**
+     * Returns the error for a table whose debit and credit columns could mean either card types or money out and in.
+     */
+    public UnusableFileException debitCreditError() {
+        String both = String.join(
+                ", ", indexes.get(SaleField.AMOUNT).stream().map(header::get).toList());
+        return new UnusableFileException("file-debit-credit", both).withHeadings(header);
+    }
+
+    /** Returns whether a line has both money in and money out, which no single sale or return has. */
+    public boolean hasBothDebitAndCredit(List<String> cells) {
+        List<Integer> found = indexes.get(SaleField.AMOUNT);
+        return found.size() > 1 && isNonZero(cellAt(cells, found.get(0))) && isNonZero(cellAt(cells, found.get(1)));
+    }
+
+    private static boolean isNonZero(String text) {
+        return TextNormalizer.hasDigit(text, '1');
+    }
+
+    /**
+     * Rejects the table if it has no recognized date column but some heading mentions a date. Otherwise all sales would
+     * silently get today's date.
+     */
+    private void rejectUnknownDate() {
+        for (int i = 0; i < names.size() && !has(SaleField.DATE); i++) {
+            if (!answered.containsKey(i)
+                    && HeadingPatterns.DATE_WORD.matcher(names.get(i)).find()) {
+                recordHeaderError(unknownDateError(i), false);
+                return;
+            }
+        }
+    }
+
+    /**
+     * Returns the error for a table that has no recognized date column, although the column at {@code index} may hold
+     * dates.
+     */
+    public UnusableFileException unknownDateError(int index) {
+        String label = label(index);
+        return new UnusableFileException(
+                        "file-date",
+                        ImportAnswers.toDisplayText(header.get(index)),
+                        ImportAnswers.assignColumnRole(SaleField.DATE, label),
+                        ImportAnswers.assignColumnRole(null, label))
+                .withHeadings(header);
+    }
+
+    /** Rejects the table if it has a quantity column and its amount column may hold unit prices rather than totals. */
+    private void rejectUnitPrice() {
+        if (!has(SaleField.AMOUNT)
+                || answered.containsValue(SaleField.AMOUNT)
+                || names.stream().noneMatch(HeadingPatterns.QUANTITIES::contains)) {
+            return;
+        }
+        int column = firstIndex(SaleField.AMOUNT);
+        boolean total = !findIndexes(SaleField.AMOUNT, 1).isEmpty();
+        if (HeadingPatterns.PRICES.contains(names.get(column)) || (total && ranks.get(SaleField.AMOUNT) == 0)) {
+            recordHeaderError(new UnusableFileException("file-price", header.get(column)), true);
+        }
+    }
+
+    /** Returns whether each line has the total of its whole order. */
+    public boolean hasOrderTotals() {
+        return HeadingPatterns.ORDER_TOTALS.contains(normalizedAmountHeading());
+    }
+
+    /**
+     * Returns whether the amounts could be order totals: their heading says "total", and there is no quantity or unit
+     * price column.
+     */
+    public boolean mayHaveOrderTotals() {
+        return mayHaveOrderTotals;
+    }
+
+    /** Returns the columns that identify the till. Each till may have its own sequence of order numbers. */
+    public List<Integer> tillColumns() {
+        return tills;
+    }
+
+    /** Returns whether the amounts are totals, of an item or of an order. */
+    public boolean hasTotals() {
+        return hasOrderTotals() || normalizedAmountHeading().matches(".*\\b(total|order|pedido)\\b.*");
+    }
+
+    /** Returns whether a line repeats the headings of this table, as in joined files and on printed pages. */
+    public boolean isRepeatedHeader(List<String> cells) {
+        return mayBeHeader(cells) && HeadingPatterns.normalizeAll(cells).equals(HeadingPatterns.normalizeAll(header));
+    }
+
+    /** Returns whether a line has the headings of another table with amounts. */
+    public boolean isOtherHeader(List<String> cells) {
+        if (!mayBeHeader(cells) || cells.stream().anyMatch(cell -> TextNormalizer.hasDigit(cell, '0'))) {
+            return false;
+        }
+        List<String> found = HeadingPatterns.normalizeAll(cells);
+        long known = found.stream()
+                .filter(name -> Arrays.stream(SaleField.values()).anyMatch(field -> field.hasName(name)))
+                .count();
+        return known > 1 && known * 2 >= found.size() && HeadingPatterns.hasHeading(SaleField.AMOUNT, cells);
+    }
+
+    private boolean mayBeHeader(List<String> cells) {
+        return !cells.isEmpty() && !TextNormalizer.hasDigit(cellText(SaleField.AMOUNT, cells), '0');
+    }
+
+    private List<Integer> findIndexes(SaleField field, int rank) {
+        List<Integer> found = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            Matcher zone = HeadingPatterns.ZONE.matcher(names.get(i));
+            boolean zoned = rank == 2 && field == SaleField.DATE && zone.matches();
+            if (!answered.containsKey(i)
+                    && (zoned ? field.hasName(zone.group(1)) : field.hasName(names.get(i), rank))) {
+                found.add(i);
+            }
+        }
+        return found;
+    }
+
+    /** Returns the role of a column, if it has one. */
+    public Optional<SaleField> fieldAt(int index) {
+        return indexes.entrySet().stream()
+                .filter(entry -> entry.getValue().contains(index))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /** Returns the heading of the first column of a field, as it is in the file. */
+    public String heading(SaleField field) {
+        return header.get(firstIndex(field));
+    }
+
+    public boolean has(SaleField field) {
+        return !indexes.get(field).isEmpty();
+    }
+
+    /** Returns whether the heading of the dates says that their times are in UTC. */
+    public boolean hasTimesInUtc() {
+        Matcher zone = has(SaleField.DATE) ? HeadingPatterns.ZONE.matcher(names.get(firstIndex(SaleField.DATE))) : null;
+        return zone != null
+                && zone.matches()
+                && !zone.group(2).equals("brt")
+                && (zone.group(3) == null || zone.group(3).matches("0+"));
+    }
+
+    /**
+     * Returns the amount of a line; empty if it is missing or ambiguous. Converts from cents if the heading says so.
+     */
+    public Optional<BigDecimal> parseAmount(List<String> cells, AmountParser.Decimals decimals) {
+        String written = cellText(SaleField.AMOUNT, cells);
+        boolean endsWithLetter = !written.isEmpty()
+                && written.length() <= AmountParser.MAX_LENGTH
+                && Character.isLetter(written.charAt(written.length() - 1));
+        Matcher bank = endsWithLetter ? DEBIT_OR_CREDIT.matcher(written) : null;
+        if (bank != null && bank.matches()) {
+            boolean out = bank.group(2).matches("(?i)d.?") && !written.startsWith("-");
+            written = (out ? "-" : "") + bank.group(1);
+        }
+        boolean isWhole = written.indexOf(',') < 0 && written.indexOf('.') < 0;
+        return AmountParser.parse(written, decimals)
+                .map(amount -> amountsInCents && isWhole
+                        ? amount.movePointLeft(2).setScale(2, RoundingMode.UNNECESSARY)
+                        : amount)
+                .flatMap(amount -> quantityColumn < 0
+                        ? Optional.of(amount)
+                        : AmountParser.parseQuantity(cellAt(cells, quantityColumn), decimals)
+                                .map(quantity -> amount.multiply(amount.signum() < 0 ? quantity.abs() : quantity)
+                                        .setScale(2, RoundingMode.HALF_UP)));
+    }
+
+    /** Returns whether the amount of a line is its price times its quantity. */
+    public boolean hasUnitPrices() {
+        return quantityColumn >= 0;
+    }
+
+    /** Returns the normalized headings of all columns; see {@link #normalizedHeading}. */
+    public List<String> normalizedHeadings() {
+        return names;
+    }
+
+    /** Returns whether the amounts are net of returns and fees. */
+    public boolean hasNetAmounts() {
+        return normalizedAmountHeading().matches(".*\\b(net|liquido)\\b.*");
+    }
+
+    /** Returns whether the heading of the column at {@code index} says that its amounts are prices of single items. */
+    public boolean isPrice(int index) {
+        return HeadingPatterns.isPrice(names.get(index));
+    }
+
+    /** Returns whether the column at {@code index} holds quantities. */
+    public boolean isQuantity(int index) {
+        return HeadingPatterns.QUANTITIES.contains(names.get(index));
+    }
+
+    /** Returns whether "debit" and "credit" mean card types in this file. */
+    public boolean hasCardColumns() {
+        return names.stream()
+                .anyMatch(name -> HeadingPatterns.CARD.matcher(name).matches());
+    }
+
+    /**
+     * Returns whether a separate column holds instalment amounts. The amount column then repeats the total of the sale
+     * for each instalment.
+     */
+    public boolean hasInstalmentAmounts() {
+        return instalmentAmounts;
+    }
+
+    /** Returns the indexes of the columns without a known role, except those that the user said to ignore. */
+    public List<Integer> unknownColumns() {
+        return unknown;
+    }
+
+    /** Returns the number of columns, without empty ones at the end. */
+    public int width() {
+        int width = header.size();
+        while (width > 0 && header.get(width - 1).isEmpty()) {
+            width--;
+        }
+        return width;
+    }
+
+    /** Returns the index of the last column that every sale needs. */
+    public int lastRequiredIndex() {
+        int last = 0;
+        for (SaleField field : List.of(SaleField.STORE, SaleField.AMOUNT, SaleField.DATE)) {
+            last = Math.max(last, has(field) ? firstIndex(field) : 0);
+        }
+        return last;
+    }
+
+    /** Returns the headings as they are in the file. */
+    public List<String> header() {
+        return header;
+    }
+
+    /**
+     * Returns the text of a field in a line, or an empty string if there is none. If the field has several columns,
+     * their texts are joined.
+     */
+    public String cellText(SaleField field, List<String> cells) {
+        List<Integer> found = indexes.get(field);
+        if (found.size() <= 1) {
+            return found.isEmpty() ? "" : cellAt(cells, found.get(0));
+        }
+        if (field == SaleField.AMOUNT) {
+            String out = cellAt(cells, found.get(1));
+            return !isNonZero(out) ? cellAt(cells, found.get(0)) : out.matches("[-\u2212\u2013(].*") ? out : "-" + out;
+        }
+        return String.join(
+                " / ",
+                found.stream()
+                        .map(column -> cellAt(cells, column))
+                        .filter(text -> !text.isEmpty())
+                        .distinct()
+                        .toList());
+    }
+
+    /**
+     * Returns the text of a field for generating a sale's id. To keep ids stable, the text is empty for columns that
+     * earlier releases did not recognize. If the store and amount columns have their primary headings (rank 0, as
+     * opposed to synonyms), the first release recognized only primary headings in the other columns too.
+     */
+    public String textForId(SaleField field, List<String> cells) {
+        boolean primaryHeadings = ranks.get(SaleField.STORE) == 0 && ranks.get(SaleField.AMOUNT) == 0;
+        return ranks.get(field) > (primaryHeadings ? 0 : 1) ? "" : cellText(field, cells);
+    }
+
+    /** Returns whether the ids that are generated for sales depend on the column at {@code index}. */
+    public boolean affectsGeneratedId(int index) {
+        return index < partsOfId.length && partsOfId[index];
+    }
+
+    /** Returns the cell to the right of the column of {@code field}. */
+    public String textAfter(SaleField field, List<String> cells) {
+        return has(field) ? cellAt(cells, firstIndex(field) + 1) : "";
+    }
+
+    /** Returns the role of the column to the right of the column of {@code field}. */
+    public Optional<SaleField> fieldAfter(SaleField field) {
+        return has(field) ? fieldAt(firstIndex(field) + 1) : Optional.empty();
+    }
+
+    /** Returns a cell of a line, or an empty string if the line is too short. */
+    public static String cellAt(List<String> cells, int column) {
+        return column < cells.size() ? cells.get(column) : "";
+    }
+}

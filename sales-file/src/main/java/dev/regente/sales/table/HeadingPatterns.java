@@ -1,0 +1,118 @@
+package dev.regente.sales.table;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Patterns and helpers for column headings that match no {@link SaleField} of a sale, such as quantities, tills and fees.
+ * The patterns match headings that went through {@link #normalize}.
+ */
+public final class HeadingPatterns {
+    static final Set<String> QUANTITIES = Set.of(
+            "quantidade", "qtd", "qtde", "quant", "quantity", "qty", "unidades", "cantidad", "cant", "menge", "anzahl");
+
+    static final Set<String> ORDER_TOTALS = Set.of("valor do pedido", "total do pedido", "order total");
+
+    /** Headings that show that an amount belongs to one item, and not to its whole order. */
+    static final Pattern ITEM_WORD = Pattern.compile(".*\\b(preco|price|preis|unit\\w*)\\b.*");
+
+    static final Pattern DATE_WORD = Pattern.compile("\\b(data|date|datum|fecha|dia|day|mes|month|monat)\\b");
+
+    /** Matches a heading that ends with a time zone, such as {@code Created (UTC)}. */
+    static final Pattern ZONE = Pattern.compile("(.+) (utc|gmt|brt|z)(?: (\\d+).*)?");
+
+    private static final Pattern REAIS = Pattern.compile("\\(?\\b(r\\$|brl|reais)(?!\\w)\\)?");
+    private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");
+
+    static final String TILL = "(\\w+ d[aeo] )?(caixa|caja|till|register|pdv|tpv|pos|terminal|kasse)( id| number)?";
+    static final Set<String> PRICES = Set.of("preco", "price", "preis");
+
+    /** Headings of other monetary columns, such as fees, taxes and discounts, which the amount may include. */
+    public static final Pattern OTHER_SUM = Pattern.compile(
+            ".*\\b(taxas?|tarifas?|fees?|tips?|gorjetas?|tax|taxes|vat|iva|"
+                    + "impostos?|descontos?|discounts?|acrescimos?|juros|multa|frete|shipping|comissao|commission|servico|surcharge|"
+                    + "net|liquido|refund\\w*|reembols\\w*|estorn\\w*|devolvid\\w*|devoluc\\w*|trocas?|cashback|trinkgeld|rabatt)\\b.*");
+
+    /** Headings of amounts without a decimal separator: {@code 1990} is 19.90. */
+    static final Pattern IN_CENTS = Pattern.compile(".*\\b(centavos?|cents?|centimos?)\\b.*");
+
+    /**
+     * Headings typical of card terminal reports and totals by payment method. In such files, debit and credit are card
+     * types.
+     */
+    static final Pattern CARD = Pattern.compile(
+            "forma|.*\\b(bandeira|card|cartao|tarjeta|modalidade|nsu|stone|maquininha|parcelas?|installments?|adquirente|brand|pix|dinheiro|cash)\\b.*");
+
+    /**
+     * This pattern and {@link #MONEY_OUT} match the headings of a table with separate columns for money in and money
+     * out.
+     */
+    private static final Pattern MONEY_IN = Pattern.compile(
+            "(valor )?(a )?(cred|creditos?|credits?|entradas?|haben|haber|abonos?|ingresos?|(money|paid) in)");
+
+    private static final Pattern MONEY_OUT = Pattern.compile(
+            "(valor )?(a )?(deb|debitos?|debits?|saidas?|salidas?|soll|debe|cargos?|egresos?|(money|paid) out)");
+
+    private HeadingPatterns() {}
+
+    /**
+     * Returns a heading without case, accents, currency and punctuation: {@code Valor (R$)} and {@code VALOR:} are
+     * {@code valor}.
+     */
+    public static String normalize(String name) {
+        String plain = REAIS.matcher(TextNormalizer.normalize(name)).replaceAll(" ");
+        return PUNCTUATION.matcher(plain).replaceAll(" ").strip();
+    }
+
+    /** Returns whether a normalized heading says that its amounts are prices of single items. */
+    public static boolean isPrice(String name) {
+        return ITEM_WORD.matcher(name).matches();
+    }
+
+    /**
+     * Returns the column by which a unit price is multiplied, such as {@code Qty} or {@code Quantidade comprada}, or -1
+     * if there is none.
+     */
+    public static int findQuantityColumn(List<String> names) {
+        return IntStream.range(0, names.size())
+                .boxed()
+                .filter(i -> Stream.of(names.get(i).split(" ")).anyMatch(QUANTITIES::contains))
+                .min(Comparator.comparingInt(i -> names.get(i).length()))
+                .orElse(-1);
+    }
+
+    /**
+     * Returns the indexes of the credit column and the debit column, or an empty list unless there is exactly one of
+     * each.
+     */
+    static List<Integer> findCreditAndDebitColumns(List<String> names) {
+        List<Integer> found = Stream.of(MONEY_IN, MONEY_OUT)
+                .flatMap(heading -> IntStream.range(0, names.size())
+                        .filter(i -> heading.matcher(names.get(i)).matches())
+                        .boxed())
+                .toList();
+        boolean oneOfEach = found.size() == 2
+                && MONEY_IN.matcher(names.get(found.get(0))).matches()
+                && MONEY_OUT.matcher(names.get(found.get(1))).matches();
+        return oneOfEach ? found : List.of();
+    }
+
+    /** Returns whether one of the given cells is a heading for {@code field}. */
+    static boolean hasHeading(SaleField field, List<String> cells) {
+        List<String> names = cells.stream().map(HeadingPatterns::normalize).toList();
+        return names.stream().anyMatch(field::hasName)
+                || (field == SaleField.AMOUNT
+                        && !findCreditAndDebitColumns(names).isEmpty());
+    }
+
+    static List<String> normalizeAll(List<String> cells) {
+        return cells.stream()
+                .map(HeadingPatterns::normalize)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,261 @@
+package dev.regente.sales.table;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The import options with which a user answers questions about the columns and values of a file. Each answer is written
+ * like an option of the {@code import} command without the dashes, as in {@code column=amount=Gross}, {@code
+ * skip=Type=Transfer} or {@code each-line}. The command line, the web pages and the files of saved import options all
+ * use this form. A later answer replaces an earlier one to the same question. Immutable.
+ */
+public final class ImportAnswers {
+    /** No answers. */
+    public static final ImportAnswers NONE = new ImportAnswers(Map.of());
+
+    /** A wildcard for all values of a column that the importer does not recognize and that no other answer names. */
+    public static final String OTHER_VALUES = "*";
+
+    /** The answer that makes an amount count on every line, even if it repeats under one order number. */
+    public static final String EACH_LINE = "each-line";
+
+    /**
+     * The answer that turns off all questions. Every line not recognized as something else is then a sale, as in
+     * release 0.3.
+     */
+    public static final String GUESS = "guess";
+
+    private static final int MAX_ANSWERS = 500;
+    private static final int MAX_LENGTH = 100;
+    private static final String IGNORE = "ignore";
+    private static final String UNIT_PRICE = "unit-price";
+    private static final String ORDERS = "orders";
+    private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Z}\\p{Cc}\\p{Cf}]+");
+
+    /**
+     * How to treat the lines that have a certain value. If several answers apply to a line, the constant declared last
+     * wins.
+     */
+    public enum Meaning {
+        SALE,
+        RETURN,
+        SKIP;
+
+        /** Returns the answer that gives this meaning to {@code value} in {@code column}. */
+        public String formatAnswer(String column, String value) {
+            return name().toLowerCase(Locale.ROOT) + "=" + column + "=" + value;
+        }
+    }
+
+    /**
+     * The role (amount, date and so on) that the user assigned to a column.
+     *
+     * @param role the role, or null if the column is to be ignored
+     * @param isUnitPrice whether the amount of a line is this column times its quantity
+     */
+    record Column(String label, SaleField role, boolean isUnitPrice) {}
+
+    /** Maps a store name in the file to the id of a store. */
+    private record StoreName(String name, String store) {}
+
+    /** The meaning of a value in a column. */
+    public record Value(String column, String value, Meaning meaning) {}
+
+    /**
+     * An answer as text and in parsed form.
+     *
+     * @param content a {@link Column}, a {@link Value}, a {@link StoreName}, or the argument of any other answer
+     */
+    private record Answer(String text, Object content) {}
+
+    private final Map<String, Answer> byQuestion;
+
+    private ImportAnswers(Map<String, Answer> byQuestion) {
+        this.byQuestion = byQuestion;
+    }
+
+    /**
+     * Returns a copy with the answers in {@code texts} added.
+     *
+     * @throws IllegalArgumentException with a message for users, if a text is not a valid answer
+     */
+    public ImportAnswers withAdded(List<String> texts) {
+        Map<String, Answer> all = new LinkedHashMap<>(byQuestion);
+        for (String text : texts) {
+            add(text, all);
+            if (all.size() > MAX_ANSWERS) {
+                throw new IllegalArgumentException("too many import options: at most " + MAX_ANSWERS + " are allowed");
+            }
+        }
+        return new ImportAnswers(all);
+    }
+
+    /** Returns a copy without the answer that has the given text. */
+    public ImportAnswers without(String text) {
+        Map<String, Answer> rest = new LinkedHashMap<>(byQuestion);
+        rest.values().removeIf(answer -> answer.text().equals(text));
+        return new ImportAnswers(rest);
+    }
+
+    private static void add(String text, Map<String, Answer> all) {
+        String[] parts = text.split("=", 3);
+        String argument = text.substring(Math.min(text.length(), parts[0].length() + 1));
+        switch (parts[0]) {
+            case "column" -> {
+                require(parts.length == 3, text, "ROLE=COLUMN, as in amount=Gross");
+                boolean isUnitPrice = parts[1].equals(UNIT_PRICE);
+                SaleField role = isUnitPrice ? SaleField.AMOUNT : parseRole(parts[1]);
+                if (role != null && !ColumnMapping.mayHaveSeveral(role)) {
+                    all.values().removeIf(old -> old.content() instanceof Column column && column.role() == role);
+                }
+                all.put("column " + comparisonKey(parts[2]), new Answer(text, new Column(parts[2], role, isUnitPrice)));
+            }
+            case "sale", "return", "skip" -> {
+                require(parts.length == 3, text, "COLUMN=VALUE, as in Type=Transfer");
+                Value value = new Value(
+                        parts[1], comparisonKey(parts[2]), Meaning.valueOf(parts[0].toUpperCase(Locale.ROOT)));
+                all.put("value " + comparisonKey(parts[1]) + "=" + value.value(), new Answer(text, value));
+            }
+            case "store-name" -> {
+                int equals = argument.lastIndexOf('=');
+                require(
+                        equals > 0,
+                        text,
+                        "NAME=ID, where NAME is a store name in the file and ID is the id of a known store");
+                StoreName store =
+                        new StoreName(comparisonKey(argument.substring(0, equals)), argument.substring(equals + 1));
+                all.put("store " + store.name(), new Answer(text, store));
+            }
+            case "once-per" -> {
+                require(!argument.isBlank(), text, "the heading of the column that holds the order numbers");
+                all.put(ORDERS, new Answer(text, argument));
+            }
+            case EACH_LINE -> all.put(ORDERS, new Answer(EACH_LINE, ""));
+            case "currency" -> {
+                require(!AmountParser.normalizeCurrency(argument).isEmpty(), text, "a currency, such as USD");
+                all.put("currency", new Answer(text, AmountParser.normalizeCurrency(argument)));
+            }
+            case "day-first", "month-first" -> all.put("days", new Answer(parts[0], parts[0]));
+            case GUESS -> all.put(GUESS, new Answer(GUESS, ""));
+            default -> throw new IllegalArgumentException("'" + toDisplayText(text) + "' is not a known import option");
+        }
+    }
+
+    private static void require(boolean condition, String text, String form) {
+        if (!condition) {
+            throw new IllegalArgumentException("--" + toDisplayText(text).replaceFirst("=", " ") + ": give " + form);
+        }
+    }
+
+    private static SaleField parseRole(String name) {
+        for (SaleField field : SaleField.values()) {
+            if (field.name().equalsIgnoreCase(name)) {
+                return field;
+            }
+        }
+        if (name.equals(IGNORE)) {
+            return null;
+        }
+        String roles =
+                Arrays.stream(SaleField.values()).map(ImportAnswers::roleName).collect(Collectors.joining(", "));
+        throw new IllegalArgumentException("'" + toDisplayText(name) + "' is not a column role; use one of " + roles
+                + ", " + UNIT_PRICE + ", " + IGNORE);
+    }
+
+    private static String roleName(SaleField role) {
+        return role == null ? IGNORE : role.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the answer that assigns a role to a column. If {@code role} is null, the answer ignores the column. */
+    public static String assignColumnRole(SaleField role, String label) {
+        return "column=" + roleName(role) + "=" + label;
+    }
+
+    /**
+     * Returns the answer that marks the column {@code label} as unit prices, which are multiplied by the quantity of
+     * each line.
+     */
+    public static String assignUnitPriceColumn(String label) {
+        return "column=" + UNIT_PRICE + "=" + label;
+    }
+
+    /** Returns the store to which the user mapped a name in the file, or the name itself if there is no mapping. */
+    public String resolveStore(String name) {
+        Answer answer = byQuestion.get("store " + comparisonKey(name));
+        return answer == null ? name : ((StoreName) answer.content()).store();
+    }
+
+    /** Returns a heading or value as one short line, the form used in messages and answers. */
+    public static String toDisplayText(String text) {
+        String line = WHITESPACE
+                .matcher(TextNormalizer.truncate(text))
+                .replaceAll(" ")
+                .strip();
+        boolean isLong = line.codePointCount(0, line.length()) > MAX_LENGTH;
+        return isLong
+                ? line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)).strip()
+                : line;
+    }
+
+    /** Returns the form in which headings and values are compared: case, accents and spacing do not matter. */
+    public static String comparisonKey(String text) {
+        return TextNormalizer.normalize(toDisplayText(text));
+    }
+
+    /** Returns the answers as texts, which {@link #withAdded} can parse again. */
+    public List<String> toTexts() {
+        return byQuestion.values().stream().map(Answer::text).toList();
+    }
+
+    List<Column> columnRoles() {
+        return contentsOfType(Column.class);
+    }
+
+    /** Returns the answers about cell values. Each value is in the form of a {@link #comparisonKey}. */
+    public List<Value> valueMeanings() {
+        return contentsOfType(Value.class);
+    }
+
+    private <T> List<T> contentsOfType(Class<T> kind) {
+        return byQuestion.values().stream()
+                .map(Answer::content)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
+    }
+
+    private Optional<String> findArgument(String question) {
+        return Optional.ofNullable(byQuestion.get(question)).map(answer -> (String) answer.content());
+    }
+
+    /** Returns whether the user said how to count an amount that repeats under one order number. */
+    public boolean hasOrderAnswer() {
+        return byQuestion.containsKey(ORDERS);
+    }
+
+    /** Returns the order number column given with {@code --once-per}. */
+    public Optional<String> orderNumberColumn() {
+        return findArgument(ORDERS).filter(column -> !column.isEmpty());
+    }
+
+    /** Returns the currency of the shop, as {@link AmountParser#normalizeCurrency} writes it. */
+    public String currency() {
+        return findArgument("currency").orElse(AmountParser.REAL);
+    }
+
+    /** Returns the order of day and month. */
+    public Optional<ParsedDate.Order> dateOrder() {
+        return findArgument("days")
+                .map(text -> text.equals("day-first") ? ParsedDate.Order.DAY_FIRST : ParsedDate.Order.MONTH_FIRST);
+    }
+
+    public boolean skipsQuestions() {
+        return byQuestion.containsKey(GUESS);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.regente.sales.table;
+
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Thrown when a file cannot be imported at all. The client and the web page turn {@link #messageKey} and
+ * {@link #arguments} into a message in the user's language.
+ */
+public final class UnusableFileException extends IOException {
+    /** The message key if neither an amount column nor a store column was recognized. */
+    static final String NO_HEADER = "file-header";
+
+    /** The message key if only the amount column is missing. */
+    static final String NO_AMOUNT_COLUMN = "file-amount";
+
+    /** The message key if only the store column is missing. */
+    static final String NO_STORE_COLUMN = "file-store";
+
+    private final String messageKey;
+    private final transient List<String> arguments;
+    private transient List<String> headings = List.of();
+    private transient List<ImportQuestion> questions = List.of();
+
+    /**
+     * Creates an error with a translatable message.
+     *
+     * @param messageKey the key of the message; the client's resource bundles list it as {@code problem.KEY}
+     * @param arguments the arguments of the message
+     */
+    public UnusableFileException(String messageKey, String... arguments) {
+        super(messageKey + " " + List.of(arguments));
+        this.messageKey = messageKey;
+        this.arguments = List.of(arguments);
+    }
+
+    /** Attaches the column headings of the file, and returns this exception. */
+    public UnusableFileException withHeadings(List<String> found) {
+        headings = List.copyOf(found);
+        return this;
+    }
+
+    /**
+     * Returns the headings of the file; empty unless the user can solve the problem by saying which column is the
+     * amount, the store and so on.
+     */
+    public List<String> headings() {
+        return headings;
+    }
+
+    /** Attaches the questions that the user must answer to make the file usable, and returns this exception. */
+    public UnusableFileException withQuestions(List<ImportQuestion> found) {
+        questions = List.copyOf(found);
+        return this;
+    }
+
+    public List<ImportQuestion> questions() {
+        return questions;
+    }
+
+    /** Returns whether the problem is that the amount column, the store column or both are missing. */
+    public boolean isMissingColumn() {
+        return List.of(NO_HEADER, NO_AMOUNT_COLUMN, NO_STORE_COLUMN).contains(messageKey);
+    }
+
+    /** Returns the error code for programs. It is the message key, except that all missing columns share one code. */
+    public String reason() {
+        return isMissingColumn() ? NO_HEADER : messageKey;
+    }
+
+    public String messageKey() {
+        return messageKey;
+    }
+
+    public List<String> arguments() {
+        return arguments;
+    }
+}

@@ -1,0 +1,163 @@
+package dev.regente.sales.database;
+
+import dev.regente.sales.domain.Cents;
+import dev.regente.sales.replica.Position;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.sqlite.SQLiteConfig;
+
+/**
+ * Creates, checks and edits copies of a node's database file: backups, and snapshots for nodes that fell behind.
+ * Thread-safe. All methods throw {@link DatabaseException} when a file cannot be read or written.
+ *
+ * <p>The log position of a copy is the term and index of the last replicated log entry that it contains.
+ */
+public final class DatabaseCopier {
+    private DatabaseCopier() {}
+
+    /**
+     * Writes a consistent copy of a node's file. The node may have it open and go on writing.
+     *
+     * @param target the file to write, which must not exist yet
+     * @return the log position of the copy
+     */
+    public static Position create(Path file, Path target) {
+        try {
+            // SQLite accepts an empty file as target, and keeps its permissions.
+            PrivateFiles.createFile(target);
+        } catch (IOException e) {
+            throw new DatabaseException("cannot write " + target + ": " + DatabaseException.describeReason(e), e);
+        }
+        try (Connection connection = DatabaseFile.connect(file, false);
+                StatementRunner copying = new StatementRunner(connection)) {
+            connection.setAutoCommit(true);
+            copying.run("VACUUM INTO ?", target.toString());
+        } catch (SQLException e) {
+            throw deletePartial(target, new DatabaseException("cannot copy the database to " + target, e));
+        } catch (DatabaseException e) {
+            throw deletePartial(target, e);
+        }
+        return readPosition(target);
+    }
+
+    /** Deletes an incomplete copy, which would prevent the next one. */
+    private static DatabaseException deletePartial(Path target, DatabaseException failure) {
+        try {
+            Files.deleteIfExists(target);
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+        return failure;
+    }
+
+    /**
+     * Checks a database file for corruption and for totals that do not match the sales. Returns one message per
+     * problem.
+     */
+    public static List<String> verify(Path file) {
+        try (StatementRunner reading = open(file)) {
+            List<String> faults =
+                    new ArrayList<>(reading.queryAll("PRAGMA integrity_check(10)", row -> row.getString(1)));
+            faults.remove("ok");
+            if (faults.isEmpty()) {
+                faults.addAll(verifyTotals(reading));
+            }
+            return faults;
+        } catch (SQLException e) {
+            return List.of(DatabaseException.describeUnreadable(e));
+        } catch (DatabaseException e) {
+            if (e.getCause() instanceof SQLException cause) {
+                return List.of(DatabaseException.describeUnreadable(cause));
+            }
+            throw e;
+        }
+    }
+
+    /** Checks that each kind of running total, even one without rows, adds up to the total of all valid sales. */
+    private static List<String> verifyTotals(StatementRunner reading) {
+        SalesView.Total sales = queryTotal(reading, "SELECT COUNT(*), SUM(cents) FROM sales WHERE voided_by IS NULL");
+        List<String> faults = new ArrayList<>();
+        RunningTotals.DESCRIPTIONS.forEach((kind, description) -> {
+            SalesView.Total total =
+                    queryTotal(reading, "SELECT SUM(count), SUM(cents) FROM totals WHERE kind = ?", kind);
+            if (!total.equals(sales)) {
+                faults.add(
+                        "the " + description + " add up to " + describe(total) + ", but there are " + describe(sales));
+            }
+        });
+        return faults;
+    }
+
+    private static SalesView.Total queryTotal(StatementRunner reading, String sql, Object... values) {
+        return reading.queryFirst(sql, row -> new SalesView.Total(row.getLong(1), row.getLong(2)), values)
+                .orElseThrow();
+    }
+
+    private static String describe(SalesView.Total total) {
+        return total.count() + " sales and " + Cents.format(total.cents());
+    }
+
+    /** Returns the log position of a copy. */
+    public static Position readPosition(Path copy) {
+        return withCopy(copy, "read", DatabaseFile::readPosition);
+    }
+
+    /** Returns the cluster membership recorded in a backup; empty if it has none. */
+    public static String readMembers(Path copy) {
+        return withCopy(copy, "read", reading -> reading.readMeta("members").orElse(""));
+    }
+
+    /** Records the cluster membership in a backup. An empty {@code note} deletes the recorded membership. */
+    public static void writeMembers(Path copy, String note) {
+        withCopy(copy, "record the cluster membership in", writing -> {
+            writing.run("DELETE FROM meta WHERE name = 'members'");
+            return note.isEmpty() ? 0 : writing.run("INSERT INTO meta (name, value) VALUES ('members', ?)", note);
+        });
+    }
+
+    /** Ends all sessions in a backup, because users may have logged out after it was written. */
+    public static void endSessions(Path copy) {
+        withCopy(copy, "end the sessions in", writing -> writing.run("DELETE FROM sessions"));
+    }
+
+    /**
+     * Makes {@code node} the owner of a copy, so that the node can {@linkplain SalesDatabase#installSnapshot install} the copy.
+     * The copy is durable on return.
+     */
+    public static Position assignToNode(Path copy, String node) {
+        SQLiteConfig config = new SQLiteConfig();
+        config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
+        config.setJournalMode(SQLiteConfig.JournalMode.DELETE);
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + copy, config.toProperties());
+                StatementRunner writing = new StatementRunner(connection)) {
+            connection.setAutoCommit(false);
+            Position end = DatabaseFile.readPosition(writing);
+            writing.run("UPDATE meta SET value = ? WHERE name = 'node'", node);
+            writing.run("UPDATE meta SET value = ? WHERE name = 'installed'", end.toString());
+            connection.commit();
+            return end;
+        } catch (SQLException e) {
+            throw new DatabaseException("cannot prepare this node's database from the copy " + copy, e);
+        }
+    }
+
+    /** Opens a copy and runs some work on it. {@code action} names that work in the error message. */
+    private static <T> T withCopy(Path copy, String action, Function<StatementRunner, T> work) {
+        try (StatementRunner statements = open(copy)) {
+            return work.apply(statements);
+        } catch (SQLException e) {
+            throw new DatabaseException("cannot " + action + " " + copy, e);
+        }
+    }
+
+    private static StatementRunner open(Path file) throws SQLException {
+        return new StatementRunner(DriverManager.getConnection("jdbc:sqlite:" + file));
+    }
+}

@@ -1,0 +1,92 @@
+package dev.regente.sim.core;
+
+import dev.regente.election.kernel.Value;
+import dev.regente.election.lease.kernel.LeaseKernel;
+import dev.regente.election.protocol.Deadlines;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Adds the states of the kernels (the nodes' state machines) to the run's fingerprint, a hash of the whole run. To save
+ * time it does so only at intervals, and only for nodes that have handled events since their state was last hashed.
+ */
+final class StateHasher {
+    private static final int DEFAULT_INTERVAL = 1024;
+    private static final int MAX_AT_ONCE = 128;
+    /** The state fields that were added after earlier releases recorded their runs, by the name of the state. */
+    private static final Map<String, Set<String>> LATER_FIELDS = Map.of(
+            "election",
+            Set.of(Deadlines.FIELD),
+            "register",
+            Set.of(LeaseKernel.LATE_ANSWERS, LeaseKernel.AWAITS_SUCCESSOR));
+
+    private final SimulationEngine engine;
+    private final Deque<SimNode> changedNodes = new ArrayDeque<>();
+    int every = DEFAULT_INTERVAL;
+
+    StateHasher(SimulationEngine engine) {
+        this.engine = engine;
+    }
+
+    /** Marks a node that handles an event, so that its state is hashed again. */
+    void markChanged(SimNode node) {
+        if (!node.needsHash) {
+            node.needsHash = true;
+            changedNodes.add(node);
+        }
+    }
+
+    /** Queues a node for hashing. The caller must already have set the node's {@code needsHash} flag. */
+    void enqueueMarkedNode(SimNode node) {
+        changedNodes.add(node);
+    }
+
+    /** Hashes the states of changed nodes if the interval has passed. {@code events} is the number of events so far. */
+    void afterEvent(long events) {
+        if (events % every == 0) {
+            for (int i = 0; i < MAX_AT_ONCE && !changedNodes.isEmpty(); i++) {
+                hashState(changedNodes.remove());
+            }
+        }
+    }
+
+    void clear() {
+        changedNodes.clear();
+    }
+
+    /** Hashes the states of all nodes, whether or not they have changed. */
+    void hashAll() {
+        changedNodes.clear();
+        engine.nodes.all.forEach(this::hashState);
+    }
+
+    private void hashState(SimNode node) {
+        node.needsHash = false;
+        if (!node.up || !engine.fingerprint.includes(Fingerprint.STATE)) {
+            return;
+        }
+        for (SimKernelHost<?> part : node.parts) {
+            try {
+                engine.fingerprint.mixHashOf(Fingerprint.STATE, removeFieldsAddedSinceRelease(part.kernel.save()));
+            } catch (RuntimeException e) {
+                engine.reportViolation("kernel-threw", node.id, "save() of " + part.name + ": " + e);
+            }
+        }
+    }
+
+    /**
+     * Removes the fields that earlier releases did not have, so that their recorded fingerprints still match. Nothing
+     * is lost, because these fields are determined by the events, which are hashed anyway.
+     */
+    private static Value removeFieldsAddedSinceRelease(Value state) {
+        if (!(state instanceof Value.Rec rec) || !LATER_FIELDS.containsKey(rec.name())) {
+            return state;
+        }
+        Map<String, Value> fields = new TreeMap<>(rec.fields());
+        fields.keySet().removeAll(LATER_FIELDS.get(rec.name()));
+        return new Value.Rec(rec.name(), fields);
+    }
+}

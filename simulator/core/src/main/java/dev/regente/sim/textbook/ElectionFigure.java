@@ -1,0 +1,221 @@
+package dev.regente.sim.textbook;
+
+import dev.regente.sim.textbook.Round.Arrow;
+import dev.regente.sim.textbook.Round.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Draws an election as textbooks do, in SVG: a captioned panel for each round, a legend, and the totals. */
+public final class ElectionFigure {
+    /** The maximum number of nodes that are legible on a circle. */
+    public static final int MAX_NODES = 12;
+
+    /** The maximum number of panels in one figure. The longest election of a ring of twelve has 36 rounds. */
+    public static final int MAX_PANELS = 40;
+
+    /** The maximum number of panels that are legible on one slide. */
+    public static final int SLIDE_PANELS = 6;
+
+    private static final int MARGIN = 24;
+    private static final int TEXT_SIZE = 20;
+    private static final int LINE = 25;
+    private static final int MAX_CAPTION_LINES = 26;
+
+    private final ElectionRounds rounds;
+    private final RoundCaptions captions;
+    private final List<Integer> nodes;
+    private final Map<String, ArrowStyle> styles;
+    private final int panelWidth;
+
+    /**
+     * Prepares the figures of a run.
+     *
+     * @param chosen the nodes to draw; empty for all
+     * @throws IllegalArgumentException if a chosen node does not exist, or too many nodes would be shown
+     */
+    public ElectionFigure(ElectionRounds rounds, RoundCaptions captions, List<Integer> chosen) {
+        this.rounds = rounds;
+        this.captions = captions;
+        nodes = selectNodes(List.copyOf(rounds.start().nodes().keySet()), chosen);
+        styles = ArrowStyle.assignToTypes(rounds.answer().sent().keySet());
+        boolean hasContent = rounds.all().stream()
+                .flatMap(round -> round.arrows().stream())
+                .anyMatch(arrow -> !arrow.label().content().isEmpty());
+        panelWidth = hasContent ? 600 : 480;
+    }
+
+    /**
+     * Returns the nodes that a figure shows, in the order of the ring.
+     *
+     * @throws IllegalArgumentException if a chosen node does not exist, or too many nodes would be shown
+     */
+    public static List<Integer> selectNodes(List<Integer> all, List<Integer> chosen) {
+        for (int node : chosen) {
+            if (!all.contains(node)) {
+                throw new IllegalArgumentException("--nodes: there is no node " + node + "; the nodes are " + all);
+            }
+        }
+        List<Integer> shown = all.stream()
+                .filter(node -> chosen.isEmpty() || chosen.contains(node))
+                .toList();
+        if (shown.size() > MAX_NODES) {
+            throw new IllegalArgumentException("a figure can show at most " + MAX_NODES + " nodes, not "
+                    + shown.size() + "; select some, like --nodes " + shown.get(0) + "," + shown.get(1) + ","
+                    + shown.get(2) + ", or use --steps to list the rounds of all nodes as text");
+        }
+        return shown;
+    }
+
+    /** Draws one round alone with the legend, for a page that shows the caption itself. */
+    public String drawSingleRound(Round round) {
+        SvgWriter drawing = new SvgWriter();
+        new RoundPanel(drawing, round, nodes, styles, panelWidth).draw(rounds.isRing());
+        return drawing.toSvg(
+                panelWidth, drawLegend(drawing, RoundPanel.HEIGHT + 24, panelWidth, 14), captions.formatHeading(round));
+    }
+
+    /**
+     * Draws the rounds from {@code first} to {@code last}, at most {@value #MAX_PANELS} of them, and returns the SVG
+     * document.
+     */
+    public String drawRounds(int first, int last) {
+        List<Round> part = rounds.range(first, last);
+        List<Round> shown =
+                part.isEmpty() ? List.of(rounds.start()) : part.subList(0, Math.min(part.size(), MAX_PANELS));
+        int columns = shown.size() <= 3 ? shown.size() : shown.size() == 4 ? 2 : shown.size() <= 9 ? 3 : 4;
+        double width = columns * panelWidth + 2 * MARGIN;
+        SvgWriter drawing = new SvgWriter();
+        double y = MARGIN;
+        for (String line : SvgWriter.wrap(rounds.name(), 28, width - 2 * MARGIN - 20)) {
+            y += 32;
+            drawing.drawText(MARGIN, y - 8, line, 26, true);
+        }
+        for (int begin = 0; begin < shown.size(); begin += columns) {
+            y = drawRow(drawing, shown.subList(begin, Math.min(shown.size(), begin + columns)), y + 10, width);
+        }
+        drawSeparator(drawing, y + 10, width);
+        y = drawLegend(drawing, y + 42, width, TEXT_SIZE);
+        for (String total : describeTotals(shown)) {
+            for (String line : SvgWriter.wrap(total, TEXT_SIZE + 2, width - 2 * MARGIN)) {
+                y += LINE + 3;
+                drawing.drawText(MARGIN, y, line, TEXT_SIZE + 2, false);
+            }
+        }
+        return drawing.toSvg(width, y + MARGIN, rounds.name());
+    }
+
+    /** Draws panels side by side, and returns the y coordinate of their bottom. */
+    private double drawRow(SvgWriter drawing, List<Round> row, double top, double width) {
+        drawSeparator(drawing, top, width);
+        int mostLines = 0;
+        for (int column = 0; column < row.size(); column++) {
+            Round round = row.get(column);
+            drawing.beginGroup(
+                    "class=\"round\" transform=\"translate(" + new Point(MARGIN + column * panelWidth, top + 12)
+                            + ")\"",
+                    "");
+            new RoundPanel(drawing, round, nodes, styles, panelWidth).draw(rounds.isRing());
+            drawing.drawText(16, RoundPanel.HEIGHT + LINE, captions.formatHeading(round), TEXT_SIZE, true);
+            List<String> lines = wrapCaption(round);
+            for (int i = 0; i < lines.size(); i++) {
+                drawing.drawText(16, RoundPanel.HEIGHT + LINE * (i + 2), lines.get(i), TEXT_SIZE, false);
+            }
+            drawing.endGroup();
+            mostLines = Math.max(mostLines, lines.size());
+        }
+        return top + RoundPanel.HEIGHT + LINE * (mostLines + 2);
+    }
+
+    private List<String> wrapCaption(Round round) {
+        List<String> lines = new ArrayList<>();
+        captions.describeRound(round)
+                .forEach(sentence -> lines.addAll(SvgWriter.wrap(sentence, TEXT_SIZE, panelWidth - 40)));
+        if (lines.size() > MAX_CAPTION_LINES) {
+            lines.subList(MAX_CAPTION_LINES - 1, lines.size()).clear();
+            lines.add("…");
+        }
+        return lines;
+    }
+
+    private static void drawSeparator(SvgWriter drawing, double y, double width) {
+        drawing.drawLine("M" + new Point(MARGIN, y) + "L" + new Point(width - MARGIN, y), "#c9cdd2", 1, "");
+    }
+
+    /** Draws the legend for arrows and nodes, and returns the y coordinate of its bottom. */
+    private double drawLegend(SvgWriter drawing, double y, double width, int size) {
+        Legend legend = new Legend(drawing, y, width, size);
+        Point right = new Point(1, 0);
+        styles.forEach((type, style) -> {
+            Point at = legend.add(type, 56);
+            style.draw(drawing, at.plusScaled(right, -28), at, at.plusScaled(right, 28));
+        });
+        if (rounds.all().stream().flatMap(round -> round.arrows().stream()).anyMatch(Arrow::lost)) {
+            RoundPanel.drawLoss(drawing, legend.add(captions.localize("lost", "perdida"), 16));
+        }
+        RoundPanel.drawNode(
+                drawing, legend.add(captions.localize("leader", "líder"), size + 6), size * 0.45, Status.LEADING, "");
+        RoundPanel.drawNode(
+                drawing,
+                legend.add(captions.localize("knows the leader", "conhece o líder"), size),
+                size * 0.5,
+                Status.FOLLOWING,
+                "");
+        RoundPanel.drawNode(
+                drawing, legend.add(captions.localize("crashed", "fora do ar"), size), size * 0.5, Status.DOWN, "");
+        return legend.y + size;
+    }
+
+    /** Places the entries of a legend in lines. */
+    private static final class Legend {
+        private final SvgWriter drawing;
+        private final double width;
+        private final int size;
+        private double x = MARGIN;
+        private double y;
+
+        Legend(SvgWriter drawing, double y, double width, int size) {
+            this.drawing = drawing;
+            this.y = y;
+            this.width = width;
+            this.size = size;
+        }
+
+        /** Adds an entry's text with space for its symbol on the left, and returns the centre of that space. */
+        Point add(String text, double symbolWidth) {
+            double needed = symbolWidth + 8 + SvgWriter.estimateWidth(text, size);
+            if (x > MARGIN && x + needed > width - MARGIN) {
+                x = MARGIN;
+                y += size * 1.7;
+            }
+            Point symbol = new Point(x + symbolWidth / 2, y);
+            drawing.drawText(x + symbolWidth + 8, y + size * 0.35, text, size, false);
+            x += needed + size;
+            return symbol;
+        }
+    }
+
+    private List<String> describeTotals(List<Round> shown) {
+        List<String> lines = new ArrayList<>();
+        int all = rounds.all().size();
+        if (shown.size() < all) {
+            lines.add(captions.localize("Rounds ", "Rodadas ")
+                    + shown.get(0).number()
+                    + captions.localize(" to ", " a ")
+                    + shown.get(shown.size() - 1).number()
+                    + captions.localize(" of ", " de ")
+                    + (rounds.cutShort() ? captions.localize("more than ", "mais de ") : "")
+                    + all
+                    + captions.localize(
+                            ". The totals are those of the whole run.", ". Os totais são os da execução inteira."));
+        }
+        int size = rounds.start().nodes().size();
+        if (nodes.size() < size) {
+            lines.add(nodes.size()
+                    + captions.localize(
+                            " of " + size + " nodes are drawn.", " dos " + size + " nós aparecem na figura."));
+        }
+        lines.addAll(captions.describeResult(rounds.answer()));
+        return lines;
+    }
+}

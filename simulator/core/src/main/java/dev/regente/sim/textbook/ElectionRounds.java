@@ -1,0 +1,27 @@
+package dev.regente.sim.textbook;
+
+import java.util.List;
+
+/**
+ * A simulated election divided into rounds, as textbooks present it.
+ *
+ * @param name the name of the scenario
+ * @param isRing whether messages travel round a ring
+ * @param start the state of the nodes before the first round
+ * @param cutShort whether the run has more rounds than were recorded
+ */
+public record ElectionRounds(
+        String name, boolean isRing, Round start, List<Round> all, boolean cutShort, Answer answer) {
+
+    /**
+     * Returns the rounds from {@code first} to {@code last}, inclusive, or fewer if the run ends earlier.
+     *
+     * @throws IllegalArgumentException if the range is invalid or the run ends before round {@code first}
+     */
+    public List<Round> range(int first, int last) {
+        if (first < 1 || last < first || first > Math.max(1, all.size())) {
+            throw new IllegalArgumentException("there is no round " + first + "; the last is " + all.size());
+        }
+        return all.subList(first - 1, Math.min(last, all.size()));
+    }
+}

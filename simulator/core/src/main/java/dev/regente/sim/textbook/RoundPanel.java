@@ -1,0 +1,268 @@
+package dev.regente.sim.textbook;
+
+import dev.regente.sim.textbook.Round.Arrow;
+import dev.regente.sim.textbook.Round.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Draws one round: the nodes on a circle, clockwise from the top, and the messages between them. */
+final class RoundPanel {
+    static final int HEIGHT = 370;
+
+    private static final int LABEL_SIZE = 16;
+    private static final int LABEL_LINE = 18;
+    /**
+     * If a panel has at most this many arrows, every arrow gets a label. In a fuller panel only messages with content
+     * are labelled, and the legend explains the other arrows.
+     */
+    private static final int FEW_ARROWS = 7;
+
+    private static final int MANY_ARROWS = 24;
+    /** How much wider bold letters are. */
+    private static final double BOLD = 1.15;
+
+    private final SvgWriter drawing;
+    private final Round round;
+    private final List<Integer> nodes;
+    private final Map<String, ArrowStyle> styles;
+    private final double width;
+    private final Point centre;
+    private final double radius;
+    private final double nodeRadius;
+    private final List<Box> occupied = new ArrayList<>();
+
+    private record Curve(Arrow arrow, Point from, Point bend, Point tip) {
+        Point pointAt(double share) {
+            return from.interpolate(bend, share).interpolate(bend.interpolate(tip, share), share);
+        }
+    }
+
+    private record Box(Point middle, double width, double height) {
+        Point nearestPointTo(Point other) {
+            return new Point(
+                    Math.max(middle.x() - width / 2, Math.min(other.x(), middle.x() + width / 2)),
+                    Math.max(middle.y() - height / 2, Math.min(other.y(), middle.y() + height / 2)));
+        }
+
+        boolean overlaps(Box other) {
+            return Math.abs(middle.x() - other.middle.x()) * 2 < width + other.width
+                    && Math.abs(middle.y() - other.middle.y()) * 2 < height + other.height;
+        }
+    }
+
+    RoundPanel(SvgWriter drawing, Round round, List<Integer> nodes, Map<String, ArrowStyle> styles, double width) {
+        this.drawing = drawing;
+        this.round = round;
+        this.nodes = nodes;
+        this.styles = styles;
+        this.width = width;
+        centre = new Point(width / 2, HEIGHT / 2.0);
+        radius = nodes.size() > 8 ? 148 : 132;
+        nodeRadius = nodes.size() > 8 ? 19 : 22;
+    }
+
+    void draw(boolean isRing) {
+        if (isRing) {
+            drawing.drawCircle(centre, radius, "none", "#c9cdd2", 1.2);
+        }
+        drawPartition();
+        List<Curve> curves = new ArrayList<>();
+        for (Arrow arrow : round.arrows()) {
+            if (nodes.contains(arrow.from()) && nodes.contains(arrow.to())) {
+                long earlier = curves.stream()
+                        .filter(each -> each.arrow().from() == arrow.from()
+                                && each.arrow().to() == arrow.to())
+                        .count();
+                curves.add(computeCurve(arrow, earlier));
+            }
+        }
+        curves.forEach(this::drawArrow);
+        for (int node : nodes) {
+            drawing.beginGroup("data-node=\"" + node + "\"", "");
+            drawNode(drawing, positionOf(node), nodeRadius, round.nodes().get(node), Integer.toString(node));
+            drawing.endGroup();
+            occupied.add(new Box(positionOf(node), 2 * nodeRadius + 4, 2 * nodeRadius + 4));
+        }
+        List<Arrow> labelled = new ArrayList<>();
+        for (Curve curve : curves) {
+            Arrow arrow = curve.arrow();
+            boolean repeats = labelled.stream()
+                    .anyMatch(
+                            each -> each.from() == arrow.from() && each.label().equals(arrow.label()));
+            boolean isWanted =
+                    curves.size() <= FEW_ARROWS || !arrow.label().content().isEmpty();
+            if (isWanted && !repeats && drawLabel(curve, curves)) {
+                labelled.add(arrow);
+            }
+        }
+    }
+
+    private Point positionOf(int node) {
+        return centre.plusScaled(Point.unitVectorAtTurn((double) nodes.indexOf(node) / nodes.size()), radius);
+    }
+
+    /** Draws a dividing line from the centre between each pair of adjacent nodes that a partition separates. */
+    private void drawPartition() {
+        for (int i = 0; i < nodes.size(); i++) {
+            List<Integer> pair = List.of(nodes.get(i), nodes.get((i + 1) % nodes.size()));
+            if (round.sides().stream().noneMatch(side -> side.containsAll(pair))) {
+                drawing.drawLine(
+                        "M" + centre + "L"
+                                + centre.plusScaled(Point.unitVectorAtTurn((i + 0.5) / nodes.size()), radius + 32),
+                        "#c9cdd2",
+                        7,
+                        "");
+            }
+        }
+    }
+
+    /**
+     * Computes the curve of an arrow. It follows the ring, avoids the nodes that it passes, and keeps to the left of an
+     * arrow in the opposite direction.
+     */
+    private Curve computeCurve(Arrow arrow, long earlier) {
+        Point from = positionOf(arrow.from());
+        Point to = positionOf(arrow.to());
+        if (arrow.from() == arrow.to()) {
+            Point inwards = from.directionTo(centre);
+            Point edge = from.plusScaled(inwards, nodeRadius - 2);
+            return new Curve(
+                    arrow,
+                    edge.plusScaled(inwards.rotatedLeft(), 12),
+                    edge.plusScaled(inwards, 70),
+                    edge.plusScaled(inwards.rotatedLeft(), -12));
+        }
+        Point middle = from.interpolate(to, 0.5);
+        int apart = Math.abs(nodes.indexOf(arrow.from()) - nodes.indexOf(arrow.to()));
+        int steps = Math.min(apart, nodes.size() - apart);
+        double depth = radius - middle.distanceTo(centre);
+        boolean isAnswered =
+                round.arrows().stream().anyMatch(other -> other.from() == arrow.to() && other.to() == arrow.from());
+        double aside = steps == 1 ? Math.min(2 * depth, 44) : 0;
+        Point bend = middle.plusScaled(
+                from.directionTo(to).rotatedLeft(), aside + (isAnswered ? 14 : 0) + 20 * Math.min(earlier, 4));
+        if (steps > 1) {
+            bend = bend.plusScaled(middle.directionTo(centre), 0.7 * Math.max(0, 72 - depth));
+        }
+        return new Curve(
+                arrow,
+                from.plusScaled(from.directionTo(bend), nodeRadius + 1),
+                bend,
+                to.plusScaled(to.directionTo(bend), nodeRadius + 3));
+    }
+
+    private void drawArrow(Curve curve) {
+        Arrow arrow = curve.arrow();
+        drawing.beginGroup("class=\"message\"", arrow.from() + " → " + arrow.to() + " " + arrow.label());
+        ArrowStyle style = styles.get(arrow.label().type());
+        (round.arrows().size() > MANY_ARROWS ? style.withThinnerLine() : style)
+                .draw(drawing, curve.from(), curve.bend(), curve.tip());
+        if (arrow.lost()) {
+            drawLoss(drawing, curve.pointAt(0.6));
+            occupied.add(new Box(curve.pointAt(0.6), 16, 16));
+        }
+        drawing.endGroup();
+    }
+
+    static void drawLoss(SvgWriter drawing, Point at) {
+        drawing.drawCross(at, 7.5, SvgWriter.PAPER, 7);
+        drawing.drawCross(at, 6, SvgWriter.INK, 3);
+    }
+
+    static void drawNode(SvgWriter drawing, Point at, double radius, Status status, String label) {
+        String fill = status == Status.LEADING ? "#7a3000" : status == Status.FOLLOWING ? "#d3e1ee" : SvgWriter.PAPER;
+        drawing.drawCircle(at, radius, fill, status == Status.DOWN ? SvgWriter.FAINT : SvgWriter.INK, 2);
+        if (status == Status.LEADING) {
+            drawing.drawCircle(at, radius + 4, "none", SvgWriter.INK, 2.6);
+        } else if (status == Status.DOWN) {
+            drawing.drawCross(at, radius, "#c22e0b", 2.6);
+        }
+        if (!label.isEmpty()) {
+            int size = (int) Math.min(radius, 3 * radius / label.length());
+            if (status == Status.DOWN) {
+                drawing.drawCircle(at, radius * 0.68, SvgWriter.PAPER, "none", 0);
+            }
+            drawing.drawCentredText(at, label, size, status == Status.LEADING ? SvgWriter.PAPER : SvgWriter.INK);
+        }
+    }
+
+    /**
+     * Writes a label where it hides no node and no other label, and as few arrows as possible.
+     *
+     * @return whether the label was drawn. If there is no free place it is omitted, and only the caption names the
+     *     message
+     */
+    private boolean drawLabel(Curve curve, List<Curve> all) {
+        Box best = null;
+        List<String> bestLines = List.of();
+        double leastCost = Double.MAX_VALUE;
+        for (int lineWidth : new int[] {200, 130, 112}) {
+            List<String> lines = SvgWriter.wrap(curve.arrow().label().toString(), LABEL_SIZE, lineWidth);
+            double boxWidth = 6
+                    + lines.stream()
+                            .mapToDouble(line -> BOLD * SvgWriter.estimateWidth(line, LABEL_SIZE))
+                            .max()
+                            .orElse(0);
+            List<Box> places = findLabelPositions(curve, boxWidth, LABEL_LINE * lines.size());
+            for (int i = 0; i < places.size(); i++) {
+                Box box = places.get(i);
+                double cost = isFree(box) ? i + 2 * lines.size() + 12 * countHiddenPoints(box, all) : Double.MAX_VALUE;
+                if (cost < leastCost) {
+                    leastCost = cost;
+                    best = box;
+                    bestLines = lines;
+                }
+            }
+        }
+        if (best == null) {
+            return false;
+        }
+        occupied.add(best);
+        if (!curve.arrow().label().content().isEmpty()) {
+            // Connect the label to its arrow: with several messages in transit, position alone is ambiguous.
+            drawing.drawLine(
+                    "M" + curve.pointAt(0.45) + "L" + best.nearestPointTo(curve.pointAt(0.45)), SvgWriter.FAINT, 1, "");
+        }
+        double top = best.middle().y() - best.height() / 2;
+        drawing.fillRectangle(best.middle().x() - best.width() / 2, top, best.width(), best.height(), SvgWriter.PAPER);
+        for (int i = 0; i < bestLines.size(); i++) {
+            drawing.drawCentredText(
+                    new Point(best.middle().x(), top + LABEL_LINE * (i + 0.5)),
+                    bestLines.get(i),
+                    LABEL_SIZE,
+                    styles.get(curve.arrow().label().type()).colour());
+        }
+        return true;
+    }
+
+    /** Returns candidate positions for a label beside an arrow, nearest first. */
+    private static List<Box> findLabelPositions(Curve curve, double width, double height) {
+        Point left = curve.from().directionTo(curve.tip()).rotatedLeft();
+        double clear = (Math.abs(left.x()) * width + Math.abs(left.y()) * height) / 2;
+        List<Box> places = new ArrayList<>();
+        for (double gap : new double[] {8, 18, 30, 44}) {
+            for (double share : new double[] {0.5, 0.3, 0.7}) {
+                places.add(new Box(curve.pointAt(share).plusScaled(left, clear + gap), width, height));
+                places.add(new Box(curve.pointAt(share).plusScaled(left, -clear - gap), width, height));
+            }
+        }
+        return places;
+    }
+
+    private boolean isFree(Box box) {
+        return Math.abs(box.middle().x() - centre.x()) * 2 + box.width() <= width
+                && Math.abs(box.middle().y() - centre.y()) * 2 + box.height() <= HEIGHT + 4
+                && occupied.stream().noneMatch(box::overlaps);
+    }
+
+    private static int countHiddenPoints(Box box, List<Curve> curves) {
+        int hidden = 0;
+        for (Curve curve : curves) {
+            for (int i = 0; i <= 16; i++) {
+                hidden += box.overlaps(new Box(curve.pointAt(i / 16.0), 4, 4)) ? 1 : 0;
+            }
+        }
+        return hidden;
+    }
+}

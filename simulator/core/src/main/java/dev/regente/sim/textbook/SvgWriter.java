@@ -1,0 +1,150 @@
+package dev.regente.sim.textbook;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes SVG with plain shapes and attributes only, which slide programs and LaTeX converters import unchanged. */
+final class SvgWriter {
+    static final String INK = "#1d232b";
+    static final String PAPER = "#ffffff";
+    static final String FAINT = "#9aa1a9";
+
+    private final StringBuilder body = new StringBuilder();
+
+    /** Opens a group with the given attributes and the given tooltip; {@link #endGroup} closes it. */
+    void beginGroup(String attributes, String title) {
+        body.append("<g " + attributes + ">" + (title.isEmpty() ? "" : "<title>" + escape(title) + "</title>") + "\n");
+    }
+
+    void endGroup() {
+        body.append("</g>\n");
+    }
+
+    /** Draws a line; {@code dashes} is empty for a solid one. */
+    void drawLine(String path, String colour, double width, String dashes) {
+        body.append("<path d=\"" + path + "\" fill=\"none\"" + formatStroke(colour, width, dashes) + "/>\n");
+    }
+
+    void fillShape(String path, String fill) {
+        body.append("<path d=\"" + path + "Z\" fill=\"" + fill + "\"/>\n");
+    }
+
+    void drawCircle(Point centre, double radius, String fill, String colour, double width) {
+        body.append("<circle cx=\"" + formatNumber(centre.x()) + "\" cy=\"" + formatNumber(centre.y()) + "\" r=\""
+                + formatNumber(radius) + "\" fill=\"" + fill + "\"" + formatStroke(colour, width, "") + "/>\n");
+    }
+
+    void drawCross(Point centre, double reach, String colour, double width) {
+        Point down = new Point(1, 1);
+        Point up = new Point(1, -1);
+        drawLine(
+                "M" + centre.plusScaled(down, -reach) + "L" + centre.plusScaled(down, reach) + "M"
+                        + centre.plusScaled(up, -reach) + "L" + centre.plusScaled(up, reach),
+                colour,
+                width,
+                "");
+    }
+
+    void fillRectangle(double x, double y, double width, double height, String fill) {
+        body.append("<rect x=\"" + formatNumber(x) + "\" y=\"" + formatNumber(y) + "\" width=\"" + formatNumber(width)
+                + "\" height=\"" + formatNumber(height) + "\" fill=\"" + fill + "\"/>\n");
+    }
+
+    /** Writes a line of text whose baseline begins at ({@code x}, {@code y}). */
+    void drawText(double x, double y, String text, int size, boolean bold) {
+        drawText(x, y, text, size, " fill=\"" + INK + (bold ? "\" font-weight=\"bold\"" : "\""));
+    }
+
+    /** Writes a line of bold text centred on the given point. */
+    void drawCentredText(Point centre, String text, int size, String colour) {
+        drawText(
+                centre.x(),
+                centre.y() + size * 0.35,
+                text,
+                size,
+                " fill=\"" + colour + "\" font-weight=\"bold\" text-anchor=\"middle\"");
+    }
+
+    private void drawText(double x, double y, String text, int size, String attributes) {
+        body.append("<text x=\"" + formatNumber(x) + "\" y=\"" + formatNumber(y) + "\" font-size=\"" + size + "\""
+                + attributes + ">" + escape(text) + "</text>\n");
+    }
+
+    /** Returns the complete SVG document, with a white background. */
+    String toSvg(double width, double height, String title) {
+        String w = formatNumber(width);
+        String h = formatNumber(height);
+        return "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"" + w + "\" height=\"" + h + "\" viewBox=\"0 0 " + w
+                + " " + h
+                + "\" font-family=\"Arial, Helvetica, 'Liberation Sans', sans-serif\">\n<title>" + escape(title)
+                + "</title>\n"
+                + "<rect width=\"" + w + "\" height=\"" + h + "\" fill=\"" + PAPER + "\"/>\n" + body + "</svg>\n";
+    }
+
+    private static String formatStroke(String colour, double width, String dashes) {
+        return " stroke=\"" + colour + "\" stroke-width=\"" + formatNumber(width) + "\""
+                + (dashes.isEmpty() ? "" : " stroke-dasharray=\"" + dashes + "\"");
+    }
+
+    /** Estimates the width of a text in Arial, erring on the wide side. */
+    static double estimateWidth(String text, int size) {
+        double letters = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char letter = text.charAt(i);
+            if (" ,.:;[]()|ijlIft".indexOf(letter) >= 0) {
+                letters += 0.32;
+            } else if ("mwMW".indexOf(letter) >= 0 || letter >= 0x2000) {
+                letters += 0.95;
+            } else {
+                letters += Character.isUpperCase(letter) ? 0.74 : 0.57;
+            }
+        }
+        return letters * size;
+    }
+
+    /**
+     * Breaks a text into lines of at most the given width. It breaks at spaces if possible, otherwise after commas, and
+     * otherwise within a word.
+     */
+    static List<String> wrap(String text, int size, double width) {
+        List<String> lines = new ArrayList<>();
+        String rest = text;
+        while (estimateWidth(rest, size) > width) {
+            int fits = 1;
+            while (estimateWidth(rest.substring(0, fits + 1), size) <= width) {
+                fits++;
+            }
+            int space = rest.lastIndexOf(' ', fits);
+            int comma = rest.lastIndexOf(',', fits - 1);
+            int end = space > 0 ? space : comma > 0 ? comma + 1 : fits;
+            end += Character.isLowSurrogate(rest.charAt(end)) ? 1 : 0;
+            lines.add(rest.substring(0, end));
+            rest = rest.substring(end).strip();
+        }
+        lines.add(rest);
+        return lines;
+    }
+
+    /** Formats a coordinate with at most one decimal, with the same result on the JVM and in a browser. */
+    static String formatNumber(double pixels) {
+        long tenths = Math.abs(Math.round(pixels * 10));
+        return (pixels < 0 && tenths > 0 ? "-" : "") + tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10);
+    }
+
+    private static String escape(String text) {
+        StringBuilder out = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            char letter = text.charAt(i);
+            if (Character.isHighSurrogate(letter)
+                    && i + 1 < text.length()
+                    && Character.isLowSurrogate(text.charAt(i + 1))) {
+                out.append(letter).append(text.charAt(++i));
+            } else if (letter < ' ' || letter >= 0xFFFE || Character.isSurrogate(letter)) {
+                out.append(' '); // these characters are not allowed in XML
+            } else {
+                out.append("&<>\"".indexOf(letter) >= 0 ? "&#" + (int) letter + ";" : String.valueOf(letter));
+            }
+        }
+        return out.toString();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.regente.sim.textbook;
+
+import dev.regente.election.recording.JsonLine;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.YamlTree;
+import dev.regente.sim.yaml.ScenarioYaml;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs a textbook exercise for the textbook mode of the browser playground, and returns the same captions and figures
+ * as {@code sim run}.
+ */
+public final class TextbookExerciseRunner {
+    /**
+     * The maximum number of rounds sent to the web page. A limit is needed because a ring message whose initiator has
+     * crashed circulates forever.
+     */
+    private static final int MAX_ROUNDS = 200;
+
+    private TextbookExerciseRunner() {}
+
+    /** Runs a scenario and divides it into rounds. */
+    public static ElectionRounds run(Scenario scenario) {
+        RoundRecorder recorder = new RoundRecorder(scenario);
+        new ScenarioRun(scenario).run(Choices.seeded(scenario.seed()), List.of(recorder));
+        return recorder.rounds();
+    }
+
+    /**
+     * Handles a request with the fields {@code yaml} and {@code language}. Returns JSON with the initial state, each
+     * round, and the result. If the request also has {@code first} and {@code last}, returns only the SVG
+     * {@code figure} of those rounds.
+     */
+    public static String handleRequest(YamlTree request) {
+        if (!request.has("yaml") || !request.has("language") || request.has("first") != request.has("last")) {
+            throw new IllegalArgumentException(
+                    "an exercise request needs \"yaml\" and \"language\"; a request for a figure also needs both \"first\" and \"last\"");
+        }
+        ElectionRounds rounds =
+                run(ScenarioYaml.read("the exercise", request.get("yaml").text()));
+        RoundCaptions captions =
+                new RoundCaptions(request.get("language").text().equals("pt"));
+        ElectionFigure figure = new ElectionFigure(rounds, captions, List.of());
+        if (request.has("first")) {
+            String svg = figure.drawRounds(
+                    request.get("first").parseAs(Integer::valueOf),
+                    request.get("last").parseAs(Integer::valueOf));
+            return new JsonLine().withWholeText("figure", svg).toString();
+        }
+        List<Round> all = new ArrayList<>(List.of(rounds.start()));
+        all.addAll(rounds.range(1, MAX_ROUNDS));
+        Map<String, Long> sent = new LinkedHashMap<>();
+        JsonLine result = new JsonLine()
+                .with("mostPanels", ElectionFigure.MAX_PANELS)
+                .with("slidePanels", ElectionFigure.SLIDE_PANELS);
+        for (Round round : all) {
+            round.arrows().forEach(arrow -> sent.merge(arrow.label().type(), 1L, Long::sum));
+            result.add(
+                    "rounds",
+                    new JsonLine()
+                            .with("at", round.atNanos())
+                            .with("heading", captions.formatHeading(round))
+                            .withWholeText("caption", String.join("\n", captions.describeRound(round)))
+                            .withWholeText("count", captions.describeMessageCounts(sent))
+                            .with(
+                                    "down",
+                                    round.nodes().keySet().stream()
+                                            .filter(node -> round.nodes().get(node) == Round.Status.DOWN)
+                                            .toList())
+                            .withWholeText("panel", figure.drawSingleRound(round)));
+        }
+        return result.withWholeText("answer", String.join("\n", captions.describeResult(rounds.answer())))
+                .toString();
+    }
+}

@@ -1,0 +1,167 @@
+package dev.regente.sim.textbook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.regente.election.recording.MessageLabel;
+import dev.regente.sim.run.RunFile;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.yaml.ScenarioYaml;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Exercises of the books, with their answers and sentences. The timeout is exactly one round trip. */
+class TextbookExerciseRunnerTest {
+    private static final RoundCaptions ENGLISH = new RoundCaptions(false);
+
+    static Scenario scenario(String cluster, String faults) {
+        return ScenarioYaml.read("an exercise", """
+                until: 200ms
+                cluster: { safety: classic, heartbeat: off, timeout: 2ms, algorithm: %s }
+                network: { latency: 1ms }
+                faults: [%s]
+                """.formatted(cluster, faults == null ? "" : faults));
+    }
+
+    private static List<String> story(ElectionRounds rounds, RoundCaptions captions) {
+        return rounds.all().stream()
+                .map(round -> String.join(" ", captions.describeRound(round)))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            bully, ids: [0,1,2,3,4,5,6,7], down: [7], starters: [4]                   |                          | 6  | 15 | 12 | 4
+            bully, ids: [0,1], down: [1], starters: [0]                               |                          | 0  | 1  | 0  | 2
+            bully, ids: [9,2,40,7], down: [40], starters: [2]                         |                          | 9  | 11 | 8  | 4
+            bully, nodes: 5, down: [5], starters: [4], settings: { form: coulouris }  |                          | 4  | 3  | 3  | 1
+            bully, nodes: 5, down: [5], starters: [3], settings: { form: coulouris }  |                          | 4  | 7  | 5  | 4
+            bully, nodes: 5, down: [5], starters: [4], settings: { form: tanenbaum }  |                          | 4  | 4  | 3  | 3
+            bully, nodes: 3, starters: [3], settings: { form: coulouris }             | {at: 9ms, crash: 3}, {at: 20ms, elect: 2} | 2 | 3 | 3 | 1 1
+            bully, nodes: 4, down: [4], starters: [2]                                 | {at: 20ms, restart: 4}   | 4  | 9  | 7  | 4 1
+            bully, nodes: 3, initial-leader: 3                                        | {at: 5ms, crash: 3}, {at: 9ms, elect: 1} | 2 | 5 | 3 | 4
+            ring, ids: [3,6,5,0,1,4], down: [6], starters: [3]                        |                          | 5  | 12 | 10 | 14
+            ring, nodes: 3, down: [3], starters: [1]                                  | {at: 20ms, restart: 3}   | 3  | 12 | 10 | 8 6
+            ring, nodes: 3, starters: [1]                                             | {at: 9ms, crash: 2, for: 9ms} | 3 | 12 | 12 | 6 6
+            ring, nodes: 3, starters: []                                              | {at: 5ms, elect: 2}      | 3  | 6  | 6  | 6
+            chang-roberts, ids: [0,4,9,2,1], starters: [2]                            |                          | 9  | 14 | 14 | 14
+            """)
+    void answerIsThatOfTheBooks(
+            String cluster, String faults, int leader, long sent, long delivered, String latencies) {
+        ElectionRounds rounds = TextbookExerciseRunner.run(scenario(cluster, faults));
+        Answer answer = rounds.answer();
+        assertThat(answer.leaders()).containsExactly(leader);
+        assertThat(answer.allAgreeOnLeader()).isTrue();
+        assertThat(List.of(answer.totalMessagesSent(), answer.delivered())).containsExactly(sent, delivered);
+        assertThat(answer.turnaroundNanos().stream()
+                        .map(nanos -> "" + nanos / 1_000_000)
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(latencies);
+        assertThat(rounds.all().stream()
+                        .mapToLong(round -> round.arrows().size())
+                        .sum())
+                .isEqualTo(sent);
+    }
+
+    @Test
+    void bullyCostsWhatItsFormulaSaysAndHasNoSecondLeader() {
+        for (int nodes = 2; nodes <= 12; nodes++) {
+            for (int starter = 1; starter < nodes; starter++) {
+                Answer answer = TextbookExerciseRunner.run(scenario(
+                                "bully, nodes: %d, down: [%1$d], starters: [%d]".formatted(nodes, starter), null))
+                        .answer();
+                assertThat(answer.totalMessagesSent()).isEqualTo((nodes - starter) * (nodes - starter) + nodes - 2L);
+                assertThat(ENGLISH.describeProblem(answer)).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void bullyIsToldInBothLanguages() {
+        ElectionRounds rounds =
+                TextbookExerciseRunner.run(scenario("bully, ids: [0,1,2,3], down: [3], starters: [0]", null));
+        assertThat(story(rounds, ENGLISH))
+                .containsExactly(
+                        "3 is down. 0 starts an election. 0 sends ELECTION to 1, 2 and 3.",
+                        "1 and 2 send OK to 0. 1 sends ELECTION to 2 and 3. 2 sends ELECTION to 3.",
+                        "2 sends OK to 1.",
+                        "2 gets no answer from 3. 2 becomes the leader. 2 sends COORDINATOR to 0 and 1.",
+                        "0 and 1 accept 2 as the leader.");
+        assertThat(story(rounds, new RoundCaptions(true)).get(1))
+                .isEqualTo("1 e 2 enviam OK para 0. 1 envia ELECTION para 2 e 3. 2 envia ELECTION para 3.");
+    }
+
+    @Test
+    void ringIsToldWithItsLists() {
+        assertThat(story(
+                        TextbookExerciseRunner.run(scenario("ring, ids: [5,7,0], down: [7], starters: [5]", null)),
+                        ENGLISH))
+                .startsWith(
+                        "7 is down. 5 starts an election. 5 sends ELECTION [5] to 7.",
+                        "5 gets no answer from 7. 5 sends ELECTION [5] to 0.",
+                        "0 sends ELECTION [5,0] to 5.",
+                        "ELECTION [5,0] is back at 5. 5 becomes the leader. 5 sends COORDINATOR 5 [5,0] to 7.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            bully, nodes: 4, starters: []  |                                    | nobody leads at the end
+            bully, nodes: 4, starters: [1] | {at: 0s, partition: [[1,2],[3,4]]}, {at: 1ms, elect: 3} | 2 and 4 lead at the same time at the end
+            bully, nodes: 3, starters: [3] | {match: COORDINATOR 3->1, do: drop} | 1 does not follow 3
+            bully, nodes: 3, down: [3]     | {at: 20ms, restart: 3}             | 2 and 3 led at the same time for a while
+            """)
+    void failedElectionIsNamed(String cluster, String faults, String problem) {
+        assertThat(ENGLISH.describeProblem(
+                        TextbookExerciseRunner.run(scenario(cluster, faults)).answer()))
+                .contains(problem);
+    }
+
+    @Test
+    void recordingKeepsTheRulesOfItsRelease() {
+        Scenario today = scenario("bully, nodes: 4, down: [4], starters: [1]", null);
+        Scenario legacy = today.with(
+                today.cluster().withLegacyTextbook(true).withStagger(false).withFixedResend(true));
+        assertThat(TextbookExerciseRunner.run(legacy).answer().rivals()).isNotEmpty();
+        for (Scenario each : List.of(today, legacy, legacy.with(legacy.cluster().withLegacyTextbook(false)))) {
+            assertThat(RunFile.parse(RunFile.of(new ScenarioRun(each).run()).write())
+                            .scenario())
+                    .isEqualTo(each);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bully", "ring", "bully, safety: classic"})
+    void exerciseWithTheDefaultHeartbeatIsToldWhatToWrite(String algorithm) {
+        String yaml = "until: 1s\ncluster: { timeout: 2ms, algorithm: " + algorithm + " }";
+        assertThatThrownBy(() -> TextbookExerciseRunner.run(ScenarioYaml.read("an exercise", yaml)))
+                .hasMessageContainingAll("twice the heartbeat", "heartbeat: off");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"le-lann", "bully-1982"})
+    void otherAlgorithmsRefuseWhatTheyWouldGetWrong(String algorithm) {
+        assertThatThrownBy(() -> TextbookExerciseRunner.run(scenario(algorithm + ", ids: [0,1]", null)))
+                .hasMessageContaining("id 0 is allowed only for");
+        assertThatThrownBy(() -> TextbookExerciseRunner.run(scenario(algorithm, "{at: 1ms, elect: 1}")))
+                .hasMessageContaining("the fault \"elect\" works only with");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            OK       | OK                                        | OK
+            Election | Election[]                                | Election
+            Election | Election[ids=[n5, n6]]                    | Election [5,6]
+            Vote     | Vote[term=3, granted=true]                | Vote term=3 granted=true
+            PROBE    | PROBE[type=PROBE, id=0]                   | PROBE 0
+            ELECTED  | ELECTED RingMessage[kind=ELECTED, hop=2, hopsLeft=0, node=n0, ids=[]] | ELECTED 0
+            String   | String hello                              | String hello
+            """)
+    void labelHasWhatAMessageCarries(String type, String text, String label) {
+        assertThat(MessageLabel.of(type, text)).hasToString(label);
+    }
+}

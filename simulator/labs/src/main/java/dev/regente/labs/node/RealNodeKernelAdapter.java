@@ -1,0 +1,189 @@
+package dev.regente.labs.node;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.kernel.Restored;
+import dev.regente.election.kernel.Value;
+import dev.regente.labs.judge.StudentException;
+import dev.regente.sim.algorithm.paper.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Adapts a student's kernel (the state machine that implements a lab's algorithm) to a real node that communicates over
+ * TCP. Most labs assume, as in the simulator, that the network is up from the start and loses no messages, so the
+ * student's kernel is started only after the running peers have connected. The student's kernel may persist records in
+ * several named stores; this class writes them all to one journal.
+ */
+public final class RealNodeKernelAdapter implements Kernel<Object> {
+    /** The name of the node's only store, which holds the records of all stores that the student's kernel uses. */
+    public static final String STORE = "records";
+
+    private static final String WAIT = "$wait";
+    private static final int MAX_BUFFERED_EVENTS = 10_000;
+
+    /** Published when the student's kernel starts. */
+    record KernelStarted() implements Notice {}
+
+    /** Published when a connection with a peer opens or closes. */
+    record Connected(NodeId peer, boolean up) implements Notice {}
+
+    /** Published for each message that the student's kernel sends or receives, if {@code showsMessages} is set. */
+    record MessageSeen(NodeId from, NodeId to, Object message) implements Notice {}
+
+    /** Published when the student's kernel has thrown an exception. That kernel receives no further events. */
+    record Failed(String reason) implements Notice {}
+
+    private final Kernel<Object> student;
+    private final Setting setting;
+    private final long waitNanos;
+    private final boolean showsMessages;
+    private final Set<NodeId> connected = new TreeSet<>();
+    private final List<Event<Object>> bufferedEvents = new ArrayList<>();
+    private boolean kernelStarted;
+    private boolean failed;
+
+    /**
+     * Creates the kernel of a node.
+     *
+     * @param waitNanos how long to wait for missing peers before starting the student's kernel, or 0 to wait until all
+     *     peers have connected
+     * @param showsMessages whether to publish {@link MessageSeen} for each message
+     */
+    @SuppressWarnings("unchecked") // the kernel receives only messages that its own codec has decoded
+    public RealNodeKernelAdapter(Kernel<?> student, Setting setting, long waitNanos, boolean showsMessages) {
+        this.showsMessages = showsMessages;
+        this.student = (Kernel<Object>) student;
+        this.setting = setting;
+        this.waitNanos = waitNanos;
+    }
+
+    @Override
+    public void on(Event<Object> event, Host<Object> host) {
+        if (event instanceof Event.LinkUp<Object> up && connected.add(up.peer())) {
+            host.publish(new Connected(up.peer(), true));
+        } else if (event instanceof Event.LinkDown<Object> down && connected.remove(down.peer())) {
+            host.publish(new Connected(down.peer(), false));
+        }
+        if (kernelStarted) {
+            deliver(event, host);
+            return;
+        }
+        if (event instanceof Event.Started<Object> started) {
+            bufferedEvents.add(new Event.Started<>(splitByStore(started.restored()), started.identity()));
+            if (waitNanos > 0) {
+                host.startTimer(WAIT, waitNanos, waitNanos);
+            }
+        } else if (!(event instanceof Event.TimerFired) && bufferedEvents.size() < MAX_BUFFERED_EVENTS) {
+            bufferedEvents.add(event);
+        }
+        if (event instanceof Event.TimerFired || connected.size() == setting.size() - 1) {
+            kernelStarted = true;
+            host.stopTimer(WAIT);
+            host.publish(new KernelStarted());
+            bufferedEvents.forEach(each -> deliver(each, host));
+            bufferedEvents.clear();
+        }
+    }
+
+    private void deliver(Event<Object> event, Host<Object> host) {
+        try {
+            if (!failed) {
+                if (showsMessages && event instanceof Event.Received<Object> received) {
+                    host.publish(new MessageSeen(received.from(), setting.self(), received.message()));
+                }
+                student.on(event, new StudentHost(host));
+            }
+        } catch (StudentException e) {
+            failed = true;
+            StackTraceElement[] line = e.getStackTrace();
+            host.publish(new Failed(e + (line.length == 0 ? "" : " at " + line[0])));
+        }
+    }
+
+    private static Restored splitByStore(Restored journal) {
+        Map<String, List<Value>> stores = new TreeMap<>();
+        for (Value each : journal.all(STORE)) {
+            Value.Rec write = (Value.Rec) each;
+            stores.computeIfAbsent(write.name(), store -> new ArrayList<>()).add(write.get("record"));
+        }
+        return new Restored(stores, journal.copy());
+    }
+
+    @Override
+    public Value save() {
+        throw new UnsupportedOperationException("save() is supported only in the simulator, not on a real node");
+    }
+
+    @Override
+    public void restore(Value state) {
+        throw new UnsupportedOperationException("restore() is supported only in the simulator, not on a real node");
+    }
+
+    /**
+     * The interface through which the student's kernel sends messages, sets timers and stores data. It rejects unknown
+     * recipients as the simulator does, and writes all stores to the journal.
+     */
+    private final class StudentHost implements Host<Object> {
+        private final Host<Object> host;
+
+        StudentHost(Host<Object> host) {
+            this.host = host;
+        }
+
+        @Override
+        public long now() {
+            return host.now();
+        }
+
+        @Override
+        public void send(NodeId to, Object message) {
+            if (!setting.nodes().contains(to)) {
+                throw new IllegalArgumentException(
+                        setting.self() + " sends " + message + " to " + to + ", which does not exist");
+            }
+            host.send(to, message);
+            if (showsMessages) {
+                host.publish(new MessageSeen(setting.self(), to, message));
+            }
+        }
+
+        @Override
+        public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
+            host.startTimer(timer, atLeastNanos, atMostNanos);
+        }
+
+        @Override
+        public void stopTimer(String timer) {
+            host.stopTimer(timer);
+        }
+
+        @Override
+        public long persist(String store, Value record) {
+            return host.persist(STORE, Value.rec(store).with("record", record));
+        }
+
+        @Override
+        public int choose(String label, int n) {
+            return host.choose(label, n);
+        }
+
+        @Override
+        public void publish(Notice notice) {
+            host.publish(notice);
+        }
+
+        @Override
+        public void explain(Explanation explanation) {
+            host.explain(explanation);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package dev.regente.labs.node;
+
+import dev.regente.election.kernel.MalformedMessage;
+import dev.regente.election.kernel.MessageCodec;
+import dev.regente.election.kernel.Value;
+import dev.regente.sim.process.JsonMessage;
+import dev.regente.sim.process.JsonValues;
+import dev.regente.sim.process.RecordValueConverter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Encodes the messages of a student's algorithm for the network. Java and Python use the same JSON format, so a Java
+ * record and a Python dataclass with the same names are compatible.
+ */
+public record StudentMessageCodec(Function<Value, Object> reader) implements MessageCodec<Object> {
+    public static final StudentMessageCodec PYTHON = new StudentMessageCodec(JsonMessage::new);
+
+    /** Returns the codec for a Java solution. When decoding, it instantiates only the given classes. */
+    public static StudentMessageCodec forJava(List<Class<?>> classes) {
+        RecordValueConverter records = new RecordValueConverter(classes);
+        return new StudentMessageCodec(value -> records.fromValue(value, Object.class));
+    }
+
+    @Override
+    public byte[] encode(Object message) {
+        Value value = message instanceof JsonMessage json ? json.content() : RecordValueConverter.toValue(message);
+        return JsonValues.write(value).getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public Object decode(byte[] bytes) throws MalformedMessage {
+        try {
+            return reader.apply(JsonValues.read(bytes));
+        } catch (IllegalArgumentException e) {
+            throw new MalformedMessage("the received message matches no message type of this solution");
+        }
+    }
+}

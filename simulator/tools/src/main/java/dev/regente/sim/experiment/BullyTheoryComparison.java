@@ -1,0 +1,112 @@
+package dev.regente.sim.experiment;
+
+import static dev.regente.sim.experiment.IdealCluster.MILLI;
+import static dev.regente.sim.experiment.IdealCluster.idRange;
+
+import dev.regente.sim.core.Latency;
+import java.util.List;
+
+/**
+ * Compares theoretical message counts with simulated ones for three versions of the Bully algorithm: the textbook
+ * version, Garcia-Molina's original of 1982, and a modified version in which the initiator grants leadership to the
+ * highest node that answers.
+ */
+record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
+    private static final String BULLY = "bully";
+    private static final String PUBLISHED = "bully-1982";
+    private static final String MODIFIED = "bully-grant";
+
+    /** Adds the comparison rows, for clusters of up to {@code largest} nodes. */
+    void addComparisons(int largest) {
+        table.startSection("Bully as textbooks have it");
+        for (int n = 3; n <= 16; n++) {
+            for (int i = 1; i <= n; i++) {
+                compareSingleStarter(n, i);
+            }
+        }
+        for (int n = 32; n <= largest; n *= 2) {
+            IdealCluster crashed = IdealCluster.of(BULLY, n).withDownNodes(List.of(n));
+            table.forAlgorithm(BULLY, n)
+                    .addExactValue(
+                            "n crashed, 1 starts: sent",
+                            TheoreticalFormulas.bullySentMessages(n, 1),
+                            countSentMessages(crashed, 1));
+            table.forAlgorithm(BULLY, n)
+                    .addExactValue(
+                            "n crashed, all start: sent",
+                            TheoreticalFormulas.bullySentMessages(n, 1),
+                            countSentMessages(crashed));
+        }
+        for (int n : new int[] {5, 8, 12}) {
+            for (int i = 1; i < n; i++) {
+                compareRandomDelays(n, i);
+            }
+        }
+        table.startSection("Bully as published, and modified");
+        for (int n : new int[] {3, 5, 8, 16, 32, 64}) {
+            IdealCluster crashed = IdealCluster.of(PUBLISHED, n).withDownNodes(List.of(n));
+            table.forAlgorithm(PUBLISHED, n)
+                    .addExactValue(
+                            "n crashed, n-1 elects: 1 + 6(n-2)", 1 + 6 * (n - 2), countSentMessages(crashed, n - 1));
+            table.forAlgorithm(PUBLISHED, n)
+                    .addExactValue("n crashed, all elect: 1 + 8(n-2)", 1 + 8 * (n - 2), countSentMessages(crashed));
+        }
+        for (int n : new int[] {3, 5, 8, 16, 32}) {
+            IdealCluster up = IdealCluster.of(MODIFIED, n);
+            for (int i = 1; i < n; i++) {
+                double sent = countSentMessages(up.withDownNodes(List.of(n)), i);
+                table.forAlgorithm(MODIFIED, n)
+                        .addExactValue(
+                                "n crashed, " + i + " starts: sent",
+                                TheoreticalFormulas.modifiedBullyMessages(n, i),
+                                sent);
+            }
+            table.forAlgorithm(MODIFIED, n)
+                    .addExactValue("nobody down, 1 starts: 3n-2", 3 * n - 2, countSentMessages(up, 1));
+        }
+    }
+
+    private void compareSingleStarter(int n, int i) {
+        IdealCluster up = IdealCluster.of(BULLY, n).withStarters(List.of(i));
+        table.forAlgorithm(BULLY, n)
+                .addExactValue(
+                        "nobody down, " + i + " starts: sent",
+                        TheoreticalFormulas.bullyMessagesWithoutCrash(n, i),
+                        countSentMessages(up));
+        if (i < n) {
+            IdealClusterMeasurements run = up.withDownNodes(List.of(n)).run(seed);
+            String what = "n crashed, " + i + " starts: ";
+            table.forAlgorithm(BULLY, n)
+                    .addExactValue(what + "sent", TheoreticalFormulas.bullySentMessages(n, i), run.totalMessages());
+            table.forAlgorithm(BULLY, n)
+                    .addExactValue(
+                            what + "delivered",
+                            TheoreticalFormulas.bullyDeliveredMessages(n, i),
+                            run.deliveredMessages());
+            table.forAlgorithm(BULLY, n)
+                    .addExactValue(what + "last told at", i < n - 1 ? 5 : 4, run.readNumber("agreedAtMillis"));
+        }
+    }
+
+    /**
+     * Checks that the number of sent messages depends only on the lowest node that starts an election, and neither on
+     * message delays nor on the other nodes that start one.
+     */
+    private void compareRandomDelays(int n, int lowest) {
+        IdealCluster world = IdealCluster.of(BULLY, n)
+                .withDownNodes(List.of(n))
+                .withStarters(idRange(lowest, Math.min(n, lowest + 2)))
+                .withTiming(new Latency.Uniform(0, 5 * MILLI), 10 * MILLI);
+        String what = "random delays, " + lowest + " is the lowest of several starters: sent";
+        double sent = world.run(seed + lowest).totalMessages();
+        table.forAlgorithm(BULLY, n).addExactValue(what, TheoreticalFormulas.bullySentMessages(n, lowest), sent);
+    }
+
+    private double countSentMessages(IdealCluster world) {
+        return world.run(seed).totalMessages();
+    }
+
+    private double countSentMessages(IdealCluster world, int starter) {
+        return countSentMessages(world.withStarters(List.of(starter)));
+    }
+}

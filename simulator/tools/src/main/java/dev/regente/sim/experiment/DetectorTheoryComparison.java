@@ -1,0 +1,218 @@
+package dev.regente.sim.experiment;
+
+import static dev.regente.sim.experiment.IdealCluster.MILLI;
+
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.sim.algorithm.PaperAlgorithm;
+import dev.regente.sim.algorithm.paper.AllToAll;
+import dev.regente.sim.algorithm.paper.NfdS;
+import dev.regente.sim.algorithm.paper.PhiAccrual;
+import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.algorithm.paper.SwimProbe;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Conditions;
+import dev.regente.sim.core.Latency;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.stats.ConfidenceInterval;
+import dev.regente.sim.stats.Proportion;
+import dev.regente.sim.stats.Sample;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import org.apache.commons.statistics.distribution.NormalDistribution;
+
+/**
+ * Compares theory and simulation of failure detectors: how often they suspect a healthy node, for how long, and how
+ * quickly they detect a crash.
+ */
+record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
+    private static final long ETA = 1_000 * MILLI;
+    private static final double LOSS = 0.01;
+    private static final double DELAY = 0.02;
+    private static final int BATCHES = 50;
+
+    void addComparisons() {
+        table.startSection("Failure detector NFD-S: eta 1, loss 1 %, delays exponential of mean 0.02");
+        for (double bound : new double[] {1.05, 1.25, 1.5, 2.0, 2.05}) {
+            compareNfdS(bound);
+        }
+        table.startSection("Failure detector phi accrual: intervals normal, mean 100 ms, deviation 10 ms");
+        for (double phi : new double[] {0.5, 1, 2, 3, 5, 8, 10, 12}) {
+            comparePhiAccrual(phi);
+        }
+        int[] sizes = {3, 5, 8, 16, 32, 64, 128, 256};
+        table.startSection("SWIM: one member crashed, nothing lost");
+        for (int n : sizes) {
+            compareSwim(n);
+        }
+        table.startSection("Steady state: messages a period");
+        for (int n : sizes) {
+            compareSteadyState(n);
+        }
+    }
+
+    private static Simulation createSimulation(
+            IdealCluster world, Function<Setting, Kernel<?>> kernel, int lossPpm, long seed) {
+        Scenario scenario = world.toScenario();
+        return new Simulation(
+                scenario.conditions().with(new Conditions.Network(world.latency(), lossPpm, 0, 0, 1, true)),
+                new PaperAlgorithm("detector", "detector", Map.of(), false, false, kernel).createProgram(scenario),
+                Choices.unrecorded(seed));
+    }
+
+    /** Records how often false suspicions occur and how long they last, in heartbeat periods. */
+    private static final class FalseSuspicionRecorder implements Checker {
+        final Sample recurrences = new Sample();
+        final Sample durations = new Sample();
+        private final double[] wrong = new double[BATCHES];
+        private final double batch;
+        private double lastMistake = -1;
+        private double since = -1;
+
+        FalseSuspicionRecorder(double total) {
+            batch = total / BATCHES;
+        }
+
+        @Override
+        public void after(Occurrence occurrence, World world) {
+            for (Notice notice : occurrence.notices()) {
+                double now = (double) world.now() / ETA;
+                if (notice instanceof ElectionNotice.Suspected) {
+                    if (lastMistake >= 0) {
+                        recurrences.add(now - lastMistake);
+                    }
+                    lastMistake = now;
+                    since = now;
+                } else if (notice instanceof ElectionNotice.Trusted && since >= 0) {
+                    durations.add(now - since);
+                    wrong[Math.min(BATCHES - 1, (int) (since / batch))] += now - since;
+                    since = -1;
+                }
+            }
+        }
+
+        /** Estimates the fraction of time during which no healthy node is suspected. */
+        ConfidenceInterval estimateAccuracy() {
+            Sample shares = new Sample();
+            for (double time : wrong) {
+                shares.add(1 - time / batch);
+            }
+            return shares.meanInterval();
+        }
+    }
+
+    /**
+     * Compares the failure detector NFD-S (Chen, Toueg and Aguilera 2002) with its predicted quality of service.
+     *
+     * @param bound the maximum detection time, in heartbeat periods
+     */
+    private void compareNfdS(double bound) {
+        long heartbeats = 400L * runs;
+        double delta = bound - 1;
+        FalseSuspicionRecorder mistakes = new FalseSuspicionRecorder(heartbeats);
+        IdealCluster world =
+                IdealCluster.of("nfd-s", 2).withTiming(new Latency.Exponential((long) (DELAY * ETA)), 3 * MILLI);
+        createSimulation(world, setting -> new NfdS(setting, ETA, Math.round(delta * ETA)), (int) (LOSS * 1e6), seed)
+                .watch(mistakes)
+                .run(heartbeats * ETA);
+        TheoreticalFormulas.Quality quality =
+                TheoreticalFormulas.computeNfdSQuality(1, delta, LOSS, x -> Math.exp(-x / DELAY));
+        String what = "detection within " + bound + ": ";
+        table.forAlgorithm("nfd-s", 2).addMean(what + "E[T_MR]", quality.recurrence(), mistakes.recurrences);
+        table.forAlgorithm("nfd-s", 2).addMean(what + "E[T_M]", quality.duration(), mistakes.durations);
+        table.forAlgorithm("nfd-s", 2)
+                .addStatistic(2, what + "P_A", quality.accuracy(), mistakes.estimateAccuracy(), BATCHES);
+    }
+
+    private void comparePhiAccrual(double phi) {
+        int times = Math.max(20, runs / 5);
+        int count = 1_200;
+        NormalDistribution normal = NormalDistribution.of(100, 10);
+        SplittableRandom random = new SplittableRandom(seed);
+        Sample silence = new Sample();
+        long suspicions = 0;
+        for (int run = 0; run < times; run++) {
+            long[] intervals = random.doubles(count)
+                    .mapToLong(share -> (long) (normal.inverseCumulativeProbability(share) * MILLI))
+                    .toArray();
+            long end = MILLI + Arrays.stream(intervals).sum();
+            // By the middle of the run, the detector's sliding window contains enough heartbeat intervals.
+            long settled = end / 2;
+            long[] found = new long[2];
+            Checker watch = (occurrence, world) -> {
+                boolean suspects = occurrence.notices().stream().anyMatch(ElectionNotice.Suspected.class::isInstance);
+                if (suspects && world.now() >= end) {
+                    found[0] = world.now() - end;
+                } else if (suspects && world.now() >= settled) {
+                    found[1]++;
+                }
+            };
+            double z = TheoreticalFormulas.phiQuantile(phi);
+            createSimulation(IdealCluster.of("phi", 2), setting -> new PhiAccrual(setting, intervals, 1_000, z), 0, run)
+                    .watch(watch)
+                    .run(end + ETA);
+            silence.add(found[0] / 1e6);
+            suspicions += found[1];
+        }
+        String at = "threshold " + phi + ": ";
+        String wait = at + "ms from the last heartbeat to suspicion (within 0.5 %)";
+        table.forAlgorithm("phi-accrual", 2)
+                .addApproximation(
+                        0.005, wait, TheoreticalFormulas.phiTimeout(100, 10, phi), silence.meanInterval(), times);
+        if (phi <= 3) {
+            String what = at + "wrong suspicions a heartbeat (within 10 %: the window is a sample)";
+            ConfidenceInterval wrong = new Proportion(suspicions, (long) times * count / 2).confidenceInterval();
+            table.forAlgorithm("phi-accrual", 2).addApproximation(0.10, what, Math.pow(10, -phi), wrong, times);
+        }
+    }
+
+    /** Measures the number of SWIM probe periods until a node that is down from the start is suspected. */
+    private void compareSwim(int n) {
+        IdealCluster world = IdealCluster.of("swim", n).withDownNodes(List.of(n));
+        Sample periods = new Sample();
+        for (int i = 0; i < Math.max(50, Math.min(10 * runs, 40 * runs / n)); i++) {
+            Simulation run = createSimulation(world, setting -> new SwimProbe(setting, ETA), 0, seed + i);
+            boolean found = false;
+            while (!found && run.step(Long.MAX_VALUE / 2)) {
+                found = run.last().notices().stream().anyMatch(ElectionNotice.Suspected.class::isInstance);
+            }
+            periods.add((double) (1 + run.now() / ETA));
+        }
+        String what = "periods to the first suspicion, 1/(1-(1-1/(n-1))^(n-1))";
+        table.forAlgorithm("swim", n).addMean(what, TheoreticalFormulas.swimMeanDetectionPeriods(n), periods);
+    }
+
+    private void compareSteadyState(int n) {
+        int periods = 10;
+        Simulation everybody =
+                createSimulation(IdealCluster.of("all-to-all", n), setting -> new AllToAll(setting, ETA), 0, seed);
+        everybody.run(periods * ETA + ETA / 2);
+        double sent = everybody.traffic().byType().get("HEARTBEAT").sent();
+        table.forAlgorithm("all-to-all", n).addExactValue("heartbeats a period, n(n-1)", n * (n - 1), sent / periods);
+        // Count from the third period on, because opening the connections causes additional heartbeats at the start.
+        double beats = countMessages(n, 2 + periods) - countMessages(n, 2);
+        table.forAlgorithm("bully, classic", n)
+                .addExactValue("messages a period, n-1: the leader's only", n - 1, beats / periods);
+    }
+
+    private double countMessages(int nodes, int periods) {
+        return Experiment.simulate("""
+            cluster: { nodes: %1$d, safety: classic, heartbeat: 1s, timeout: 4s, initial-leader: %1$d }
+            until: %2$dms
+            """.formatted(nodes, 1_000 * periods + 500), seed)
+                .traffic()
+                .byType()
+                .values()
+                .stream()
+                .mapToLong(count -> count.sent())
+                .sum();
+    }
+}

@@ -1,0 +1,124 @@
+package dev.regente.sim.experiment;
+
+import static dev.regente.sim.experiment.IdealCluster.MILLI;
+import static dev.regente.sim.experiment.IdealCluster.idRange;
+
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.sim.algorithm.PaperAlgorithm;
+import dev.regente.sim.algorithm.SimulatedAlgorithm;
+import dev.regente.sim.algorithm.paper.AlgorithmKernel;
+import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.algorithm.paper.SynchronousRing;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Latency;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.stats.Proportion;
+import dev.regente.sim.stats.Sample;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Compares theoretical results with simulated ones for randomized elections: elections among anonymous nodes, split
+ * votes in Raft and, for comparison, the view change of Viewstamped Replication.
+ */
+record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
+    private static final String ITAI_RODEH = "itai-rodeh-synchronous";
+    private static final String VOLUNTEERS = "volunteers";
+    private static final String RAFT = "raft-like";
+    private static final String VIEW_CHANGE = "view-change";
+
+    void addComparisons() {
+        table.startSection("Nodes without ids");
+        for (int n : new int[] {3, 4, 5, 6, 8}) {
+            for (int k : new int[] {2, 3, 4, 8}) {
+                Sample rounds = sampleRounds(
+                        n, setting -> new SynchronousRing(setting, SynchronousRing.Rule.LARGEST_UNIQUE, k));
+                table.forAlgorithm(ITAI_RODEH, n)
+                        .addMean(
+                                "numbers 1.." + k + ": mean rounds",
+                                TheoreticalFormulas.itaiRodehMeanRounds(n, k),
+                                rounds);
+            }
+        }
+        for (int n : new int[] {2, 3, 4, 5, 8, 10, 16}) {
+            Sample rounds = sampleRounds(n, setting -> new SynchronousRing(setting, SynchronousRing.Rule.VOLUNTEER, 2));
+            table.forAlgorithm(VOLUNTEERS, n)
+                    .addMean("mean rounds", TheoreticalFormulas.volunteerElectionMeanRounds(n), rounds);
+        }
+        table.startSection("Raft: votes that split, and times");
+        for (int[] nd : new int[][] {{3, 1}, {5, 1}, {5, 2}, {7, 1}, {7, 3}, {9, 2}, {9, 3}, {9, 4}}) {
+            for (double latency : new double[] {0.05, 0.1, 0.2}) {
+                compareSplitVotes(nd[0], nd[1], latency);
+            }
+        }
+        for (int n : new int[] {3, 5, 7, 9}) {
+            IdealCluster world =
+                    IdealCluster.of(RAFT, n).withDownNodes(List.of(n)).withStarters(List.of(1));
+            double sent = world.withTiming(Latency.fixed(MILLI), 100 * MILLI)
+                    .run(seed)
+                    .totalMessages();
+            table.forAlgorithm(RAFT, n).addExactValue("one down, no split: 3n-4 messages", 3 * n - 4, sent);
+        }
+        table.startSection("Viewstamped replication: the view change");
+        for (int n : new int[] {3, 5, 7, 9, 16, 33}) {
+            IdealClusterMeasurements run = IdealCluster.of(VIEW_CHANGE, n)
+                    .withDownNodes(List.of(1))
+                    .withStarters(List.of(n))
+                    .run(seed);
+            int messages = (n - 1) * (n - 1) + 2 * n - 3;
+            table.forAlgorithm(VIEW_CHANGE, n)
+                    .addExactValue("leader down: (n-1)^2 + 2n-3 messages", messages, run.totalMessages());
+            table.forAlgorithm(VIEW_CHANGE, n)
+                    .addExactValue("leader down: the next one leads", 2, run.readNumber("finalLeader"));
+        }
+    }
+
+    private Sample sampleRounds(int n, Function<Setting, Kernel<?>> kernel) {
+        SimulatedAlgorithm algorithm = new PaperAlgorithm("rounds", "rounds", Map.of(), true, true, kernel);
+        Scenario scenario = IdealCluster.of("rounds", n).toScenario();
+        Sample rounds = new Sample();
+        for (int i = 0; i < runs; i++) {
+            Simulation run = new Simulation(
+                    scenario.conditions(), algorithm.createProgram(scenario), Choices.unrecorded(seed + i));
+            run.run(scenario.untilNanos());
+            rounds.add((double) run.kernel(NodeId.of(1), SimulatedAlgorithm.PART, AlgorithmKernel.class)
+                    .phases());
+        }
+        return rounds;
+    }
+
+    /**
+     * Measures how often Raft's first term has no leader, because votes were split. Election timeouts are uniform
+     * between 1 and 2 seconds, and {@code latency} is in seconds too.
+     */
+    private void compareSplitVotes(int n, int down, double latency) {
+        long unit = 1_000 * MILLI;
+        IdealCluster world = IdealCluster.of(RAFT, n)
+                .withDownNodes(idRange(n - down + 1, n))
+                .withTiming(Latency.fixed((long) (latency * unit)), unit);
+        long splits = 0;
+        Sample elected = new Sample();
+        for (int i = 0; i < runs; i++) {
+            IdealClusterMeasurements run = world.run(seed + i);
+            splits += run.readNumber("phases") > 1 ? 1 : 0;
+            elected.add(run.readNumber("electedAtMillis") * MILLI / unit);
+        }
+        String what = down + " down, latency " + latency + " of the range: ";
+        double chance = TheoreticalFormulas.raftSplitVoteProbability(n, n - down, latency);
+        table.forAlgorithm(RAFT, n)
+                .addStatistic(2, what + "P(split)", chance, new Proportion(splits, runs).confidenceInterval(), runs);
+        if (latency <= 0.1) {
+            String mean = what + "mean time, (1 + 1/(s+1) + l)/(1-P) + l (within 5 %)";
+            table.forAlgorithm(RAFT, n)
+                    .addApproximation(
+                            0.05,
+                            mean,
+                            TheoreticalFormulas.raftMeanElectionTime(n, n - down, latency),
+                            elected.meanInterval(),
+                            runs);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dev.regente.sim.sweep;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Avoids repeating runs by copying results from earlier sweeps (series of runs of one scenario) in the same directory.
+ * An earlier sweep qualifies if it ran on the same build and differs only in its range of seeds.
+ */
+final class EarlierResultCopier {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private EarlierResultCopier() {}
+
+    /**
+     * Appends to the result file of a shard (one part of the sweep) each missing run that an earlier sweep has already
+     * computed, renumbered for this sweep.
+     */
+    static void copy(SweepPlan plan, Shard shard, Path file, ShardFile rows) throws IOException {
+        List<Path> others;
+        try (Stream<Path> files = Files.list(file.toAbsolutePath().getParent())) {
+            // Skip this shard's own file: opening it again would release this process's lock on it.
+            others = files.filter(each -> each.toString().endsWith(".shard") && !each.endsWith(file.getFileName()))
+                    .sorted()
+                    .toList();
+        }
+        for (Path other : others) {
+            ShardFile.Head head = ShardFile.readHeader(other);
+            if (head != null
+                    && plan.gridDigest().equals(head.grid())
+                    && plan.codeChecksum().equals(head.program())
+                    && !plan.digest().equals(head.digest())) {
+                copy(other, head.runs() / plan.pointCount(), plan, shard, rows);
+            }
+        }
+    }
+
+    private static void copy(Path other, int seeds, SweepPlan plan, Shard shard, ShardFile rows) throws IOException {
+        List<ShardFile.Row> earlier;
+        try {
+            earlier = ShardFile.read(other).rows();
+        } catch (IllegalArgumentException e) {
+            // The earlier file is damaged, so its runs will be computed again.
+            return;
+        }
+        try (RandomAccessFile in = new RandomAccessFile(other.toFile(), "r")) {
+            for (ShardFile.Row row : earlier) {
+                String json = row.readJson(in);
+                int run = plan.findRunNumber(
+                        row.run() / seeds, JSON.readTree(json).get("seed").asLong());
+                int place = run < 0 ? -1 : shard.indexOf(run);
+                if (place >= 0 && !rows.completedRuns().get(place)) {
+                    rows.append("{\"i\":" + run + json.substring(json.indexOf(',')));
+                    rows.completedRuns().set(place);
+                }
+            }
+        }
+    }
+}
