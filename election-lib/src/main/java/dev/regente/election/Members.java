@@ -30,7 +30,8 @@ import java.util.function.Consumer;
  *
  * <pre>{@code
  * Members members = election.members();
- * members.add(4, "10.0.0.4:7101", step -> log.info(step));  // start node 4 before, with itself as an observer in its peers
+ * // First start node 4, listed as an observer in its own peers.
+ * members.add(4, "10.0.0.4:7101", step -> log.info(step));
  * members.remove(2, step -> {});
  * }</pre>
  */
@@ -110,7 +111,8 @@ public final class Members {
     }
 
     /**
-     * Reads the member list in the data directory of a node, for a backup. The node may run, but in another process.
+     * Reads the member list in the data directory of a node, for a backup. The node may be running, provided that it
+     * is not in this process.
      * The result is empty if the list was never changed, in which case the configured list still applies.
      */
     public static Optional<Stored> stored(Path data) throws IOException {

@@ -40,7 +40,7 @@ final class MembershipHistoryCheck {
         SAME,
         /** The sender has continued from an outdated configuration. */
         BEHIND,
-        /** The sender reports a later configuration than this node continued from, but has not sent it yet. */
+        /** The sender reports the id of a newer configuration than this node's, but has not sent its content yet. */
         MAY_BE_AHEAD,
         /** This node has continued from a configuration that is older than the sender's. */
         AHEAD,
@@ -60,7 +60,7 @@ final class MembershipHistoryCheck {
 
     /** Whether this node has begun a new cluster from a backup. */
     private boolean restored;
-    /** The peers that know another disk under the id of this node. */
+    /** The peers that have recorded a different disk identity for this node. */
     private final TreeSet<NodeId> knowAnotherDisk = new TreeSet<>();
     /** The connected peers whose history conflicts with this node's. */
     private final TreeMap<NodeId, Verdict> ignored = new TreeMap<>();
@@ -146,7 +146,7 @@ final class MembershipHistoryCheck {
         if (verdict != before) {
             node.explain(Explanation.OTHER_HISTORY, "of", from, "reason", describe(verdict));
         }
-        // Answer a configuration with this node's own only once, or the two nodes would answer each other for ever.
+        // Reply with this node's configuration only once, or the two nodes would answer each other for ever.
         boolean mayBeStale = verdict == Verdict.BEHIND || verdict == Verdict.FORKED;
         if (mayBeStale && node.isStarted() && (theirs == null || before == null)) {
             roles.members.sendConfiguration(from);
@@ -154,7 +154,7 @@ final class MembershipHistoryCheck {
         return false;
     }
 
-    /** Records which disk the sender knows for this node, if the message contains that. */
+    /** Records the disk identity that the sender has stored for this node, if the message includes it. */
     private void noteKnownDisk(NodeId from, ElectionMessage message) {
         long known = extractKnownDisk(message.body());
         if (known == 0 || known == node.identity()) {

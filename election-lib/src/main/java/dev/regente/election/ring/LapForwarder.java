@@ -135,8 +135,8 @@ final class LapForwarder {
         Lap lap = sent.lap().withTimeReducedBy(waitedNanos);
         NodeId to = sent.to();
         if (waitedNanos > 0 && !to.equals(lap.id().initiator())) {
-            // The initiator is excluded because it is sent the lap again, so its late acknowledgement might answer the
-            // second message and would prove no delay.
+            // No missed hop is recorded for the initiator. The lap is sent to it again, so a late acknowledgement of the
+            // first message could not be told from a prompt one of the second.
             node.deadlines().recordMissedHop(to, hop);
         }
         LapId id = lap.id();

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
  * network, disk thread and lease store that they share. Forwards network events to the kernels. Once the node runs, it
  * is used on the event loop only.
  *
- * <p>A channel is a named stream of messages within a connection. A lease store is a database or Kubernetes, when it
- * confirms the leader instead of voters.
+ * <p>A channel is a named stream of messages within a connection. A lease store is an
+ * external system (a database or Kubernetes) that grants the leadership in place of a vote.
  */
 final class RunningNode implements Mesh.Listener {
     final NodeId self;
@@ -37,8 +37,8 @@ final class RunningNode implements Mesh.Listener {
     final KernelEventQueue events;
     final NodeWatch watch;
     /**
-     * The channel that named elections share; null if there is none. Its number follows those of the kernels' own
-     * channels.
+     * The channel that named elections share; null if there is none. Its channel number is the next after the last
+     * kernel's.
      */
     final SharedChannel shared;
     /** Completes when the node has ended. */
@@ -114,7 +114,7 @@ final class RunningNode implements Mesh.Listener {
         onBroken.accept(reason);
     }
 
-    /** Returns the hosts of all kernels, or of the elections that are open now. */
+    /** Returns the hosts of the open named elections if they share a channel, and otherwise those of all kernels. */
     Collection<? extends KernelHost<?>> hosts() {
         return shared == null ? hosts : shared.elections();
     }

@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 
 /**
  * A client's position in the event stream: the last recorded sale and the last voided (cancelled) sale that the client
- * received. Both numbers are the same on every node. Voidings are sent only after the sales that they affect, so every
- * sale voided at or before the log index {@code entry} has already been sent.
+ * received. Both numbers are the same on every node. A cancellation is always sent after its sale. So the client
+ * already has every sale that was voided at a log index up to {@code entry}.
  *
  * @param sale the sequence number of the last sale sent
  * @param entry the log index up to which voided sales were sent; {@link #UNKNOWN} if the id does not contain it

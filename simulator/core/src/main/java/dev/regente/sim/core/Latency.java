@@ -213,12 +213,15 @@ public sealed interface Latency {
         }
     }
 
-    /** Draws a uniform number in (0, 1]; a choice of 0 gives 1. */
+    /** Draws a uniform number in (0, 1]. Returns 1 if the random stream yields 0. */
     private static double drawUniformFraction(Choices.Stream stream) {
         return 1 - (double) stream.between(0, SHARES - 1) / SHARES;
     }
 
-    /** Draws from the normal distribution around 0, by the Box-Muller transform; two choices of 0 give 0. */
+    /**
+     * Draws from the normal distribution around 0, by the Box-Muller transform. Returns 0 if the random stream yields 0
+     * twice.
+     */
     private static double drawNormal(Choices.Stream stream, double deviation) {
         double radius = StrictMath.sqrt(-2 * ExactMath.log(drawUniformFraction(stream)));
         double angle = 2 * StrictMath.PI * (1 - drawUniformFraction(stream));

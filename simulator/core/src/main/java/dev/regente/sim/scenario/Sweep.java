@@ -50,7 +50,8 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
         }
 
         /**
-         * Returns a text that is hashed to identify the sweep, so its format must not change for an axis without names.
+         * Returns the text that is hashed to identify the sweep. The format for axes without names must stay as it
+         * is, so that existing hashes remain valid.
          */
         @Override
         public String toString() {

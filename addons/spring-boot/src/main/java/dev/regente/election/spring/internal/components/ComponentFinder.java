@@ -110,7 +110,8 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
 
     /**
      * Makes the components start after, and stop before, the other lifecycle beans, even those of the same phase. It
-     * does so by registering dependencies, and Spring starts every bean that another depends on. So only beans that
+     * sets the order by registering dependencies. Because Spring starts every dependency, only
+     * beans that
      * would start anyway are registered: those that start automatically, and those that a component uses.
      */
     private void orderAfterOtherBeans(List<String> componentNames) {

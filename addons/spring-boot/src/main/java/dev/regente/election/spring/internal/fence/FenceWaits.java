@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
  * Tracks, for the health indicator, the resources for which the {@link TransactionFence} is waiting to lock the row
  * that holds their fencing token. A long wait that failed stays listed for a minute. Thread-safe.
  */
-@Component("dev.regente.election.spring.FenceWaits") // the released name of the bean
+@Component("dev.regente.election.spring.FenceWaits") // the bean name of earlier releases
 public final class FenceWaits {
     private static final long LONG_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
