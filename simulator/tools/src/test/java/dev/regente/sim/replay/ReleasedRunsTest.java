@@ -37,18 +37,18 @@ class ReleasedRunsTest {
     /** A later release may describe a violation in other words. */
     @ParameterizedTest
     @CsvSource({
-        "must always hold, in other words, true",
-        "at 1.199000000 s:, at 1.200000000 s:, false",
-        "violation not agreed-leader, violation another-property, false"
+        "not agreed-leader at 1.199000000 s: in other words, true",
+        "not agreed-leader at 1.200000000 s: must always hold, false",
+        "another-property at 1.199000000 s: must always hold, false",
+        "none, false"
     })
-    void replayComparesThePropertyAndTimeButNotTheWordingOfAViolation(String recorded, String edited, boolean isEqual)
+    void replayComparesThePropertyAndTimeButNotTheWordingOfAViolation(String violation, boolean isEqual)
             throws IOException {
         try (InputStream in = getClass().getResourceAsStream("/released/0.5/list-ring-101.run")) {
-            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            RunFile file = RunFile.parse(text.replace(recorded, edited));
+            RunFile recorded = RunFile.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            RunFile edited = new RunFile(recorded.scenario(), recorded.choices(), recorded.fingerprint(), violation);
 
-            assertThat(text).contains(recorded);
-            assertThat(Replay.of(file, line -> {}).differences().isEmpty()).isEqualTo(isEqual);
+            assertThat(Replay.of(edited, line -> {}).differences().isEmpty()).isEqualTo(isEqual);
         }
     }
 }
