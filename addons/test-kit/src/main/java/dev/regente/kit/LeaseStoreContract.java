@@ -153,7 +153,8 @@ public abstract class LeaseStoreContract {
                 return () -> session.compareAndSet(ELECTION, before, held).equals(held);
             });
             assertEquals(
-                    1, Collections.frequency(won, true), "the number of concurrent compareAndSet calls that succeeded");
+                    1, Collections.frequency(won, true), "exactly one of the concurrent compareAndSet calls must"
+                            + " succeed");
             assertEquals(won.indexOf(true) + 1, openSession().read(ELECTION).holder());
         }
     }
@@ -182,15 +183,16 @@ public abstract class LeaseStoreContract {
         Session earlier = openSession();
         earlier.read(ELECTION);
         LeaseRecord held = acquire(holder, ELECTION, Duration.ofMinutes(7));
-        assumeTrue(delete(cluster, ELECTION), "records are never deleted");
+        assumeTrue(delete(cluster, ELECTION), "skipped, because this lease store never deletes records");
         LeaseRecord unknown = earlier.read(ELECTION);
         assertEquals(0, unknown.holder());
         assertTrue(
                 unknown.token() >= held.token(),
-                "a deleted record must come back with at least its old token, but was " + unknown);
+                "after a lease record is deleted, read() must return at least its old token, but returned " + unknown);
         assertTrue(
                 unknown.lease().compareTo(held.lease()) >= 0,
-                "a deleted record must come back with at least its old lease, but was " + unknown);
+                "after a lease record is deleted, read() must return at least its old lease duration, but returned "
+                        + unknown);
 
         delete(cluster, ELECTION);
         LeaseRecord renewal = new LeaseRecord(held.token(), held.holder(), held.identity(), held.version() + 1);
@@ -213,7 +215,7 @@ public abstract class LeaseStoreContract {
         assertFalse(session.join(createCandidate(2)));
         assertFalse(
                 session.renew(withNextHeartbeat(createCandidate(2))),
-                "renew must fail for a candidate with another identity");
+                "renew() must fail if another process has joined with the same candidate number");
         assertEquals(List.of(two, ten), session.candidates());
 
         session.batch(() -> {
@@ -238,7 +240,8 @@ public abstract class LeaseStoreContract {
             return () -> session.join(createCandidate(contender + 1)) && session.join(createCandidate(1));
         });
         assertEquals(
-                1, Collections.frequency(joined, true), "the number of concurrent candidates that joined as number 1");
+                1, Collections.frequency(joined, true), "exactly one of the concurrent join() calls for candidate"
+                        + " number 1 must succeed");
         assertEquals(CONTENDERS + 1, openSession().candidates().size());
     }
 

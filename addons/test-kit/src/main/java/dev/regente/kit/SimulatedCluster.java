@@ -236,12 +236,14 @@ public final class SimulatedCluster {
      */
     public Observations run() {
         FaultScenario scenario = generated.orElseThrow(() ->
-                new IllegalStateException("run() needs SimulatedCluster.of(scenario); use run(seed) or runs(count)"));
+                new IllegalStateException("run() without a seed works only on a cluster made by"
+                        + " SimulatedCluster.of(scenario); on this cluster, call run(seed) or runs(count)"));
         Observations observations = scenario.check(this::createSystem);
         if (!invariants.isEmpty() && observations.lacks(Observation.RESULT)) {
             System.err.println(
                     "WARNING: seed " + scenario.seed() + " did not test " + String.join(", ", invariants)
-                            + ", because your kernel published no notice. If every try says so, check that the kernel gets"
+                            + ", because your kernel published no notice. If this warning appears for every seed,"
+                            + " check that the kernel gets"
                             + " requests (FaultScenarios.operations) and learns that it leads (SimulatedCluster.fromElection).");
         }
         return observations;

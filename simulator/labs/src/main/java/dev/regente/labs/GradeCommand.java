@@ -85,7 +85,7 @@ final class GradeCommand extends LabCommand.Base {
     @Option(
             names = "--deadline",
             paramLabel = "TIME",
-            description = "Marks submissions after this time as late, such as 2027-03-31T23:59.")
+            description = "The deadline, such as 2027-03-31T23:59. Later submissions are marked as late.")
     private LocalDateTime deadline;
 
     @Option(
@@ -98,13 +98,15 @@ final class GradeCommand extends LabCommand.Base {
             names = "--weights",
             paramLabel = "TEST=POINTS",
             split = ",",
-            description = "Overrides the points of some tests, such as 4=30,6=0.")
+            description = "Overrides the points of some tests, such as 4=30,6=0 (test 4 is worth 30 points, and test"
+                    + " 6 nothing).")
     private Map<Integer, Integer> weights = new LinkedHashMap<>();
 
     @Option(
             names = "--secret",
             paramLabel = "FILE",
-            description = "Derives the seeds of the hidden tests from this file's content.")
+            description = "Derives the random seeds of the hidden tests from this file's content, so that students"
+                    + " cannot predict them.")
     private Path secret;
 
     @Option(

@@ -47,7 +47,8 @@ final class GradescopeCommand extends LabCommand.Base {
             names = "--secret",
             paramLabel = "FILE",
             description =
-                    "Derives the seeds of the hidden tests from this file's content, as lab grade does (default: a random secret).")
+                    "Derives the random seeds of the hidden tests from this file's content, so that students cannot"
+                            + " predict them; lab grade --secret does the same (default: a random secret).")
     private Path secret;
 
     @Override

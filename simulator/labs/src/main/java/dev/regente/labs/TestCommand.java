@@ -37,7 +37,8 @@ final class TestCommand extends LabCommand.Base {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Repeats the run of this seed, prints its events, and writes a page that shows it.")
+            description = "Repeats the simulated run with this random seed for the test given by --test (default:"
+                    + " test 1), prints its events, and writes an HTML page that shows the run.")
     private Long seed;
 
     @Override

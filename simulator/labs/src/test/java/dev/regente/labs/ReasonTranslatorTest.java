@@ -110,7 +110,8 @@ class ReasonTranslatorTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "event-limit at 0.100 s: 100000 events and no end: is there a timer without delay?",
+                "event-limit at 0.100 s: the run was stopped after 100000 events, because it seems to loop forever:"
+                        + " is there a timer without delay?",
                 "a kernel did not return within 30 s, and there is no result: Ring on n1, event 0 at 0.0 s: Started; it is at Ring.on(Ring.java:9)",
                 "successor-only at 0.100 s on n1: sends to n3, but may send only to its successor, n2",
                 "the submission exceeded the time limit",

@@ -253,7 +253,7 @@ public final class Choices {
                 return -1;
             }
             if (cursor >= script.size()) {
-                recordDivergence("the recording ends, but the run needs another choice for " + label);
+                recordDivergence("the recording ends, but the run needs another random choice for " + label);
                 return -1;
             }
             long offset = script.offset(cursor);
@@ -262,12 +262,13 @@ public final class Choices {
                 return offset % size;
             }
             if (script.labelAt(cursor) != scriptLabel) {
-                recordDivergence("the recording has a choice for " + script.labels.get(script.labelAt(cursor))
+                recordDivergence("the replay differs from the recording: the next recorded random choice is for "
+                        + script.labels.get(script.labelAt(cursor))
                         + ", but the run needs one for " + label);
                 return -1;
             }
             if (offset >= size) {
-                recordDivergence("the recorded value " + offset + " for " + label
+                recordDivergence("the recorded value " + offset + " of the random choice for " + label
                         + " is out of range: there are now only " + size + " possible values");
                 return -1;
             }

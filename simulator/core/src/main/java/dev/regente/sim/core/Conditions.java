@@ -110,7 +110,8 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
             requireProbability("corrupt", corruptPpm);
             if ((long) lossPpm + duplicatePpm + stragglePpm > ALWAYS) {
                 throw new IllegalArgumentException(
-                        "the network probabilities loss, duplicate and straggle must not add up to more than 100 %");
+                        "the network probabilities loss, duplicate and straggle (very late delivery) must not add up"
+                                + " to more than 100 %");
             }
         }
 

@@ -30,12 +30,14 @@ public record Fingerprint(long high, long low) {
             int at = INGREDIENTS.indexOf(letters.charAt(i));
             if (at < 0) {
                 throw new IllegalArgumentException("invalid fingerprint ingredients \"" + letters
-                        + "\"; use letters from " + INGREDIENTS + " (time, node, kind, message, effects, state)");
+                        + "\"; to choose what the run's fingerprint (hash) covers, use letters from " + INGREDIENTS
+                        + " (time, node, kind, message, effects, state)");
             }
             set |= 1 << at;
         }
         if (set == 0) {
-            throw new IllegalArgumentException("no fingerprint ingredients were given; use at least one of the letters "
+            throw new IllegalArgumentException("no fingerprint ingredients were given; choose what the run's"
+                    + " fingerprint (hash) covers with at least one of the letters "
                     + INGREDIENTS + " (time, node, kind, message, effects, state)");
         }
         return set;

@@ -109,7 +109,8 @@ final class SimulationEngine {
             boolean planned = item.node == null;
             if (planned && events == before && ++actionsWithoutEvent >= eventLimit) {
                 reportViolation(
-                        "event-limit", null, actionsWithoutEvent + " requests in a row that nobody takes, and no end");
+                        "event-limit", null, "the run was stopped, because no node handled any of the last "
+                                + actionsWithoutEvent + " scheduled requests");
             }
         }
         actionsWithoutEvent = 0;
@@ -118,7 +119,8 @@ final class SimulationEngine {
             String cause = most != null && most.delivered > events / 4
                     ? most.delivered + " of them are " + most.type + " messages"
                     : "is there a timer without delay?";
-            reportViolation("event-limit", null, events + " events and no end: " + cause);
+            reportViolation("event-limit", null, "the run was stopped after " + events + " events, because it seems"
+                    + " to loop forever: " + cause);
         }
         return true;
     }

@@ -126,7 +126,7 @@ public final class ElectionChecks implements Checker {
         if (token == 0) {
             return; // an algorithm without terms
         }
-        String holder = node + " in life " + world.incarnation(node);
+        String holder = node + " (its process no. " + world.incarnation(node) + ")";
         String other = holders.putIfAbsent(token, holder);
         if (other != null && !other.equals(holder)) {
             world.violation("one-leader-per-term", node, "term " + token + " is held by " + holder + " and " + other);

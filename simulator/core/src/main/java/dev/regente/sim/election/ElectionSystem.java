@@ -52,7 +52,7 @@ public final class ElectionSystem implements SystemUnderTest {
 
     @Override
     public String description() {
-        return "the election library: bully and ring at the levels classic, tokens and leased";
+        return "the election library: the bully and ring algorithms at the safety levels classic, tokens and leased";
     }
 
     @Override
@@ -108,7 +108,8 @@ public final class ElectionSystem implements SystemUnderTest {
                     .withStagger(staggers);
         } catch (IllegalArgumentException e) {
             boolean mayBeAnExercise = !hasRegister && cluster.timeoutNanos() < 2 * cluster.heartbeatNanos();
-            String hint = "; a textbook exercise needs \"safety: classic\" and \"heartbeat: off\" in cluster";
+            String hint = "; to run the textbook algorithm without heartbeats, set \"safety: classic\" and"
+                    + " \"heartbeat: off\" in the cluster section";
             throw new ScenarioException(e.getMessage() + (mayBeAnExercise ? hint : ""));
         }
     }

@@ -52,7 +52,8 @@ final class FollowedWithinBoundCheck implements Checker {
             world.violation(
                     "followed-within-bound",
                     node,
-                    "does not follow the leader " + leader + " of term " + token + " within the time bound");
+                    "the node still does not follow " + leader + ", the leader of term " + token + ", although the"
+                            + " time allowed for learning of a new leader has passed");
         }
     }
 

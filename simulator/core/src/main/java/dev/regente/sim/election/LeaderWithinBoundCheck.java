@@ -38,8 +38,8 @@ public final class LeaderWithinBoundCheck implements Checker {
                     world.violation(
                             "leader-within-bound",
                             each,
-                            "nobody has led for " + boundNanos / 1_000_000 + " ms, though " + each
-                                    + " has links with a majority");
+                            "there has been no leader for " + boundNanos / 1_000_000 + " ms, although " + each
+                                    + " can reach a majority of the nodes and could have been elected");
                     return;
                 }
             }

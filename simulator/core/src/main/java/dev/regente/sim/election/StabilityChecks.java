@@ -179,7 +179,8 @@ public final class StabilityChecks implements Checker {
             world.violation(
                     "no-votes-when-cut-off",
                     node,
-                    "asks for term " + term + " though only " + (reachable - 1) + " others could have answered within "
+                    "the node requests votes for term " + term + ", although it is cut off from a majority: it could"
+                            + " reach only " + (reachable - 1) + " of the other nodes in the last "
                             + graceNanos / 1_000_000 + " ms");
         }
     }

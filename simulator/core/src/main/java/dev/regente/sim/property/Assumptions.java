@@ -52,7 +52,7 @@ public final class Assumptions implements Checker {
         if (!scenario.cluster().without().isEmpty()) {
             markBroken(
                     Assumption.ALL_RULES,
-                    "the cluster runs without "
+                    "cluster.without switches off these protocol rules: "
                             + String.join(", ", scenario.cluster().without()));
         }
         NodeId initial = scenario.cluster().initialLeader();
@@ -62,7 +62,8 @@ public final class Assumptions implements Checker {
                                 && !scenario.cluster().down().contains(id))) {
             markBroken(
                     Assumption.NO_RESTART,
-                    "nodes with higher ids than initial-leader are up, which amounts to a restart");
+                    "a running node has a higher id than cluster.initial-leader; it would have won the earlier"
+                            + " election, so it counts as having restarted since");
         }
         if (scenario.cluster().starters().all()
                 || scenario.cluster().starters().ids().size() > 1) {

@@ -45,7 +45,8 @@ final class AgreedLeaderCheck implements Checker {
                 world.violation(
                         "agreed-leader",
                         o.node(),
-                        "no agreed leader " + boundNanos / 1_000_000 + " ms after the last fault");
+                        "the nodes still do not agree on a leader " + boundNanos / 1_000_000 + " ms after the last"
+                                + " fault");
             }
         }
     }

@@ -66,7 +66,7 @@ final class FaultEffects {
         } else if (fault instanceof Fault.Restore restore) {
             restoreDisks(restore, nodes);
         } else if (fault instanceof Fault.DriftClock drift) {
-            assumptions.markBroken(Assumption.CLOCK_BOUND, "a clock drifts more than the others");
+            assumptions.markBroken(Assumption.CLOCK_BOUND, "a fault made a node's clock run too fast or too slow");
             nodes.forEach(id -> simulation.driftClock(id, drift.byPpb()));
         } else {
             applyToRunningNodes(fault, nodes);
@@ -117,7 +117,8 @@ final class FaultEffects {
         } else if (fault instanceof Fault.Pause) {
             nodes.forEach(id -> simulation.pause(id, lasting));
         } else if (fault instanceof Fault.Suspend) {
-            assumptions.markBroken(Assumption.CLOCK_BOUND, "a node was suspended together with its clock");
+            assumptions.markBroken(Assumption.CLOCK_BOUND, "a node's machine was suspended, and its clock stood still"
+                    + " meanwhile");
             nodes.forEach(id -> simulation.suspend(id, lasting));
         } else if (fault instanceof Fault.JumpClock jump) {
             assumptions.markBroken(Assumption.CLOCK_BOUND, "a clock jumped");

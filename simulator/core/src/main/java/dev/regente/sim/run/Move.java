@@ -131,7 +131,8 @@ public record Move(long atEvents, Action action, long what, long other) {
             }
         }
         throw new IllegalArgumentException(
-                "\"" + text + "\" is not a valid manual step; write it like 12 lose 345, where the action is one of "
+                "\"" + text + "\" is not a valid manual step; write it like \"12 lose 345\" (after 12 events, lose"
+                        + " the pending message with id 345); the actions are "
                         + List.of(Action.values()));
     }
 }

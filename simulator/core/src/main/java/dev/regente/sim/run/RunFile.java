@@ -111,7 +111,8 @@ public record RunFile(
      */
     public void requireNoManualSteps(String work) {
         if (!moves.isEmpty()) {
-            throw new IllegalArgumentException("this run has manual steps; " + work + " works only on automatic runs");
+            throw new IllegalArgumentException("this run has manual steps (actions that a user took in an interactive"
+                    + " run); " + work + " works only on runs without them");
         }
     }
 
@@ -318,7 +319,8 @@ public record RunFile(
             String name = Fingerprint.INGREDIENTS.charAt(i) + "=";
             if (i >= words.length || !words[i].startsWith(name)) {
                 throw lines.createError(
-                        "expected the fingerprint \"" + name + "...\" in the line that starts with \"ingredients\"");
+                        "the recorded run is damaged: expected the fingerprint \"" + name + "...\" in the line that"
+                                + " starts with \"ingredients\"");
             }
             apart.add(Fingerprint.parse(words[i].substring(name.length())));
         }
@@ -326,7 +328,8 @@ public record RunFile(
         int every = counts.length == 2 ? lines.parseNumber(counts[0]) : 0;
         int count = every > 0 ? lines.parseNumber(counts[1]) : -1;
         if (count < 0 || count > MAX_BYTES / HASH_DIGITS) {
-            throw lines.createError("expected two numbers after \"trail\": the interval and the number of hashes");
+            throw lines.createError("the recorded run is damaged: expected two numbers after \"trail\" (the events"
+                    + " per hash, and the number of hashes)");
         }
         String digits = String.join("", lines.readLines((count * HASH_DIGITS + WIDTH - 1) / WIDTH));
         List<Integer> hashes = new ArrayList<>();
@@ -367,6 +370,7 @@ public record RunFile(
                 return value;
             }
         }
-        throw new IllegalArgumentException("the recorded run is damaged: a choice is longer than ten bytes");
+        throw new IllegalArgumentException("the recorded run is damaged: a stored random choice is longer than the"
+                + " maximum of ten bytes");
     }
 }

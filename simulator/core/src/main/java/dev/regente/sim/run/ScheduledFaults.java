@@ -32,7 +32,8 @@ final class ScheduledFaults implements Checker {
 
         String explainWhyMissed(long endNanos) {
             if (count >= fault.nth()) {
-                return "the run ended at " + Units.formatDuration(endNanos) + " (until), before the fault was due";
+                return "the run ended at " + Units.formatDuration(endNanos) + " (set by the key until), before the"
+                        + " fault was due";
             }
             return count == 0
                     ? fault.what() + " never came true"
@@ -70,7 +71,8 @@ final class ScheduledFaults implements Checker {
         List<MissedFault> missed = new ArrayList<>(withoutTarget);
         for (Fault fault : timed) {
             if (fault.atNanos() > endNanos) {
-                missed.add(new MissedFault(fault, "the run ended at " + Units.formatDuration(endNanos) + " (until)"));
+                missed.add(new MissedFault(fault, "the run ended at " + Units.formatDuration(endNanos) + " (set by"
+                        + " the key until), before the fault was due"));
             }
         }
         for (ConditionalFault each : conditional) {

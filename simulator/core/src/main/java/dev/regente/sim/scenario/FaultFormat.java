@@ -339,7 +339,8 @@ final class FaultFormat {
         }
         if (!tree.has("when")) {
             if (tree.has("after") || tree.has("times")) {
-                throw tree.createError("\"after\" and \"times\" need a condition, like when: elected(4)");
+                throw tree.createError("a fault with \"after\" or \"times\" also needs a \"when\" condition, like"
+                        + " when: elected(4)");
             }
             if (!tree.has("at") && !tree.has("match") && !tree.has("every")) {
                 throw tree.createError(
@@ -396,7 +397,8 @@ final class FaultFormat {
                         && one.ids().size() == 1
                         && !one.ids().contains(as))) {
             throw new IllegalArgumentException(
-                    "\"as\" must name a different node, and the fault must restart exactly one node, like { at: 5s, restart: 2, as: 5 }");
+                    "\"as\" must name a different node, and the fault must restart exactly one node, like { at: 5s,"
+                            + " restart: 2, as: 5 }, which restarts node 2 under the id of node 5");
         }
         return new Fault.Restart(at, target, as);
     }

@@ -32,7 +32,8 @@ public final class ScenarioFormat {
             .toSingleLineFormat()
             .orKeyword("sticky", new Preemption("sticky", 0))
             .orKeyword("manual", new Preemption("manual", 0))
-            .withErrorMessage("preemption must be sticky, manual or { afterStable: 3s }; not \"{}\"");
+            .withErrorMessage("preemption must be sticky, manual or { afterStable: 3s }; not \"{}\" (it decides"
+                    + " whether a preferred node that returns takes the leadership back)");
 
     private static final KeyFormat<Detector, Long> EVENTUALLY =
             KeyFormat.required("eventually-perfect", ValueFormats.DURATION, Detector::accurateFromNanos);
@@ -217,7 +218,8 @@ public final class ScenarioFormat {
             links = links != null && links.isMap() ? links.get(key) : null;
         }
         if (links != null && !links.isList()) {
-            throw links.createError("with ids from 0, list the links here instead of naming a file");
+            throw links.createError("links cannot be read from a file when node ids start at 0; list them here, like"
+                    + " [0--1, 1--2]");
         }
         YamlTree marked = root.withValueAt(
                 List.of("cluster", "from-zero"), YamlTree.parseCommandLineValue("from-zero", "true", null));

@@ -115,7 +115,7 @@ public final class YamlTree {
             }
             return parse(events, 0, new Position(source, files, 0, 0));
         } catch (YAMLException e) {
-            throw new ScenarioException(source + ": the value is not YAML");
+            throw new ScenarioException(source + ": the value is not valid YAML; check its brackets and quotes");
         }
     }
 

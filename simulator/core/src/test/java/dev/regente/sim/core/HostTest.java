@@ -122,7 +122,8 @@ class HostTest {
         Simulation simulation = new Simulation(Conditions.calm(2), program, Choices.seeded(1)).eventLimit(10_000);
         simulation.run(1_000_000_000);
         assertThat(onlyViolation(simulation).detail())
-                .matches("10000 events and no end: 99\\d\\d of them are String messages");
+                .matches("the run was stopped after 10000 events, because it seems to loop forever: 99\\d\\d of them"
+                        + " are String messages");
     }
 
     @Test

@@ -85,7 +85,8 @@ public record RecordedSalesLedger(List<String> order, Map<NodeId, Integer> count
     public static String findDurabilityViolation(String sale, long disks, int nodes) {
         return 2 * disks > nodes
                 ? null
-                : sale + " is recorded, but its id is on only " + disks + " of " + nodes + " disks";
+                : sale + " is recorded, but its id is on only " + disks + " of " + nodes + " disks; a majority must"
+                        + " store a sale before it is recorded";
     }
 
     /**

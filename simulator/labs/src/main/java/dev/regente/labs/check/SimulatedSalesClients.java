@@ -41,7 +41,8 @@ public final class SimulatedSalesClients implements Checker {
             Matcher parts = FORM.matcher(text);
             if (!parts.matches()) {
                 throw new IllegalArgumentException(
-                        "a sale must be a time (2s), or a time and a node (2s to 3), not \"" + text + "\"");
+                        "an entry of sales must be a time like \"2s\", or \"2s to 3\" to send the sale to node 3 at"
+                                + " that time; not \"" + text + "\"");
             }
             return new Order(
                     Units.nanos(parts.group(1)),

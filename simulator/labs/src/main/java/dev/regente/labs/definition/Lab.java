@@ -253,7 +253,8 @@ public record Lab(
         String kernel = root.path("kernel").asText();
         if (!kernel.matches("[A-Z][A-Za-z0-9]*")) {
             throw new ScenarioException(
-                    location + ": kernel must be the name of a class, such as Ring, not \"" + kernel + "\"");
+                    location + ": kernel must be the name of the class that students write, such as Ring, not \""
+                            + kernel + "\"");
         }
         String knows = root.path("knows").asText("all");
         String follows = requireOneOf(
@@ -276,7 +277,8 @@ public record Lab(
         List<Fixed> fixed = new ArrayList<>();
         if (node.has("fixed") && !node.get("fixed").isArray()) {
             throw new ScenarioException(
-                    location + ": fixed must be a list, such as [a.yaml, { scenario: b.yaml, sales: [1s] }]");
+                    location + ": fixed must be a list of the scenarios that the test always runs, such as [a.yaml, {"
+                            + " scenario: b.yaml, sales: [1s] }]");
         }
         for (JsonNode run : node.path("fixed")) {
             checkKeys(location + ", fixed", run, Set.of("scenario", "set", "sales"));
@@ -344,7 +346,8 @@ public record Lab(
     private static List<String> parseSales(String location, JsonNode node) {
         if (!node.isMissingNode() && (!node.isArray() || node.size() > RecordedSalesLedger.MAX_SALES)) {
             throw new ScenarioException(location + ": sales must be a list of at most " + RecordedSalesLedger.MAX_SALES
-                    + " times, such as [1s, 2s to 3]");
+                    + " times at which a client sends a sale, such as [1s, 2s to 3], where \"to 3\" sends it to node"
+                    + " 3");
         }
         List<String> sales = new ArrayList<>();
         node.forEach(each -> sales.add(each.asText()));
@@ -359,8 +362,9 @@ public record Lab(
     private static Search parseSearch(String location, JsonNode node) {
         long states = node.path("states").asLong();
         if (states < 1 || states > MAX_STATES) {
-            throw new ScenarioException(location + ": a search must have from 1 to " + MAX_STATES
-                    + " states, as in { states: 20000, timers: 2 }");
+            throw new ScenarioException(location + ": search.states, the number of states to explore, must be from 1"
+                    + " to " + MAX_STATES
+                    + ", as in { states: 20000, timers: 2 }");
         }
         List<String> bounds = new ArrayList<>();
         node.fieldNames().forEachRemaining(key -> {

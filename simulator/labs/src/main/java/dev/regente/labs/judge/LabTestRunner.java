@@ -214,7 +214,8 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
         if (test.draws()
                 && outcome.choices().recording().labels().stream()
                         .noneMatch(label -> label.matches("node/\\d+/(timer|" + LeaderView.PART + "/.*)"))) {
-            return "no node waits for a random time: give a timer a range, or call choose";
+            return "this test requires random timeouts, but no node uses one: start a timer with a minimum and a"
+                    + " maximum delay, or draw the delay with choose(label, n)";
         }
         return null;
     }

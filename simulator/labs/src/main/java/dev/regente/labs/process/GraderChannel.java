@@ -123,7 +123,7 @@ final class GraderChannel {
                 return (value >>> 1) ^ -(value & 1);
             }
         }
-        throw protocolError("Received a variable-length integer of more than ten bytes");
+        throw protocolError("Corrupt data between the grader and the submission: an integer is longer than ten bytes");
     }
 
     int readInt() {
@@ -157,7 +157,8 @@ final class GraderChannel {
     String readString() {
         int known = readInt();
         if (known < 0 || known > receivedStrings.size()) {
-            throw protocolError("Received a reference to the unknown cached string " + known);
+            throw protocolError("Corrupt data between the grader and the submission: there is no cached string"
+                    + " number " + known);
         } else if (known > 0) {
             return receivedStrings.get(known - 1);
         }
@@ -213,7 +214,7 @@ final class GraderChannel {
         try {
             return ValueCodec.decode(readBytes());
         } catch (IllegalArgumentException e) {
-            throw protocolError("Received bytes that are not an encoded value");
+            throw protocolError("Corrupt data between the grader and the submission: a value cannot be decoded");
         }
     }
 

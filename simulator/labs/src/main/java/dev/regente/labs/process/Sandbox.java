@@ -196,7 +196,7 @@ public final class Sandbox implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return "unshare did not finish within " + PROBE_SECONDS + " s";
+        return "the sandbox test (the command unshare) did not finish within " + PROBE_SECONDS + " s";
     }
 
     @Override

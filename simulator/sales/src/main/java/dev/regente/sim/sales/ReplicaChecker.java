@@ -271,8 +271,8 @@ final class ReplicaChecker implements Checker {
             world.violation(
                     "Linearizable",
                     node,
-                    "read " + read.request() + " was confirmed at index " + read.index()
-                            + " and may miss entries: the node had reported entries up to index " + disk.published
+                    "read request " + read.request() + " was confirmed at log index " + read.index()
+                            + " and may return stale data: the node had reported entries up to index " + disk.published
                             + " as committed, and entry " + acknowledgedBefore.get(read.request())
                             + " was acknowledged before the read began");
         }

@@ -138,7 +138,8 @@ final class SalesNodesRun extends SalesClusterRun {
                             "Converged",
                             node,
                             settled == 0
-                                    ? "no log entry was committed until one second before the end of the run"
+                                    ? "the cluster made no progress: one second before the end of the run, no log"
+                                            + " entry had been committed yet"
                                     : "the node applied only " + applied + " of the " + settled
                                             + " log entries that were committed one second before the end of the run");
                 }

@@ -123,7 +123,7 @@ class RoundOptionsTest extends CommandTest {
             --set ids=[0,1,2,3,4,5,6,7,8,9,10,11,12] | select some, like --nodes 0,1,2
             --nodes 0,1                              | there is no node 1
             --rounds 3..2                            | --rounds must be a range
-            --rounds 50..60                          | there is no round 50; the last is 7
+            --rounds 50..60                          | there is no round 50; the last round of this run is 7
             --lang de                                | --lang must be en or pt
             """)
     void wrongChoiceIsRefused(String options, String message) throws IOException {

@@ -184,7 +184,8 @@ class SimCommandTest extends CommandTest {
                 .containsExactly(
                         "did not happen: { when: elected(2), crash: 3 }; elected(2) never came true",
                         "did not happen: { when: elected(3), times: 2, crash: 2 }; elected(3) came true only 1 of the required 2 times",
-                        "did not happen: { when: elected(3), after: 5s, crash: 1 }; the run ended at 2s (until),"
+                        "did not happen: { when: elected(3), after: 5s, crash: 1 }; the run ended at 2s (set by the"
+                                + " key until),"
                                 + " before the fault was due");
         assertThat(sim("run", file.toString(), "--json", json.toString())).isZero();
         JsonNode missed = new ObjectMapper().readTree(json.toFile()).get("missedFaults");

@@ -134,7 +134,8 @@ class ShrinkerTest {
     void runWithManualStepsIsRejected() {
         RunFile chosen = FailingRuns.all().get(0).file().withMoves(List.of(Move.parse("1 lose 2")));
         assertThatThrownBy(() -> new Shrinker(chosen).shrink())
-                .hasMessage("this run has manual steps; shrinking works only on automatic runs");
+                .hasMessage("this run has manual steps (actions that a user took in an interactive run); shrinking"
+                        + " works only on runs without them");
     }
 
     @Test

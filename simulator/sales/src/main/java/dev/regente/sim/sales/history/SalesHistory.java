@@ -197,11 +197,12 @@ public final class SalesHistory {
             StringBuilder line = new StringBuilder(what)
                     .append(
                             violated
-                                    ? ": no sequential order of the requests explains the answers"
+                                    ? ": no sequential order of the requests explains the answers that the clients"
+                                            + " got (not linearizable)"
                                     : ": linearizability was not decided within the budget of search steps")
                     .append("; the longest valid order leads to the state ")
                     .append(result.state())
-                    .append("; requests that had to come next:");
+                    .append("; requests that had to come next but do not fit that state:");
             result.stuck().stream()
                     .limit(MAX_NAMED)
                     .forEach(call -> line.append(" <").append(call.what()).append('>'));
