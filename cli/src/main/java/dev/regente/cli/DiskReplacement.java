@@ -86,7 +86,8 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
                                     ? LogPhrases.formatNode(selfId())
                                             + " is not a voter, so there is nothing to replace. Start it"
                                             + " without 'replace'; to make it a voter, run 'regente node add'"
-                                    : "no member has connected to this node: " + reason,
+                                    : "cannot replace the disk, because no member has connected to this node: "
+                                            + reason,
                             ExitCode.USAGE);
                 }
                 if (!reason.isEmpty() && !reason.equals(lastReason) && waited > 0) {

@@ -122,7 +122,7 @@ final class LeaderOnlyProgram {
             ThreadUtils.await(ended, POLL_MILLIS);
         }
         if (!program.listKnownRunning().isEmpty()) {
-            log.accept(command.get(0) + " did not end in time: killed");
+            log.accept(command.get(0) + " did not end in time after SIGTERM, so it was killed with SIGKILL");
         }
         program.kill();
         if (!ThreadUtils.await(ended, KILL_MILLIS)

@@ -52,19 +52,20 @@ public final class Main {
             new Command(
                     COURSES, "lab", "dev.regente.labs.LabCommand", "assignments for courses, which grade themselves"),
             new Command(
-                    COURSES, "bench", "dev.regente.bench.BenchCommand", "failover times and costs of real processes"),
+                    COURSES, "bench", "dev.regente.bench.BenchCommand", "benchmarks: failover time, CPU and"
+                            + " memory use"),
             new Command(
                     EXAMPLES, "atm", "dev.regente.examples.atm.AtmCommand", "a cash machine: an example of fencing"),
             new Command(
                     EXAMPLES,
                     "mail",
                     "dev.regente.examples.mail.MailCommand",
-                    "e-mail: an example of a single active worker"),
+                    "example mail server with one active node"),
             new Command(
                     EXAMPLES,
                     "clinic",
                     "dev.regente.examples.clinic.ClinicCommand",
-                    "appointments: an example of degraded mode"),
+                    "example booking server, readable without a leader"),
             new Command(HELP, "manual", "dev.regente.cli.ManualCommand", "shows the manual in a browser"),
             new Command(
                     HELP,

@@ -108,7 +108,9 @@ public final class NodeCommand implements Callable<Integer> {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             description =
-                    "For tests: check at this interval whether this node leads, and print the first result after each pause of the process.")
+                    "For tests: call isLeader() at this interval, and print the first result after the process was"
+                            + " paused (for example by SIGSTOP), to show whether a paused leader still believes that"
+                            + " it leads.")
     Duration probe;
 
     @Mixin
@@ -187,7 +189,8 @@ public final class NodeCommand implements Callable<Integer> {
 
     private ElectionBuilder createBuilder() throws IOException {
         if (action != null && !action.equals("replace")) {
-            throw new IllegalArgumentException("'" + action + "' is not an action: give replace, or leave it out");
+            throw new IllegalArgumentException("'" + action + "' is not an action: give replace (after a lost disk), or"
+                    + " leave it out to run the node");
         }
         if (force && action == null) {
             throw new IllegalArgumentException("--force can be used only with regente node replace");

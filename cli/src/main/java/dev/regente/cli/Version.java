@@ -12,7 +12,8 @@ final class Version {
     static String read() {
         try (InputStream in = Version.class.getResourceAsStream("version.txt")) {
             if (in == null) {
-                throw new IllegalStateException("this build has no version.txt");
+                throw new IllegalStateException("cannot tell the version, because this build has no version.txt;"
+                        + " rebuild or reinstall Regente");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
         } catch (IOException e) {

@@ -78,7 +78,8 @@ public final class DatabaseBench extends AbstractBenchmark {
         report.begin(
                 "Chaos with a database",
                 "Every few seconds, one fault begins and lasts 0.5 to 4 seconds. *Violations* counts"
-                        + " tokens that were issued twice, writes to a guarded table with a stale token, and, at the safety"
+                        + " tokens that were issued twice, writes with an outdated fencing token that the database"
+                        + " accepted, and, at the safety"
                         + " level leased, intervals with two leaders at once.");
         report.beginTable("instances | level | faults | leaders elected | guarded writes | violations");
         boolean passed = true;

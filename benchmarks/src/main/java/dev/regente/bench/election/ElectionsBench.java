@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "elections",
-        header = "Measures nodes with many named elections.",
+        header = "Measures the cost of running many elections per node.",
         description =
                 "Measures nodes with many named elections: their cost while idle, and their failover after a kill.")
 public final class ElectionsBench extends AbstractBenchmark {
@@ -117,7 +117,8 @@ public final class ElectionsBench extends AbstractBenchmark {
     }
 
     private void reportCostPerElection(MarkdownReport report, List<Cost> costs) {
-        report.addLine("\nCost of each additional election for an idle node, from the smallest to the largest number:");
+        report.addLine("\nCost of each additional election for an idle node, averaged between the smallest and the"
+                + " largest --count:");
         report.beginTable("level | CPU µs/s | bytes/s | KiB");
         for (int i = 0; i < costs.size(); i += counts.size()) {
             Cost smallest = costs.get(i);

@@ -47,7 +47,8 @@ public final class FailoverBench extends AbstractBenchmark {
 
     @Option(
             names = "--floor",
-            description = "Also measure a baseline for kill, stop and hand-off: bare programs that send the same"
+            description = "Also measure the fastest possible failover for the modes kill, stop and hand-off, using bare"
+                    + " programs that send the same"
                     + " messages and make the same disk writes, and do nothing else.")
     private boolean floor;
 
@@ -61,7 +62,8 @@ public final class FailoverBench extends AbstractBenchmark {
             paramLabel = "COMMAND",
             description =
                     "Also measure a program of yours that embeds the library, such as 'java -jar app.jar {id} {peers}"
-                            + " {data}': it must print its events in the format of EventJson, and chooses its own safety level.")
+                            + " {data}': it must print its events as JSON lines, like regente node --events json."
+                            + " --safety does not apply to this program.")
     private String ownProgram;
 
     @Option(
@@ -73,15 +75,17 @@ public final class FailoverBench extends AbstractBenchmark {
 
     @Option(
             names = "--database",
-            description = "Measure instances that use PostgreSQL as their lease store, instead of voters, and count"
-                    + " their statements. PostgreSQL must be on the PATH, and does not run as root. Supports only the"
+            description = "Measure instances that use PostgreSQL as their lease store, instead of voting among"
+                    + " themselves, and count their SQL statements. PostgreSQL must be on the PATH, and does not run as"
+                    + " root. Supports only the"
                     + " modes kill and stop, without --floor and --embedded.")
     private boolean withDatabase;
 
     @Option(
             names = "--kubernetes",
             description =
-                    "Like --database, but with Leases on the Kubernetes API server of KUBECONFIG, with and without connected peers."
+                    "Measure instances that elect their leader through Leases on the Kubernetes cluster of KUBECONFIG,"
+                            + " both with and without direct connections between the instances."
                             + " Needs kubectl, and the right to read /metrics.")
     private boolean withKubernetes;
 
@@ -247,7 +251,9 @@ public final class FailoverBench extends AbstractBenchmark {
         if (groups.stream().allMatch(group -> group.size() == 1)) {
             return;
         }
-        report.addLine("\nMedian milliseconds until all nodes agree, and the ratio (x) of each to the bare programs.");
+        report.addLine("\nMedian milliseconds until all nodes agree on the new leader. Each column x divides the time"
+                + " to its left by the time of the bare programs, which only send the same messages and make the same"
+                + " disk writes.");
         report.beginTable(
                 "algorithm | level | nodes | failure | bare programs | Regente | x | embedded, no JVM options | x"
                         + (withOwn ? " | own program | x" : ""));
@@ -291,7 +297,8 @@ public final class FailoverBench extends AbstractBenchmark {
                     "\nAfter the pause: milliseconds until the old leader reported that it no longer leads, and the results of"
                             + " its first `isLeader()`.");
             report.beginTable(
-                    "algorithm | level | nodes | trials | median | p99 | max | isLeader() results | wrongly true");
+                    "algorithm | level | nodes | trials | median ms | p99 ms | max ms | isLeader() calls checked |"
+                            + " calls that wrongly returned true");
             paused.forEach(each -> report.addRow(
                     "%s | %s | %d | %d | %s | %d | %d",
                     each.kind.program(),

@@ -84,8 +84,9 @@ public final class IdleBench extends AbstractBenchmark {
             Sleeper.sleepMillis(window.toMillis());
             Map<String, List<ProcessUsage>> after = new LinkedHashMap<>();
             groups.forEach((name, group) -> after.put(name, group.measureResourceUsage()));
-            report.beginTable("group | nodes | CPU ms/s | leader | followers | relative to bare heartbeat | to idle JVM"
-                    + " | resident MiB | to idle JVM | threads");
+            report.beginTable("group | nodes | CPU ms/s | leader's CPU ms/s | followers' CPU ms/s | CPU relative to"
+                    + " bare heartbeat | CPU relative to idle JVM"
+                    + " | resident MiB | memory relative to idle JVM | threads");
             ProcessUsage.Mean bare = ProcessUsage.computeMean(before.get(BARE), after.get(BARE));
             ProcessUsage.Mean idle = ProcessUsage.computeMean(before.get(IDLE), after.get(IDLE));
             groups.forEach((name, group) -> {

@@ -65,7 +65,8 @@ final class KubernetesFailoverBench {
                     .filter(line -> line.startsWith("apiserver_request_total{") && line.contains("resource=\"leases\""))
                     .map(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                     .reduce(Long::sum)
-                    .orElseThrow(() -> new IOException("kubectl get --raw /metrics shows no requests for Leases"));
+                    .orElseThrow(() -> new IOException("kubectl get --raw /metrics shows no requests for Leases, so the"
+                            + " benchmark cannot count them"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -84,18 +84,18 @@ public final class EngineBench implements Callable<Integer> {
         }
         report = MarkdownReport.of(spec, null);
         report.begin("The simulator: events per second and memory", """
-                An event is a timer or a message that a kernel handled, on one thread. *By CPU* uses the processor time of the whole
+                An event is a timer or a message that a simulated node handled. *By CPU* divides by the processor time of the whole
                 process, with the JVM's compiler and garbage collector.
 
                 - **Heartbeats**: every node sends one to the first node every 100 ms.
-                - **Bare heap**: only a `java.util.PriorityQueue` with records and a rolling hash, measured alternately with the engine.
+                - **Baseline**: only a `java.util.PriorityQueue` with records and a rolling hash, measured alternately with the engine.
                 - **Faults**: 1 % loss, duplicated, late and reordered messages, drifting clocks; every 100 ms a crash, a pause and
                   a broken link; all random choices are recorded.
                 - **One long run**: its speed and heap should stay constant.""");
-        report.beginTable("what | events | million per second | by CPU | relative to the bare heap | heap in use");
+        report.beginTable("workload | events | million per second | by CPU | relative to the baseline | heap in use");
         measureHeartbeats();
         Rate bare = fasterOf(measureBareLoop(STAR_NODES), measureBareLoop(STAR_NODES));
-        addRow("bare heap, star of 10,000 nodes", bare, bare);
+        addRow("baseline (priority queue only), 10,000 nodes sending to one", bare, bare);
         Simulation star = createSimulation(STAR_NODES, false);
         addRow("heartbeats, star of 10,000 nodes", fasterOf(measureSimulation(star), measureSimulation(star)), bare);
         measureRing();
@@ -143,7 +143,7 @@ public final class EngineBench implements Callable<Integer> {
             faultFree = fasterOf(faultFree, measureSimulation(createSimulation(CLUSTER_NODES, false)));
             faulty = fasterOf(faulty, measureSimulation(createSimulation(CLUSTER_NODES, true)));
         }
-        addRow("bare heap, 100 nodes", bare, bare);
+        addRow("baseline (priority queue only), 100 nodes", bare, bare);
         addRow("heartbeats, 100 nodes", faultFree, bare);
         addRow("heartbeats, 100 nodes, faults, choices recorded", faulty, bare);
     }
@@ -151,7 +151,7 @@ public final class EngineBench implements Callable<Integer> {
     private void measureRing() {
         Simulation ring = new Simulation(Conditions.calm(RING_NODES), new RingProgram(RING_NODES), Choices.seeded(1));
         addRow(
-                "largest id round a ring of 1,000,000 nodes, choices recorded",
+                "passing the largest id around a ring of 1,000,000 nodes, with random choices recorded",
                 measureRate(() -> runChunk(ring), 3600),
                 null);
         if (ring.events() != 3L * RING_NODES - 1) {

@@ -79,7 +79,7 @@ public final class ChaosBench extends AbstractBenchmark {
             Files.write(historyFile, new byte[0]); // fails now rather than after the run
         }
         report.begin("Chaos", """
-                Proxies between all servers, and before the HTTP port of each, inject faults. Every few seconds, one node or a minority
+                Proxies between the servers, and between clients and servers, inject faults. Every few seconds, one node or a minority
                 fails for 0.5 to 4 seconds. Meanwhile, clients record, read and count the same few sales on any node. The history must
                 be linearizable: no recorded sale is lost or counted twice, and no sale exists that was answered with "not done".
 

@@ -27,7 +27,7 @@ enum ChaosFault {
         cluster.network().link(node, other).cut();
         cluster.network().link(other, node).cut();
     }),
-    RESET("its connections to nodes are reset, then again within a frame", (cluster, node, random) -> {
+    RESET("its connections to other nodes are reset, and reset again in mid-message", (cluster, node, random) -> {
         FaultyNetwork network = cluster.network();
         for (int other : cluster.membersExcept(node)) {
             network.reset(node, other);
@@ -36,16 +36,16 @@ enum ChaosFault {
         }
     }),
     CLIENTS_RESET(
-            "its connections to clients are reset within a response",
+            "its connections to clients are reset in the middle of a response",
             (cluster, node, random) -> cluster.proxy(node).toCaller().resetAfter(random.nextInt(2_000))),
     CLIENTS_UNANSWERED(
             "it receives requests, but its responses do not arrive",
             (cluster, node, random) -> cluster.proxy(node).toCaller().cut()),
     SLOW_READERS(
-            "12 clients request 20 MB and read nothing",
+            "12 clients request 20 MB and never read the response",
             (cluster, node, random) -> cluster.addMisbehavingClients(node, MisbehavingClients.Kind.slowReaders(12))),
     SLOW_WRITERS(
-            "200 clients send half a request",
+            "200 clients send half a request and then stall",
             (cluster, node, random) -> cluster.addMisbehavingClients(node, MisbehavingClients.Kind.slowWriters(200))),
     OLD_DISK(
             "killed, and its disk restored to an earlier state",

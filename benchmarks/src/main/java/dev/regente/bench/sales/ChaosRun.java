@@ -227,7 +227,8 @@ final class ChaosRun {
         long sessionsEnded =
                 all.stream().mapToLong(ChaosClient::expiredSessionCount).sum();
         if (sessionsEnded > 0) {
-            problems.add(sessionsEnded + " requests were refused because their session had ended");
+            problems.add(sessionsEnded + " requests were refused because their session had ended, although logins must"
+                    + " survive every fault");
         }
         long expected = initialCount + history.countRecordedSales();
         checkCount("the coordinator counts ", checker.fetchCountWithRetries(), expected);
@@ -249,7 +250,7 @@ final class ChaosRun {
         String tomorrow = "&from=" + LocalDate.now(ChaosCluster.ZONE).plusDays(1);
         for (int id : cluster.memberIds()) {
             checkCount(
-                    "counting only sales dated in the future, node " + id + " has ",
+                    "counting only sales dated in the future (a wrong clock must not cause any), node " + id + " has ",
                     ChaosClient.fetchCountOnNode(cluster.servers().httpPort(id), manager, tomorrow),
                     0);
         }
@@ -280,12 +281,14 @@ final class ChaosRun {
                 initialCount + history.countRecordedSales(),
                 problems.isEmpty() ? "linearizable, nothing lost, nothing doubled" : "FAILED"));
         problems.stream().limit(MAX_PROBLEMS_SHOWN).forEach(problem -> report.addLine("- " + problem));
-        report.beginTable("fault | times | to the coordinator | gap then, median ms | longest ms");
+        report.beginTable("fault | times injected | times it hit the coordinator | median service interruption after"
+                + " such a hit (ms) | longest interruption (ms)");
         injected.stream()
                 .collect(Collectors.groupingBy(InjectedFault::fault, TreeMap::new, Collectors.toList()))
                 .forEach((fault, times) -> printFaultRow(report, fault, times, calls));
         if (!changed.isEmpty()) {
-            report.beginTable("change of the members | took, ms | gap then, ms | a fault meanwhile");
+            report.beginTable("membership change | duration (ms) | longest service interruption (ms) |"
+                    + " concurrent fault");
             for (CompletedChange each : changed) {
                 report.addRow(
                         "%s | %.0f | %.0f | %s",

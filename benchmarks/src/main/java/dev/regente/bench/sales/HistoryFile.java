@@ -71,7 +71,8 @@ final class HistoryFile {
                     case SUM -> Long.toString(call.count());
                     case VOIDED, OTHER_CONTENT ->
                         throw new IllegalArgumentException(
-                                "cannot write the history file: its format cannot represent the response to " + call);
+                                "cannot write the history file: its format cannot represent the response to the"
+                                        + " request " + call);
                 };
         boolean answered = call.answer() != Answer.NONE;
         add(call, false, process, "invoke", function, function.equals("cas") ? value : "nil");

@@ -64,9 +64,9 @@ public final class ImportBench extends AbstractBenchmark {
         report.begin(
                 "Importing a file",
                 String.format(Locale.ROOT, "A CSV file of %,d sales with eight columns.", lines)
-                        + " Each program runs in a new JVM with the launcher's heap and compiler, but without its archive of"
-                        + " classes; the figures are medians for that whole process, without the server. Each import is of"
-                        + " days on which the server has no sales yet.");
+                        + " Each program runs in a new JVM with the heap and JIT options of the regente script, but"
+                        + " without class data sharing. The figures are medians for that whole process and exclude the"
+                        + " server. Each run imports sales for dates on which the server has none yet.");
         directory = createTemporaryDirectory();
         Map<String, String> builds = new LinkedHashMap<>(Map.of("", CLASS_PATH));
         if (older != null) {
@@ -88,7 +88,7 @@ public final class ImportBench extends AbstractBenchmark {
                 }
             }
         }
-        report.beginTable("program | processor time, s | most memory in RAM, MiB");
+        report.beginTable("program | CPU time (s) | peak resident memory (MiB)");
         costs.forEach((name, all) -> report.addRow(
                 "%s | %.2f | %.0f",
                 name,

@@ -115,7 +115,7 @@ public final class SalesBench extends AbstractBenchmark {
                 "Sales per second",
                 "Clients, three sales servers and three etcd servers share the processors. Sales and etcd are measured"
                         + " alternately; the figures are medians. A sale or a put counts once a majority has it on disk."
-                        + " *One fsync for all* is the limit of the disk if one fsync serves all clients."
+                        + " The *disk limit* is the number of writes per second if one fsync serves all clients."
                         + (program.isPresent() || noEtcd ? "" : " There is no etcd on the PATH."));
         Path directory = createTemporaryDirectory();
         // These are the JVM options with which the regente script starts a server. Other JVM options are inherited from
@@ -150,8 +150,10 @@ public final class SalesBench extends AbstractBenchmark {
     private void measureRounds(MarkdownReport report, Path disk, SalesCluster cluster, LoadGenerator.Clients etcd)
             throws IOException, InterruptedException {
         report.beginTable(
-                "clients | one fsync for all | sales over HTTP | median ms | p99 ms | etcd put over HTTP | median ms"
-                        + " | p99 ms | sales relative to etcd | least and most | relative to fsync");
+                "clients | disk limit (writes/s) | sales/s over HTTP | median ms | p99 ms | etcd puts/s over HTTP |"
+                        + " median ms"
+                        + " | p99 ms | sales relative to etcd | lowest and highest ratio to etcd | sales relative to"
+                        + " the disk limit");
         for (int count : clients) {
             List<Round> turns = new ArrayList<>();
             for (int i = 0; i < rounds; i++) {
@@ -189,8 +191,8 @@ public final class SalesBench extends AbstractBenchmark {
             Sleeper.sleepMillis(10);
         }
         double caughtUp = (System.nanoTime() - began) / 1e6;
-        report.beginTable("imported in batches of | clients | sales a second | a batch, median ms | p99 ms"
-                + " | entries that the slowest log was behind | complete after, ms");
+        report.beginTable("sales per batch | clients | sales imported per second | median ms per batch | p99 ms"
+                + " | lag of the slowest node at the end (log entries) | time for it to catch up (ms)");
         report.addRow(
                 "%d | %d | %,.0f | %.1f | %.1f | %d | %.0f",
                 batch,
@@ -215,7 +217,8 @@ public final class SalesBench extends AbstractBenchmark {
 
     private void measureReplica(MarkdownReport report, Path directory) throws IOException, InterruptedException {
         report.beginTable(
-                "clients | the replicated log alone, per second | median ms | p99 ms | relative to one fsync for all");
+                "clients | entries/s of the replicated log, without HTTP or database | median ms | p99 ms | relative to"
+                        + " the disk limit");
         try (StandaloneReplica replica = new StandaloneReplica(directory)) {
             LoadGenerator.run(maxClients(), number -> replica.createClient(), warmUp, 1);
             for (int count : clients) {

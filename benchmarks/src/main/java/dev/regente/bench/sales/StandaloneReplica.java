@@ -114,7 +114,7 @@ final class StandaloneReplica implements AutoCloseable {
                 requests.propose(entry).join();
             } catch (CompletionException e) {
                 throw new IOException(
-                        "an entry was not committed: " + e.getCause().getMessage(), e);
+                        "the replicated log did not commit a benchmark entry: " + e.getCause().getMessage(), e);
             }
         };
     }

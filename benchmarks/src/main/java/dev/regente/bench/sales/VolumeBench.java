@@ -56,7 +56,8 @@ public final class VolumeBench extends AbstractBenchmark {
     @Override
     protected boolean measure(MarkdownReport report) throws IOException {
         requireBetween("--sales", (double) sales, BATCH, 1_000_000_000);
-        report.begin("Large volumes", "One node's state in a process of its own, with the heap that this program has.");
+        report.begin("Large volumes", "Measures one node's sales database alone, without a cluster or HTTP, within the"
+                + " heap limit of this JVM.");
         report.beginTable("measurement | ");
         Path directory = createTemporaryDirectory();
         Path file = directory.resolve("sales.db");
@@ -68,7 +69,7 @@ public final class VolumeBench extends AbstractBenchmark {
         report.addRow("size of the file, MB | %,.0f", Files.size(file) / 1e6);
         began = System.nanoTime();
         try (SalesDatabase database = SalesDatabase.open(file, "n1")) {
-            report.addRow("time to open, ms | %.0f", (System.nanoTime() - began) / 1e6);
+            report.addRow("time to open the database (ms) | %.0f", (System.nanoTime() - began) / 1e6);
             measureQueries(report, database);
             measureSnapshot(report, database, directory.resolve("copy.db"));
         }
@@ -118,7 +119,7 @@ public final class VolumeBench extends AbstractBenchmark {
         queries.put("best seller", view -> view.rankSellers(PERIOD));
         queries.put("best store", view -> view.rankStores(PERIOD));
         queries.put(
-                "by day for one store",
+                "daily totals of one store",
                 view -> view.sumByDayOrMonth(SalesView.Scope.STORE, "martins-1", PERIOD, false));
         queries.put("a page of one store's sales", view -> view.listSales(page, 50));
         queries.forEach((what, query) -> {
@@ -157,8 +158,8 @@ public final class VolumeBench extends AbstractBenchmark {
             queries.addNanos(System.nanoTime() - before);
             LockSupport.parkNanos(PACE_NANOS);
         }
-        report.addRow("copy for another node, ms | %.0f", copied.join() / 1e6);
-        report.addRow("longest sale during the copy, ms | %.1f", applies.quantile(1));
-        report.addRow("longest query during the copy, ms | %.1f", queries.quantile(1));
+        report.addRow("time to write a snapshot for another node (ms) | %.0f", copied.join() / 1e6);
+        report.addRow("slowest sale during the snapshot (ms) | %.1f", applies.quantile(1));
+        report.addRow("slowest query during the snapshot (ms) | %.1f", queries.quantile(1));
     }
 }

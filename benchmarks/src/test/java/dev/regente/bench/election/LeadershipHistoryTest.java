@@ -28,7 +28,7 @@ class LeadershipHistoryTest {
         history.recordElection("1.1", 7);
         history.recordElection("1.2", 7);
         assertThat(history.findViolations(false))
-                .containsExactly("token 7 was issued twice: to process 1.1 and to 1.2");
+                .containsExactly("token 7 was issued twice: to process 1.1 and to process 1.2");
     }
 
     /** The reports of one process may come after those of another one, and a long lead may contain several others. */

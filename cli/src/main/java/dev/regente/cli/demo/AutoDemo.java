@@ -53,7 +53,8 @@ final class AutoDemo {
                             : "a node exited while the cluster was starting");
         }
         progress.accept(
-                "all " + nodes.ids().size() + " nodes are up; node " + principal + ", the principal, coordinates");
+                "all " + nodes.ids().size() + " nodes are up; node " + principal + ", the principal (preferred"
+                        + " coordinator), coordinates");
 
         SalesClient manager = SampleUsers.logInManager(nodes, watch);
         ReplicaReader copies = new ReplicaReader(manager, nodes);
@@ -78,7 +79,8 @@ final class AutoDemo {
             }
         }
         if (!watch.await(seen -> seen.areAllNodesInSyncWith(principal), TIMEOUT)) {
-            problems.add("at the end, the nodes did not all catch up with the principal: " + watch.views());
+            problems.add("at the end, the nodes did not all catch up with the principal (the preferred coordinator): "
+                    + watch.views());
         }
         progress.accept("checking " + ledger.acknowledged().size() + " acknowledged sales on every node");
         // Wait for the next heartbeat, which tells the followers that the last entries are committed.

@@ -140,19 +140,22 @@ record DemoReport(
         failures.addAll(verdict.faults());
         if (kills.size() < MIN_KILLS) {
             failures.add(
-                    "only " + kills.size() + " kills were carried out, but at least " + MIN_KILLS + " are required");
+                    "only " + kills.size() + " kills were carried out, but at least " + MIN_KILLS + " are required to"
+                            + " test failover");
         }
         if (kills.stream().noneMatch(KillScript.Kill::principal)) {
-            failures.add("the principal was never killed");
+            failures.add("the principal was never killed, so failover from the preferred coordinator was not tested");
         }
         if (kills.stream().allMatch(KillScript.Kill::principal)) {
-            failures.add("no temporary coordinator was killed");
+            failures.add("no temporary coordinator was killed, so the failure of a node that stands in for the"
+                    + " preferred coordinator was not tested");
         }
         if (returns.isEmpty()) {
-            failures.add("the principal never returned");
+            failures.add("the principal never returned: the preferred coordinator did not take over again after it"
+                    + " was killed");
         }
         if (noSale) {
-            failures.add("no sale was acknowledged");
+            failures.add("no sale was acknowledged by the servers, so there was nothing to check");
         }
         return failures;
     }
@@ -187,12 +190,15 @@ record DemoReport(
         lines.add("Returns of the principal:");
         returns.forEach(back -> lines.add(
                 format("  %6.1f s  term %d  %s", back.atMillis / 1000, back.term, formatOutage(back.gapMillis))));
-        lines.add("Median time without an acknowledgement: " + formatMedian(kills, Kill::gapMillis) + " at a kill, "
-                + formatMedian(returns, Return::gapMillis) + " at a return; in normal operation "
+        lines.add("Median time without an acknowledgement: " + formatMedian(kills, Kill::gapMillis) + " when the"
+                + " coordinator was killed, "
+                + formatMedian(returns, Return::gapMillis) + " when the principal (the preferred coordinator) took over"
+                + " again; in normal operation "
                 + formatMedian(List.of(this), DemoReport::calmGapMillis));
         lines.add("Median time from the old coordinator's last sale to the new one's first: "
-                + formatMedian(kills, Kill::changeMillis) + " at a kill, " + formatMedian(returns, Return::changeMillis)
-                + " at a return");
+                + formatMedian(kills, Kill::changeMillis) + " when the coordinator was killed, "
+                + formatMedian(returns, Return::changeMillis)
+                + " when the principal took over again");
         lines.add("Coordinators seen, by term:");
         coordinators.forEach(
                 lead -> lines.add(format("  %6.1f s  node %d, term %d", lead.atMillis / 1000, lead.node, lead.term)));

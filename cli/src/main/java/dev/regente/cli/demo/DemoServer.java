@@ -141,7 +141,8 @@ final class DemoServer implements AutoCloseable {
             if (page.isPresent()) {
                 LiveServer.sendResponse(exchange, 200, "text/html", page.get());
             } else if (asPage) {
-                sendText(exchange, 404, "this election is not in the traces of the nodes; they may have been rotated");
+                sendText(exchange, 404, "this election cannot be replayed: it is not in the traces of the nodes, whose"
+                        + " oldest files may have been deleted");
             } else {
                 LiveServer.sendResponse(
                         exchange, 200, "application/json", JSON.writeValueAsString(replay.listMessages(token)));

@@ -86,8 +86,9 @@ record SalesCheckResult(int lost, long doubled, List<String> faults) {
         ReplicaReader.Totals have = copies.fetchTotals(node, cpf);
         if (!have.equals(want)) {
             String word = have.count() > want.count() ? "doubled" : "wrong total";
-            faults.add(word + ": node " + node + " counts " + have.count() + " sales of " + have.cents()
-                    + " cents for seller " + cpf + ", not " + want.count() + " of " + want.cents());
+            faults.add(word + ": node " + node + " counts " + have.count() + " sales totalling " + have.cents()
+                    + " cents for seller " + cpf + ", but should count " + want.count() + " sales totalling "
+                    + want.cents() + " cents");
         }
         return Math.max(0, have.count() - want.count());
     }

@@ -98,7 +98,8 @@ class SalesCheckResultTest {
         assertThat(verdict.doubled()).isEqualTo(1);
         assertThat(verdict.faults())
                 .containsExactly(
-                        "doubled: node 2 counts 5 sales of 58000 cents for seller " + ANA + ", not 4 of 57000");
+                        "doubled: node 2 counts 5 sales totalling 58000 cents for seller " + ANA + ", but should count"
+                                + " 4 sales totalling 57000 cents");
     }
 
     @Test

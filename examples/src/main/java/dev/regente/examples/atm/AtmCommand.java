@@ -7,6 +7,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "atm",
         mixinStandardHelpOptions = true,
-        description = "A cash machine on several nodes; demonstrates fencing.",
+        description = "A cash machine whose database rejects a former leader.",
         subcommands = {AtmServerCommand.class, AtmClientCommand.class, ScriptedDemoCommand.class})
 public final class AtmCommand {}

@@ -7,6 +7,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "clinic",
         mixinStandardHelpOptions = true,
-        description = "A clinic's appointments on several nodes; demonstrates degraded mode.",
+        description = "A clinic's bookings, readable even without a leader.",
         subcommands = {ClinicServerCommand.class, ClinicClientCommand.class, ScriptedDemoCommand.class})
 public final class ClinicCommand {}

@@ -292,7 +292,8 @@ final class SalesFileScanner<E extends Exception> {
         } else if (ambiguityDetector != null) {
             ambiguityDetector.addExcludedLine(line, parser.buildGroupKey(format, dateAbove), false, fault);
         }
-        String question = "{} could be the order total repeated, or another item: use --once-per or --each-line";
+        String question = "{} could be the order total repeated, or another item: use --once-per COLUMN to count it"
+                + " once per order, or --each-line to count every line";
         visitor.onInvalidLine((fault != null
                         ? fault
                         : new InvalidLineException("order-total", question, parser.fieldText(SaleField.AMOUNT)))

@@ -96,7 +96,8 @@ final class BatchCodec {
         long number = toNumber(index);
         if (number < 0 || number >= list.size()) {
             throw new IllegalArgumentException(
-                    "a sale refers to a seller or store that is not in the batch, at index " + number);
+                    "malformed batch: a sale refers to seller or store number " + number + ", which is not in"
+                            + " the batch");
         }
         return list.get((int) number);
     }

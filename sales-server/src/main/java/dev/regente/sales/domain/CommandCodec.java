@@ -65,7 +65,7 @@ public final class CommandCodec {
             }
             return fromRecord(rec);
         } catch (ClassCastException | java.time.DateTimeException | ArithmeticException e) {
-            throw new IllegalArgumentException("a field has the wrong type: " + e.getMessage(), e);
+            throw new IllegalArgumentException("a field of the log entry has the wrong type: " + e.getMessage(), e);
         }
     }
 

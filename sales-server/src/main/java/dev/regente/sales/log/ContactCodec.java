@@ -45,7 +45,8 @@ public final class ContactCodec implements MessageCodec<ContactMessage> {
     public ContactMessage decode(byte[] bytes) throws MalformedMessage {
         try {
             if (!(ValueCodec.decode(bytes) instanceof Value.Rec rec)) {
-                throw new IllegalArgumentException("expected an encoded record, but found another kind of value");
+                throw new IllegalArgumentException("expected the message from another node to be an encoded record, but"
+                        + " found another kind of value");
             }
             return switch (rec.name()) {
                 case "address" ->

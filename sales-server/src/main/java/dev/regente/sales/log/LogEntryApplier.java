@@ -299,7 +299,7 @@ final class LogEntryApplier {
         }
         if (backlogBytes() > Runtime.getRuntime().maxMemory() / BACKLOG_HEAP_DIVISOR) {
             onFailure.accept(reason + "; " + backlogBytes() / 1_000_000
-                    + " MB of sales are waiting for the lock, which is this node's memory limit. Stop"
+                    + " MB of sales are waiting for the lock, and this node cannot keep more in memory. Stop"
                     + " the program that holds the lock, then restart the node");
             return false;
         }

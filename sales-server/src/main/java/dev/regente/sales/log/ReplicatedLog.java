@@ -202,7 +202,8 @@ public class ReplicatedLog extends AbstractSalesLog {
                         ADMISSION_RETRY_MILLIS,
                         TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
-                LOG.debug("The log was closed before the election admitted this node");
+                LOG.debug("The replicated log stops waiting for this node to join the election, because the node is"
+                        + " shutting down");
             }
         } else {
             sendToKernel(replica, ReplicaRequest.Admitted::new);
@@ -356,7 +357,8 @@ public class ReplicatedLog extends AbstractSalesLog {
         }
         long last = Math.max(lastIndex, database.appliedIndex());
         contradiction =
-                Optional.of("its disk is stale, and it may have acknowledged sales that the other nodes lack (up"
+                Optional.of("its disk is stale (it holds an old copy of the data, or none), and it may have"
+                        + " acknowledged sales that the other nodes lack (up"
                         + " to entry " + last + "); back up this node before you change anything");
         LOG.error(
                 "{} ran on an old or empty disk while the other members were down, so the sales that"

@@ -110,8 +110,8 @@ public final class NodeSettings {
             names = "--demo-address",
             paramLabel = "URL",
             description = {
-                "The local URL of the demo program that started this node. The cluster web page"
-                        + " asks that program for the sales of its demo client and for replays of elections.",
+                "The local URL of the demo program that started this node. The cluster web page gets the demo's sample"
+                        + " sales and its election replays from that URL.",
                 "Requires --demo-controls."
             })
     URI demoAddress;
@@ -168,7 +168,8 @@ public final class NodeSettings {
     @Option(
             names = "--safety",
             defaultValue = "TOKENS",
-            description = "The election's safety level: TOKENS (the default) or LEASED. Sales are safe with both.")
+            description = "The election's safety level: TOKENS (the default; fencing tokens) or LEASED (also a lease,"
+                    + " so that two nodes never lead at once). Sales are safe with both.")
     private Safety safety;
 
     @Mixin
@@ -178,9 +179,9 @@ public final class NodeSettings {
             names = "--preemption",
             paramLabel = "POLICY",
             converter = PreemptionConverter.class,
-            description = "When the principal (the preferred coordinator) takes leadership back: sticky, manual or"
-                    + " after-stable:TIME. Default: after-stable with 3s, or with twice --timeout or --lease"
-                    + " if that is longer.")
+            description = "When the principal (the preferred coordinator) takes leadership back: sticky (never), manual"
+                    + " (on request) or after-stable:TIME (once it has been stable for TIME). Default: after-stable:3s,"
+                    + " or twice --timeout or --lease if that is longer.")
     private Preemption preemption;
 
     @Mixin

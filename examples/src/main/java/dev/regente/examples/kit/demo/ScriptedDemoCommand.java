@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
-        description = "Runs a walk-through on three processes; the same as server --demo.")
+        description = "Runs a scripted demonstration on three local nodes.")
 public final class ScriptedDemoCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

@@ -162,7 +162,7 @@ public abstract class ServerCommand implements Callable<Integer> {
                     + " file name. View the files together with regente sim view.")
     private Path trace;
 
-    @Option(names = "--demo", description = "Run a walk-through on three processes, and exit.")
+    @Option(names = "--demo", description = "Run a scripted demonstration on three local nodes, and exit.")
     private boolean demo;
 
     @Option(names = "--protocol", description = "With --demo: also show the raw replies and the logs of the nodes.")
@@ -171,7 +171,8 @@ public abstract class ServerCommand implements Callable<Integer> {
     @Option(
             names = "--lang",
             paramLabel = "pt|en",
-            description = "Language of the output and the log. By default the system's with --demo, else pt.")
+            description = "Language of the output and the log. Default: pt (Portuguese); with --demo, the system's"
+                    + " language.")
     private String language;
 
     @Option(names = "--demo-data", description = "Fill an empty system with sample data.")

@@ -14,7 +14,9 @@ final class AnswerOptions {
             names = "--column",
             paramLabel = "ROLE=COLUMN",
             description =
-                    "Assign a role to a column, as in amount=Gross. Roles: amount, unit-price (times the quantity), date, store, seller, product, note, payment,"
+                    "Say what a column of the file contains: amount=Gross reads the amount from the column Gross."
+                            + " Roles: amount, unit-price (times the quantity), date, store, seller, product, note,"
+                            + " payment,"
                             + " customer, id, original, order, kind, status, side, paid, voided, refunded, currency, ignore."
                             + " A column is named by its heading, or as #3.")
     private List<String> columns = new ArrayList<>();
@@ -22,13 +24,16 @@ final class AnswerOptions {
     @Option(
             names = "--sale",
             paramLabel = "COLUMN=VALUE",
-            description = "Lines with this value are sales. The value * matches all unrecognized values.")
+            description = "Import lines that have VALUE in COLUMN as sales. The value * matches all unrecognized"
+                    + " values.")
     private List<String> sales = new ArrayList<>();
 
-    @Option(names = "--return", paramLabel = "COLUMN=VALUE", description = "Lines with this value are returns.")
+    @Option(names = "--return", paramLabel = "COLUMN=VALUE", description = "Import lines that have VALUE in COLUMN as"
+            + " returns.")
     private List<String> returns = new ArrayList<>();
 
-    @Option(names = "--skip", paramLabel = "COLUMN=VALUE", description = "Lines with this value are left out.")
+    @Option(names = "--skip", paramLabel = "COLUMN=VALUE", description = "Do not import lines that have VALUE in"
+            + " COLUMN.")
     private List<String> skipped = new ArrayList<>();
 
     @Option(
@@ -40,7 +45,8 @@ final class AnswerOptions {
     @Option(
             names = "--once-per",
             paramLabel = "COLUMN",
-            description = "COLUMN has order numbers; count an amount that repeats within an order only once.")
+            description = "For files that repeat the order total on every line of an order: count it once per order."
+                    + " COLUMN is the column with the order numbers.")
     private String oncePer;
 
     @Option(names = "--each-line", description = "Count the amount of every line, even if it repeats within an order.")
@@ -54,8 +60,8 @@ final class AnswerOptions {
 
     @Option(
             names = "--guess",
-            description = "Ask no questions, ignore saved options, and treat every unrecognized line as a sale, as in"
-                    + " release 0.3. The imported total may be wrong.")
+            description = "Do not ask how to read an ambiguous file: ignore saved import options, and treat every"
+                    + " unrecognized line as a sale, as release 0.3 did. The imported total may be wrong.")
     private boolean guess;
 
     @Option(

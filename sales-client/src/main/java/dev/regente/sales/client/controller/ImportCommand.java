@@ -126,7 +126,8 @@ public final class ImportCommand extends SalesAction.Change {
             names = "--expect-total",
             paramLabel = "AMOUNT",
             description =
-                    "The total that the till shows. If the file has another sum, nothing is recorded, and the message"
+                    "The expected sum of the sales, for example from the cash register. If the file has another sum,"
+                            + " nothing is recorded, and the message"
                             + " shows which columns or values explain the difference.")
     private String expectedTotal;
 

@@ -105,7 +105,8 @@ public final class ExportMerger {
             reportDifference(
                     row,
                     "voided-in-file",
-                    "this sale is voided in the file but not on the servers; use 'sales void' if it should be");
+                    "this sale is voided in the file but not on the servers; use 'sales void' if it should be voided"
+                            + " there too");
         } else {
             present++;
         }

@@ -363,7 +363,7 @@ public final class SalesClient {
     public Optional<JsonNode> fetchLocalCopyFrom(NodeAddress node, String path, Duration timeout)
             throws IOException, InterruptedException, SalesException {
         if (!nodes.contains(node)) {
-            throw new IllegalArgumentException(node + " is not a known node");
+            throw new IllegalArgumentException(node + " is not a known node of this client's cluster");
         }
         try {
             return Optional.of(http.get(node, path, requireToken(), timeout));

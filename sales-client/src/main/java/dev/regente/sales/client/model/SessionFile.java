@@ -77,7 +77,7 @@ public final class SessionFile {
         }
         try {
             if (Files.size(file) > LIMIT_BYTES) {
-                throw new IOException("the file is too large: delete it and log in again");
+                throw new IOException("the session file is too large: delete it and log in again");
             }
             JsonNode saved = json.readTree(Files.readAllBytes(file));
             List<NodeAddress> nodes = new ArrayList<>();
@@ -86,10 +86,10 @@ public final class SessionFile {
             }
             String token = saved.path("token").asText("");
             if (token.isEmpty()) {
-                throw new IOException("the file has no session token: log in again");
+                throw new IOException("the session file has no session token: log in again");
             }
             if (nodes.isEmpty()) {
-                throw new IOException("the file lists no servers: log in again");
+                throw new IOException("the session file lists no servers: log in again");
             }
             Session session = new Session(
                     token, saved.path("name").asText(""), saved.path("role").asText(""));

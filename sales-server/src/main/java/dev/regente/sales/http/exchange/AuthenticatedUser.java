@@ -24,7 +24,7 @@ public record AuthenticatedUser(User user, Value.Bytes session) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(bytes);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("this JVM does not provide SHA-256, which Java requires", e);
         }
     }
 

@@ -55,7 +55,8 @@ public final class ServerMetrics {
             .register(registry);
     private final MultiGauge clocks = MultiGauge.builder("regente.clock.offset.seconds")
             .description(
-                    "How far the wall clock of a node is ahead of the cluster's time, or of this node's if that is unknown")
+                    "Seconds by which a node's wall clock is ahead of the cluster's time (or, while that is unknown, of"
+                            + " this node's clock)")
             .register(registry);
     private final Counter acknowledged;
     private final Counter repeats;
@@ -98,7 +99,7 @@ public final class ServerMetrics {
                 () -> log.status().trouble().isPresent() ? 1 : 0);
         registerGauge(
                 "regente.mute",
-                "1 if this node is non-voting",
+                "1 if this node currently cannot vote in elections, otherwise 0",
                 () -> health.nonVotingReason().isPresent() ? 1 : 0);
         registerGauge(
                 "regente.node.certificate.expiry.seconds",
