@@ -60,7 +60,8 @@ class NodeCommandTest {
                 "--id 1 --peers PEERS --volatile --key no-such-file | the key file no-such-file does not exist",
                 "--id 1 --peers PEERS --volatile --tls-cert a | certificates need --tls-cert, --tls-ca, and --tls-key",
                 "--id 1 --peers PEERS --volatile --key a --tls-ca b | give --key or certificates, not both",
-                "--id 1 --peers PEERS --volatile --tls-cert a --tls-key b --tls-ca no-ca | authority no-ca does not exist",
+                "--id 1 --peers PEERS --volatile --tls-cert a --tls-key b --tls-ca no-ca"
+                        + " | CA certificate file no-ca does not exist",
             })
     void invalidCommandLineIsRejectedInOneLine(String args, String message) {
         List<String> words = new ArrayList<>();

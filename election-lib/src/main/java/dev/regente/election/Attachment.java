@@ -194,7 +194,7 @@ public final class Attachment<M> {
     public boolean request(Supplier<Ask> ask) {
         KernelHost<M> running = host;
         if (running == null) {
-            throw new IllegalStateException("the election was not started");
+            throw new IllegalStateException("the election was not started: call start() before you use its attachment");
         }
         return running.request(ask);
     }

@@ -144,7 +144,8 @@ final class Callbacks {
             } catch (Throwable e) {
                 over.set(true);
                 SupervisedThread.logSafely(
-                        () -> LOG.error("the application's trace failed, and gets no more lines", e));
+                        () -> LOG.error("the application's trace callback threw an exception, so tracing is now turned"
+                                + " off. The election continues", e));
             }
         };
     }

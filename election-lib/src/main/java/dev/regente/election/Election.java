@@ -63,7 +63,8 @@ public final class Election implements LeaderElection, AutoCloseable {
      * @throws IllegalStateException if the election is already running, or was closed before or during this call
      */
     public Election start() throws ElectionStartException {
-        requireOwnNode("start() cannot be called on an election of an ElectionNode: open() has started it");
+        requireOwnNode("start() cannot be called on an election of an ElectionNode: open() has already started it, so"
+                + " remove the call");
         Attachment.checkNames(local.attachments);
         node.start();
         return this;
@@ -162,7 +163,8 @@ public final class Election implements LeaderElection, AutoCloseable {
      * @throws IllegalStateException for an election of an {@link ElectionNode}, which is closed and opened instead
      */
     public void stop() {
-        requireOwnNode("stop() cannot be called on an election of an ElectionNode: close it, and open a new one");
+        requireOwnNode("stop() cannot be called on an election of an ElectionNode: call close() on the election"
+                + " instead, and open a new one to take part again");
         node.stop();
     }
 

@@ -316,7 +316,8 @@ public final class ElectionBuilder {
      */
     public ElectionBuilder membersChangedBy(int... numbers) {
         if (numbers.length == 0) {
-            throw new IllegalArgumentException("membersChangedBy: give the number of at least one certificate");
+            throw new IllegalArgumentException("membersChangedBy() needs at least one node number: list the nodes"
+                    + " whose certificates may change the members");
         }
         singleElectionMethods.add("membersChangedBy");
         callbacks.memberRights = new MembershipPermissions(
@@ -512,13 +513,14 @@ public final class ElectionBuilder {
     }
 
     private ElectionConfig createMajorityConfig() {
-        check(self >= 1, "the id of this node is 1 or more, not " + self);
+        check(self >= 1, "the id of this node must be 1 or more, not " + self);
         check(
                 peers.isEmpty() || data != null || volatileData,
                 "this node needs a data directory: data(...), or volatileData() to store no votes, as in a test");
         check(
                 peers.isEmpty() || data == null || !volatileData,
-                "a node has a data directory or is volatile, not both: remove one of the two settings");
+                "a node cannot both have a data directory and be volatile (store nothing on disk): remove one of the"
+                        + " two settings");
         return createPeerConfig(self);
     }
 
@@ -537,10 +539,12 @@ public final class ElectionBuilder {
                 "data: the lease store keeps all state, so a node needs no data directory; remove this setting");
         check(
                 !store.settings().keepsKey() || security.equals(Security.NONE),
-                "security: the lease store already provides the key of the candidates; remove this setting");
+                "security: the lease store already provides the key with which the nodes authenticate each other;"
+                        + " remove this setting");
         check(
                 !(security instanceof Security.Certificates),
-                "security: a certificate needs a fixed node number; use a shared key");
+                "security: a certificate needs a fixed node number, but a lease store assigns the numbers at run time;"
+                        + " use a shared key");
         check(attachments.isEmpty(), "attach: other kernels need fixed peers, and cannot be used with a lease store");
         check(role == null || role == Roster.Role.VOTER, "role: " + ElectionConfig.ALL_MAY_LEAD);
         // A placeholder: the lease store assigns the real number at the start.

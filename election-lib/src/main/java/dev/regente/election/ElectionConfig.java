@@ -71,7 +71,8 @@ public record ElectionConfig(
 
     static final Duration DEFAULT_CLOCK_TOLERANCE = Duration.ofSeconds(10);
     static final String ALL_MAY_LEAD =
-            "every candidate of a lease store may lead; use eligibleWhen for a node that must not";
+            "every candidate of a lease store may lead, so this setting cannot exclude a node; use eligibleWhen() to"
+                    + " keep a node from becoming the leader";
     private static final long MARGIN_NANOS = 1_000_000;
     private static final int MAX_TESTED_VOTERS = 9;
     private static final Duration MIN_HEARTBEAT = Duration.ofMillis(1);
@@ -125,10 +126,12 @@ public record ElectionConfig(
             check(safety != Safety.CLASSIC, "safety: a lease store needs TOKENS or LEASED, not CLASSIC");
             check(
                     preemption.toProtocol().kind() != PreemptionPolicy.Kind.AFTER_STABLE,
-                    "preemption: with a lease store a leader leads until it stops or transfers the leadership; use handOff");
+                    "preemption: with a lease store a leader leads until it stops or transfers the leadership, so"
+                            + " afterStable is not supported; call handOff() to move the leadership");
             check(
                     !asksBeforeHandOff,
-                    "asksBeforeHandOff: not with a lease store; call handOff when the application is ready");
+                    "asksBeforeHandOff: this setting cannot be used with a lease store; remove it, and call handOff()"
+                            + " when the application is ready to give up the leadership");
         }
     }
 
@@ -298,7 +301,7 @@ public record ElectionConfig(
         Duration holdDown = Duration.ofNanos(policy.holdDownNanos());
         check(
                 policy.kind() != PreemptionPolicy.Kind.AFTER_STABLE || holdDown.compareTo(least) > 0,
-                "the hold-down before preemption (afterStable, " + Durations.format(holdDown)
+                "the wait before a preferred node takes over (afterStable, " + Durations.format(holdDown)
                         + ") must be longer than the " + name + " (" + Durations.format(least) + ")");
     }
 

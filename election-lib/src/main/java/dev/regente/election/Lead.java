@@ -60,7 +60,7 @@ public final class Lead {
      */
     public static Lead of(long token, BooleanSupplier lasts) {
         if (token < 1) {
-            throw new IllegalArgumentException("a fencing token is 1 or more, not " + token);
+            throw new IllegalArgumentException("a fencing token must be 1 or more, not " + token);
         }
         return new Lead(token, Objects.requireNonNull(lasts, "lasts"));
     }
@@ -74,7 +74,7 @@ public final class Lead {
     public long token() {
         if (token == 0) {
             throw new IllegalStateException(
-                    "there are no tokens at the level classic: use the safety level tokens or leased");
+                    "there are no fencing tokens at the safety level classic: use the safety level tokens or leased");
         }
         return token;
     }

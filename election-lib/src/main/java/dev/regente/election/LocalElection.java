@@ -75,7 +75,7 @@ final class LocalElection {
     ElectionDriver driver() {
         ElectionDriver driver = last;
         if (driver == null) {
-            throw new IllegalStateException("the election was not started");
+            throw new IllegalStateException("the election was not started: call start() first");
         }
         return driver;
     }

@@ -201,7 +201,8 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
             }
         }
         return config.data().isEmpty()
-                ? Optional.of("nodes without a data directory forget their members: restart them with other peers")
+                ? Optional.of("the members cannot be changed at run time, because nodes without a data directory"
+                        + " cannot store the change: restart all nodes with the new list of peers")
                 : Optional.empty();
     }
 

@@ -185,7 +185,8 @@ abstract class Node implements Generation.Owner {
             throw new IllegalStateException("the " + noun + " was started already");
         } else if (generation != null && !canRestart()) {
             throw new IllegalStateException(
-                    "an election with attached kernels can be started only once: build a new one");
+                    "an election with attached kernels (protocols added with attach()) can be started only once: build"
+                            + " a new election");
         }
         state = State.STARTING;
         return before;

@@ -102,7 +102,7 @@ final class WarmUp {
                         : elected.poll(end - NanoClock.nanos(), TimeUnit.NANOSECONDS);
             }
         } catch (IOException | ElectionStartException | InterruptedException e) {
-            LOG.debug("could not warm up, so that the first failover takes longer", e);
+            LOG.debug("could not warm up the JVM with a practice election, so the first failover may take longer", e);
         } finally {
             nodes.forEach(Election::close);
         }

@@ -77,19 +77,23 @@ class ConfigRefusalsTest {
     private static Stream<Row> preemptions() {
         return Stream.of(
                 row(
-                        "the hold-down before preemption (afterStable) must be positive, not 0 ns",
+                        "the wait before a preferred node takes over (afterStable) must be positive, not 0 ns",
                         b -> b.preemption(Preemption.afterStable(Duration.ZERO))),
                 row(
-                        "the hold-down before preemption (afterStable) must be at most 365 days, not 36500. To turn preemption off, use the policy manual or sticky",
+                        "the wait before a preferred node takes over (afterStable) must be at most 365 days, not"
+                                + " 36500. To turn preemption off, use the policy manual or sticky",
                         b -> b.preemption(Preemption.afterStable(ChronoUnit.FOREVER.getDuration()))),
                 row(
-                        "the hold-down before preemption (afterStable, 500 ms) must be longer than the timeout (500 ms)",
+                        "the wait before a preferred node takes over (afterStable, 500 ms) must be longer than the"
+                                + " timeout (500 ms)",
                         b -> b.preemption(Preemption.afterStable(ms(500)))),
                 row(
-                        "the hold-down before preemption (afterStable, 2000 ms) must be longer than the lease (2000 ms)",
+                        "the wait before a preferred node takes over (afterStable, 2000 ms) must be longer than the"
+                                + " lease (2000 ms)",
                         b -> b.lease(ms(2000)).preemption(Preemption.afterStable(ms(2000)))),
                 row(
-                        "the hold-down before preemption (afterStable, 400 ms) must be longer than the timeout (500 ms)",
+                        "the wait before a preferred node takes over (afterStable, 400 ms) must be longer than the"
+                                + " timeout (500 ms)",
                         b -> b.safety(Safety.TOKENS).preemption(Preemption.afterStable(ms(400)))));
     }
 
@@ -99,7 +103,8 @@ class ConfigRefusalsTest {
                         "this node needs a data directory: data(...), or volatileData() to store no votes, as in a test",
                         b -> Election.builder("orders").node(1).peers(PEERS)),
                 row(
-                        "a node has a data directory or is volatile, not both: remove one of the two settings",
+                        "a node cannot both have a data directory and be volatile (store nothing on disk): remove one"
+                                + " of the two settings",
                         b -> b.data(Path.of("data"))),
                 row(
                         "the path of the data directory is empty: is a shell variable unset?",
@@ -112,7 +117,7 @@ class ConfigRefusalsTest {
 
     private static Stream<Row> peers() {
         return Stream.of(
-                row("the id of this node is 1 or more, not 0", b -> b.node(0)),
+                row("the id of this node must be 1 or more, not 0", b -> b.node(0)),
                 row("node 7 is not among the peers [1, 2, 3]: list this node too", b -> b.node(7)),
                 row("node 1 is listed twice", b -> b.peers("1=127.0.0.1:9")),
                 row("node 2 is listed twice", b -> named("orders").peers("1=a:1,2=b:1,2=c:1")),

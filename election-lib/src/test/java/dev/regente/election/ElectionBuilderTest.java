@@ -54,7 +54,9 @@ class ElectionBuilderTest {
                 .hasMessage("no peers are given: peers(\"1=10.0.0.1:7101,2=...\") lists all nodes, this one included");
         assertRefused(b -> b.node(7), "node 7 is not among the peers [1, 2, 3]: list this node too");
         assertRefused(b -> b.maxClockDriftPpm(600_000), "600000");
-        assertRefused(b -> b.preemption(Preemption.afterStable(Duration.ZERO)), "hold-down");
+        assertRefused(
+                b -> b.preemption(Preemption.afterStable(Duration.ZERO)),
+                "the wait before a preferred node takes over");
         assertRefused(b -> b.data(Path.of("x")), "not both");
         assertRefused(b -> b.bind("nowhere"), "'nowhere' is not an address");
         assertRefused(b -> b.peers("1=127.0.0.1:9"), "node 1 is listed twice");

@@ -64,6 +64,6 @@ class SpreadTest {
     void unknownNodeIsRejected() {
         assertThatThrownBy(() -> Spread.priority("a", 4, List.of(1, 2, 3)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("node 4 is not among [1, 2, 3]");
+                .hasMessage("node 4 is not among the given nodes [1, 2, 3]: include it in the list");
     }
 }

@@ -37,7 +37,8 @@ final class GuardLockWaiter {
     void warnOrTimeOut(String owner) throws IOException {
         long waited = NanoClock.nanos() - startNanos;
         if (waited >= longestNanos) {
-            throw new IOException(owner + " still holds the guard after " + toWholeSeconds(waited) + " s");
+            throw new IOException(owner + " still holds the guard after " + toWholeSeconds(waited) + " s, so this call"
+                    + " has stopped waiting for the lock");
         }
         if (waited >= warningNanos) {
             warningNanos *= 10;

@@ -202,7 +202,7 @@ public final class JdbcGuard {
         if (limit == null) {
             return 0;
         }
-        Durations.check(limit, "limit of a fenced commit");
+        Durations.check(limit, "time limit of a fenced commit");
         return 2 * (int) limit.plusMillis(999).toSeconds();
     }
 

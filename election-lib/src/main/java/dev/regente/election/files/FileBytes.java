@@ -63,7 +63,7 @@ public final class FileBytes {
                 file.close();
             }
         } catch (IOException e) {
-            LOG.debug("closing a file or a socket", e);
+            LOG.debug("could not close a file or a socket; the error is ignored", e);
         }
     }
 }

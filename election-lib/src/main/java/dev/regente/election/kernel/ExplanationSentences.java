@@ -86,7 +86,7 @@ final class ExplanationSentences {
         return switch (explanation.key()) {
             case Explanation.NON_VOTING -> describeNonVoting(getDetail("reason"));
             case Explanation.NOTHING_TO_REPLACE ->
-                "The data directory is in use already, so there is nothing to replace";
+                "This node can already vote with its data directory, so there is no lost disk to replace";
             case Explanation.STALE_DISK ->
                 "This node stops voting: " + formatNodeDetail("shownBy")
                         + " has a newer list of members than its data directory";
@@ -101,7 +101,7 @@ final class ExplanationSentences {
                                 ? formatNodeDetail("leader") + " is the leader"
                                 : getDetail("listening").equals("true")
                                         ? "this node has just started, and is listening for a leader"
-                                        : "this node cannot support one now");
+                                        : "this node cannot agree to an election at the moment");
             case "refused-vote" -> "Refused to vote for " + formatNodeDetail("from") + formatOtherDetails("from");
             case "refused-heartbeat" ->
                 "Refused a heartbeat of " + formatNodeDetail("from") + formatOtherDetails("from");

@@ -99,7 +99,7 @@ public record Roster(List<Member> members) {
     public Member member(NodeId id) {
         Member member = find(id);
         if (member == null) {
-            throw new IllegalArgumentException("node " + id + " is not in the roster");
+            throw new IllegalArgumentException("node " + id + " is not in the list of the cluster's members");
         }
         return member;
     }

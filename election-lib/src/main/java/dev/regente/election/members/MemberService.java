@@ -181,11 +181,13 @@ public final class MemberService {
             return new Refused(old + " run a version that does not support changes of the members: upgrade them first");
         }
         if (kernel.configuration() == null) {
-            return requestChange(host.members(), "all nodes are storing the current list of members");
+            return requestChange(host.members(), "waiting for the nodes to store the current list of members before"
+                    + " the change");
         }
         Set<NodeId> behind = kernel.findVotersAwaitedForChange();
         if (!behind.isEmpty()) {
-            return new Wait("a majority must store the present members before the next change; waiting for " + behind);
+            return new Wait("a majority of the voters must store the current list of members before the next change;"
+                    + " waiting for " + behind);
         }
         if (change instanceof Add add) {
             return add(add);
@@ -265,7 +267,7 @@ public final class MemberService {
     /** Transfers leadership, because a leader does not remove itself. The next leader removes this node. */
     private MemberAnswer transferLeadership() {
         host.ask(new ElectionAsk.OfferHandOff());
-        return new Wait(self + " leads, and transfers the leadership first");
+        return new Wait(self + " is the leader, so it transfers the leadership first; the change follows");
     }
 
     private MemberAnswer move(Move move) {
@@ -275,7 +277,8 @@ public final class MemberService {
         }
         Optional<MemberAnswer> inUse = refuseAddressInUse(move.address());
         if (inUse.isPresent() || present == null) {
-            return inUse.orElse(new Refused(move.id() + " is not a member: add it"));
+            return inUse.orElse(new Refused(move.id() + " is not a member: add it with 'regente node add' instead of"
+                    + " moving it"));
         }
         Member moved = new Member(move.id(), present.role(), present.priority(), move.address(), present.identity());
         return requestChange(replaceMember(moved), "the other nodes are storing the new address of " + move.id());
@@ -341,7 +344,7 @@ public final class MemberService {
         if (reason.startsWith("not-heard ")) {
             return reason.substring("not-heard ".length()) + " must connect first";
         } else if (reason.startsWith("not-stored-by ")) {
-            return "a majority must store the present members";
+            return "waiting for a majority of the voters to store the current list of members";
         } else {
             return reason.equals("does-not-lead") ? "the leader has just changed" : reason.replace('-', ' ');
         }

@@ -171,7 +171,8 @@ public final class Counters implements ElectionMetrics {
         PrometheusText text = new PrometheusText(labels);
         text.writeCounters(
                 "regente_elections_total",
-                "Times that no leader was known any more: start, silent, released, quorum-lost and others.",
+                "Times that this node was left without a known leader, by cause: start, silent, released, quorum-lost"
+                        + " and others.",
                 "cause",
                 sumByLabel(elections));
         text.writeCounter("regente_leads_total", "Times that this node became the leader.", leads.sum());

@@ -83,7 +83,7 @@ public final class ElectionJmx implements AutoCloseable {
             Thread.currentThread().interrupt();
             return "interrupted";
         } catch (ExecutionException | TimeoutException e) {
-            return "no answer within " + HAND_OFF_SECONDS + " s";
+            return "the election did not confirm the transfer within " + HAND_OFF_SECONDS + " s";
         }
     }
 

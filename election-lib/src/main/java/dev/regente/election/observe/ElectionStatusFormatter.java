@@ -89,7 +89,7 @@ final class ElectionStatusFormatter {
     private static void writeCertificateGauge(Election election, PrometheusText text) {
         text.writeGauge(
                 "regente_node_certificate_expiry_seconds",
-                "When the first certificate in the chain of this node expires, in seconds since 1970. Only with TLS.",
+                "The earliest expiry time in this node's TLS certificate chain, in seconds since 1970. Only with TLS.",
                 election.control()
                         .certificateEnd()
                         .map(end -> Map.of("", end.getEpochSecond()))

@@ -54,7 +54,7 @@ public final class JfrMetrics implements ElectionMetrics {
 
     @Name("dev.regente.ElectionBegan")
     @Label("Election Began")
-    @Description("No leader is known any more")
+    @Description("This node no longer knows a leader, so an election begins")
     static final class ElectionBegan extends NodeEvent {
         @Label("Cause")
         String cause;

@@ -30,11 +30,13 @@ public record PreemptionPolicy(Kind kind, long holdDownNanos) {
     public PreemptionPolicy {
         if (kind == Kind.AFTER_STABLE && holdDownNanos <= 0) {
             throw new IllegalArgumentException(
-                    "the hold-down before preemption (afterStable) must be positive, not " + holdDownNanos + " ns");
+                    "the wait before a preferred node takes over (afterStable) must be positive,"
+                            + " not " + holdDownNanos + " ns");
         }
         if (holdDownNanos > MAX_DAYS * DAY_NANOS) {
             throw new IllegalArgumentException(
-                    "the hold-down before preemption (afterStable) must be at most " + MAX_DAYS + " days, not "
+                    "the wait before a preferred node takes over (afterStable) must be at most " + MAX_DAYS + " days,"
+                            + " not "
                             + holdDownNanos / DAY_NANOS + ". To turn preemption off, use the policy manual or sticky");
         }
     }

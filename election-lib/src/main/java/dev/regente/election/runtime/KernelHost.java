@@ -197,7 +197,8 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     @Override
     public void send(NodeId to, M message) {
         if (to.equals(node.self)) {
-            throw new IllegalStateException("a kernel sent a message to itself");
+            throw new IllegalStateException("a kernel (protocol state machine) sent a message to its own node, but may"
+                    + " send only to other nodes");
         }
         if (to.equals(LeaseKernel.STORE)) {
             node.store.send(name(), setup.codec().encode(message), answer -> onMessage(to, answer));
@@ -250,7 +251,8 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     public long persist(String store, Value record) {
         Store target = setup.stores().get(store);
         if (target == null) {
-            throw new IllegalStateException("the kernel " + name() + " has no store " + store);
+            throw new IllegalStateException("the kernel " + name() + " tried to write to the store '" + store + "',"
+                    + " which it has not declared");
         }
         long ticket = ++tickets;
         long askedNanos = now();

@@ -142,7 +142,7 @@ final class PeerClocks implements Mesh.Receiver {
             long stamp = in.readSigned();
             long wall = in.readSigned();
             if (wall < -MAX_MILLIS || wall > MAX_MILLIS) {
-                throw new MalformedMessage("a wall clock of " + wall + " ms");
+                throw new MalformedMessage("an out-of-range wall-clock time of " + wall + " ms");
             }
             Long sent = asked.get(peer);
             if (sent != null && sent == stamp) {

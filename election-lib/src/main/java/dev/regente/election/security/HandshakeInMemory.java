@@ -26,7 +26,7 @@ public final class HandshakeInMemory {
             }
         }
         if (!client.getSession().isValid() || client.getSession().getPeerCertificates().length == 0) {
-            throw new SSLException("the TLS handshake of this certificate with itself did not finish");
+            throw new SSLException("a local test of the certificate failed: the TLS handshake did not finish");
         }
     }
 

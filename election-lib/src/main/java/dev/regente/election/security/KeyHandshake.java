@@ -158,7 +158,8 @@ public final class KeyHandshake {
         }
         if (key == null) {
             throw new HandshakeRefusedException(
-                    "none of its keys " + offered + " is among the keys " + keys.ids() + " of " + self);
+                    "none of its keys " + offered + " is among the keys " + keys.ids() + " of " + self + ": copy the"
+                            + " same key file to all nodes");
         }
         byte[] choice = encodeKeyChoice(key.id(), nonce);
         Hkdf derived = deriveKeys(payload, choice);
@@ -179,7 +180,8 @@ public final class KeyHandshake {
         in.expectEnd();
         key = keys.find(id);
         if (key == null) {
-            throw new HandshakeRefusedException("it chose a key that was not offered");
+            throw new HandshakeRefusedException("the other node chose a shared key that this node did not offer in the"
+                    + " handshake");
         }
         Hkdf derived = deriveKeys(opening, encodeKeyChoice(id, theirNonce));
         expectedProof = derived.expand("proof of the acceptor");

@@ -50,7 +50,7 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
 
     /** Reads the certificates of authorities, in PEM. */
     public static List<X509Certificate> readAuthorities(Path file) throws CredentialException {
-        return Pem.parseCertificates(SecretFile.read("the file of the authority", file), file.toString());
+        return Pem.parseCertificates(SecretFile.read("the CA certificate file", file), file.toString());
     }
 
     /** Creates the TLS context of a client from PEM texts; see {@code ServerTls.forClient}. */

@@ -104,7 +104,7 @@ public final class TlsIdentity implements Credentials {
             }
             return nodes;
         } catch (SSLPeerUnverifiedException e) {
-            throw new HandshakeRefusedException("it has shown no certificate");
+            throw new HandshakeRefusedException("the other side has shown no certificate in the TLS handshake");
         }
     }
 

@@ -103,7 +103,8 @@ record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String,
 
     private static StorageException createDamagedException(Path file) {
         return new StorageException(
-                file + " is damaged: restore it from a copy (it changes only when a store is added),"
+                file + " is damaged: restore it from a copy (an older copy will do unless a .record or .journal file"
+                        + " was added since),"
                         + " or move the directory away and replace the node");
     }
 

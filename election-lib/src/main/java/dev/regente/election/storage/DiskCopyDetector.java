@@ -184,7 +184,8 @@ final class DiskCopyDetector {
             byte[] bytes = in.readNBytes(MAX_BYTES);
             return bytes.length == 0 ? null : formatHex(FileBytes.checksum(ByteBuffer.wrap(bytes)));
         } catch (IOException e) {
-            LOG.warn("cannot read the generation id of this machine in {}: {}", file, e.getMessage());
+            LOG.warn("cannot read the generation id of this virtual machine in {}, so this node may not notice that it"
+                    + " was restored from a VM snapshot: {}", file, e.getMessage());
             return null;
         }
     }
@@ -235,7 +236,7 @@ final class DiskCopyDetector {
             Files.setLastModifiedTime(file, CHANGED);
             return true;
         } catch (IOException e) {
-            LOG.debug("cannot set the time of {}", file, e);
+            LOG.debug("cannot set the modification time of {}, which helps to detect a copied data directory", file, e);
             return false;
         }
     }

@@ -79,13 +79,15 @@ public final class RecordStore extends StoreFile {
         Slot first = readSlot(0);
         Slot second = readSlot(1);
         if (first == null && second == null) {
-            throw new StorageException("both slots of " + file + " are damaged: this node cannot know how it voted."
+            throw new StorageException("both slots of " + file + " are damaged (the file keeps two copies of its"
+                    + " record): this node cannot know how it voted."
                     + " Do not restore an older copy; move the directory away and replace the node");
         }
         newestSlot = second == null || (first != null && first.sequence() > second.sequence()) ? 0 : 1;
         if (first == null || second == null) {
             LOG.warn(
-                    "{}: slot {} is unreadable, as after a crash in the middle of a write; using slot {} instead. Check the disk if this node did not crash",
+                    "{}: copy {} of the record in this file is unreadable, which is expected after a crash in the"
+                            + " middle of a write; using copy {} instead. Check the disk if this node did not crash",
                     file,
                     1 - newestSlot,
                     newestSlot);

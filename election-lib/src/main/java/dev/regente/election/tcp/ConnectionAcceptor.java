@@ -102,7 +102,8 @@ final class ConnectionAcceptor {
             }
             return local;
         } catch (UnknownHostException e) {
-            throw new MeshException("the name of " + bind + " is unknown: give an address of this machine", e);
+            throw new MeshException("cannot listen on " + bind + ", because the host name is unknown: give an address"
+                    + " of this machine", e);
         }
     }
 

@@ -128,7 +128,8 @@ final class CredentialReloader {
         LOG.info("{} has reloaded its keys or certificates: {}", mesh.config.self(), fresh);
         for (Link link : List.copyOf(mesh.links())) {
             if (!link.authentication().isValidWith(fresh)) {
-                mesh.closeLink(link, "its key or certificate is no longer valid here");
+                mesh.closeLink(link, "the peer's key or certificate is no longer accepted after this node reloaded its"
+                        + " own");
             }
         }
     }

@@ -217,7 +217,8 @@ final class Link implements EventLoop.Selected {
     /** Called when both sides are authenticated. The dialling side then sends its greeting. */
     void onAuthenticated() {
         if (authentication.isOutdated()) {
-            mesh.closeLink(this, "its key or certificate is no longer valid here");
+            mesh.closeLink(this, "the peer's key or certificate is no longer accepted after this node reloaded its"
+                    + " own");
             return;
         }
         state = State.GREETING;
@@ -319,7 +320,7 @@ final class Link implements EventLoop.Selected {
         if (number == FrameFormat.CONTROL) {
             handleControl(payload);
         } else if (state != State.UP) {
-            throw new MalformedMessage("a message before its greeting");
+            throw new MalformedMessage("a message before the connection handshake was complete");
         } else if (number == peerPartsChannel) {
             Optional<byte[]> message = parts.addPart(payload);
             if (message.isPresent()) {
@@ -371,7 +372,7 @@ final class Link implements EventLoop.Selected {
                 mesh.handshakes.handleRefusal(this, reader.readText(ControlFrames.MAX_REASON));
             case ControlFrames.PROBE -> {
                 if (state != State.UP) {
-                    throw new MalformedMessage("a probe before its greeting");
+                    throw new MalformedMessage("a liveness probe before the connection handshake was complete");
                 }
                 send(FrameFormat.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE_ANSWER));
             }

@@ -223,7 +223,8 @@ public final class Mesh {
     public void changePeers(Map<NodeId, Address> listed) {
         if (keyring.current() == null) {
             throw new IllegalStateException(
-                    "a key is needed, because peers that can change must authenticate themselves");
+                    "a key is needed to change the list of peers at run time, because new peers must authenticate"
+                            + " themselves: configure a shared key");
         }
         if (!closing) {
             peers.replace(listed);

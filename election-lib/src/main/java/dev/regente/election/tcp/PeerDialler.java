@@ -127,7 +127,8 @@ final class PeerDialler {
             if (peer.attempt != null
                     && peer.attempt.state() == Link.State.CONNECTING
                     && !peer.listTargets().contains(peer.target)) {
-                mesh.closeLink(peer.attempt, "the name " + address.address.host() + " has another address now");
+                mesh.closeLink(peer.attempt, "the name " + address.address.host() + " now resolves to a different IP"
+                        + " address");
             }
             dial(peer);
         } else if (peer.listTargets().isEmpty()) {

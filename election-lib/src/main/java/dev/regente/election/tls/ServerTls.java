@@ -164,7 +164,8 @@ public final class ServerTls {
 
     private static String describeUntrusted(Path authority) {
         return authority == null
-                ? "Java does not trust its authority: give the certificate file of that authority"
+                ? "Java does not trust the certificate authority (CA) that issued it: give the certificate file of"
+                        + " that CA"
                 : "its authority is not in " + authority;
     }
 

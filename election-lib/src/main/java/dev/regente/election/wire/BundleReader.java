@@ -74,7 +74,8 @@ public final class BundleReader {
                 yield () -> listener.onMessage(numbered.number(), numbered.message());
             }
             case BundleWriter.ROUND, BundleWriter.ROUND_AGAIN -> readRound(in, kind == BundleWriter.ROUND, listener);
-            default -> throw new MalformedMessage("an item of the unknown kind " + kind);
+            default -> throw new MalformedMessage("a batch of election messages with an item of the unknown"
+                    + " kind " + kind);
         };
     }
 
@@ -108,7 +109,7 @@ public final class BundleReader {
         }
         Round round = lastRounds.get(kind);
         if (round == null || round.version() != version) {
-            throw new MalformedMessage("a reference to an unknown round of heartbeats");
+            throw new MalformedMessage("a request to repeat a batch of heartbeats that this node has not received");
         }
         return () -> {
             listener.onRoundBegin(kind, stamp);
@@ -127,7 +128,7 @@ public final class BundleReader {
     private int readNumber(ByteReader in) throws MalformedMessage {
         int number = in.readIntUpTo(BundleWriter.MAX_ELECTIONS - 1);
         if (!openElections.get(number)) {
-            throw new MalformedMessage("a message for an election that was not opened");
+            throw new MalformedMessage("a message for an election that it has not announced on this connection");
         }
         return number;
     }

@@ -31,17 +31,17 @@ public final class ByteReader {
         for (int shift = 0; shift < 64; shift += 7) {
             int next = readByte();
             if (shift == 63 && next > 1) {
-                throw new MalformedMessage("a number of more than 64 bits");
+                throw new MalformedMessage("a malformed number (larger than 64 bits)");
             }
             value |= (next & 0x7FL) << shift;
             if (next < 0x80) {
                 if (next == 0 && shift > 0) {
-                    throw new MalformedMessage("a number with unnecessary zero bytes");
+                    throw new MalformedMessage("a malformed number (encoded with unnecessary zero bytes)");
                 }
                 return value;
             }
         }
-        throw new MalformedMessage("a number of more than ten bytes");
+        throw new MalformedMessage("a malformed number (encoded in more than ten bytes)");
     }
 
     /** Reads an integer that {@link ByteWriter#writeSigned} has written. */

@@ -312,7 +312,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     private static Body readUnmarkedBody(ByteReader in) throws MalformedMessage {
         Body body = read(in);
         if (body instanceof Marked) {
-            throw new MalformedMessage("a message with two membership versions");
+            throw new MalformedMessage("a malformed message that states the version of the member list twice");
         }
         return body;
     }

@@ -33,7 +33,8 @@ class CountersTest {
 
         assertThat(counters.toPrometheus(Map.of("node", "1", "cluster", "a\"b\\c\n")))
                 .contains(
-                        "# HELP regente_elections_total Times that no leader was known any more: start, silent, released, quorum-lost and others.\n"
+                        "# HELP regente_elections_total Times that this node was left without a known leader, by"
+                                + " cause: start, silent, released, quorum-lost and others.\n"
                                 + "# TYPE regente_elections_total counter\n"
                                 + "regente_elections_total{cluster=\"a\\\"b\\\\c\\n\",node=\"1\",cause=\"silent\"} 2\n",
                         "regente_leads_total{cluster=\"a\\\"b\\\\c\\n\",node=\"1\"} 1\n");

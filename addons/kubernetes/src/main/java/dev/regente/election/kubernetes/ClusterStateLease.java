@@ -68,7 +68,8 @@ final class ClusterStateLease {
             if (next.holder() != 0
                     && millis > Math.max(SLOW_MILLIS, next.lease().toMillis() / 4)) {
                 throw new IOException("storing the next fencing token in the Lease " + name + " took " + millis
-                        + " ms, which is too long for the lease duration. This node will try again");
+                        + " ms, which is too long for the lease duration (more than a quarter of it), so the Lease was"
+                        + " not acquired or renewed. This node will try again");
             }
         }
     }

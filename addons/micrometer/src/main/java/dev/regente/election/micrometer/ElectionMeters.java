@@ -97,7 +97,8 @@ public final class ElectionMeters implements ElectionMetrics {
                         watched,
                         all -> certificateExpirySeconds(all.get(name)))
                 .description(
-                        "When the first certificate in the chain of this node expires, in seconds since 1970; NaN without TLS")
+                        "The earliest expiry time in this node's TLS certificate chain, in seconds since 1970; NaN"
+                                + " without TLS")
                 .tags(tags)
                 .strongReference(true)
                 .register(registry);
@@ -113,7 +114,8 @@ public final class ElectionMeters implements ElectionMetrics {
     private void registerClockGauge(String name, NodeId node) {
         Gauge.builder("regente.clock.offset.seconds", watched, all -> clockOffsetSeconds(all.get(name), node))
                 .description(
-                        "How far the wall clock of a node is ahead of the cluster's time, or of this node's if that"
+                        "How far the wall clock of a node is ahead of the cluster's time, or of this node's clock if"
+                                + " the cluster's time"
                                 + " is unknown")
                 .tags(tags.and("clock", node.toString()))
                 .strongReference(true)

@@ -106,8 +106,10 @@ class NodeOptionsTest {
                 "--algorithm raft | 'raft' is not an algorithm: use bully or ring",
                 "--preemption eager | 'eager' is not a preemption policy: use sticky, manual or after-stable:3s",
                 "--preemption after-stable:soon | 'soon' is not a duration",
-                "--preemption after-stable:0s | the hold-down before preemption (afterStable) must be positive, not 0 ns",
-                "--preemption after-stable:9999h | the hold-down before preemption (afterStable) must be at most 365 days, not 416",
+                "--preemption after-stable:0s | the wait before a preferred node takes over (afterStable) must be"
+                        + " positive, not 0 ns",
+                "--preemption after-stable:9999h | the wait before a preferred node takes over (afterStable) must be"
+                        + " at most 365 days, not 416",
                 "--priority first | 'first' is not a priority: use a whole number, or never",
                 "--role king | 'king' is not a role",
             })

@@ -66,7 +66,8 @@ public final class ElectionEndpoint {
             Map<String, Object> job = new LinkedHashMap<>();
             job.putAll(
                     lastSlots == null
-                            ? Map.of("lastSlotUnknown", "the store of scheduled runs does not answer")
+                            ? Map.of("lastSlotUnknown", "the last run is unknown, because the store that records"
+                                    + " scheduled runs does not answer")
                             : lastSlots.getOrDefault(method.name(), Map.of()));
             method.job().nextSlot().ifPresent(slot -> job.put("nextSlot", slot.toString()));
             method.job().whyNotRunning().ifPresent(why -> job.put("whyNotRunning", why));
@@ -130,7 +131,7 @@ public final class ElectionEndpoint {
         if (!(elections.getIfUnique() instanceof Election election)) {
             return refusalResponse(
                     "leadership cannot be transferred, because this application has no election or only a"
-                            + " fake one");
+                            + " FakeElection for tests");
         }
         try {
             HandOffResult result = jobs.mainGroup()

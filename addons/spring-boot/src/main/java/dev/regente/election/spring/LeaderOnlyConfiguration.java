@@ -99,7 +99,7 @@ public class LeaderOnlyConfiguration {
                         false,
                         null,
                         "leadership cannot be transferred, because this application has no election or only a"
-                                + " fake one"));
+                                + " FakeElection for tests"));
     }
 
     /** Connects the jobs to Spring's scheduler. Spring calls the configurer only if scheduling is enabled. */

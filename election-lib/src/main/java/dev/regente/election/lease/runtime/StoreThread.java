@@ -188,7 +188,8 @@ public final class StoreThread implements LeaseStoreLink {
         Explanation answer = problem == null ? state : state.with(store.replace(' ', '-'), problem);
         String obstacle = registration.obstacle;
         answer = obstacle == null ? answer : answer.with("waits", obstacle);
-        String slower = "no other candidate is connected, so only the " + store + " shows a failed leader";
+        String slower = "no other candidate is connected, so only the " + store + " shows a failed leader, and a"
+                + " failover must wait until the lease expires";
         return isAlone ? answer.with("slower", slower) : answer;
     }
 

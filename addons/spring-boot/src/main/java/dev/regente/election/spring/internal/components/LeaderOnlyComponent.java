@@ -245,7 +245,7 @@ final class LeaderOnlyComponent {
                 result.complete(null);
             }
         } catch (Throwable e) {
-            LOG.error("the stop of {} failed", name, e);
+            LOG.error("the @LeaderOnly component {} threw an exception while stopping", name, e);
             result.completeExceptionally(e);
         }
         return result;

@@ -89,7 +89,8 @@ public final class ListenerContainer implements SmartLifecycle, ApplicationListe
         invokeIfPresent(container, "setAutoStartup", false);
         if (container.isAutoStartup()) {
             throw new SettingException(
-                    "the listener container '" + id + "' would start on every node",
+                    "the listener container '" + id + "' is named in regente.listeners, but starts automatically and"
+                            + " so would start on every node",
                     "switch off autoStartup in its factory");
         }
         // By default RabbitMQ's container requeues the message and reports its stop after 5 s. It adds this timeout to

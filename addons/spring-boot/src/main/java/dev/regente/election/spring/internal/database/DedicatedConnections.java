@@ -145,7 +145,8 @@ public final class DedicatedConnections implements AutoCloseable {
                 checked.set(check.seesSameTables(this, new SecureRandom().nextLong(1, Long.MAX_VALUE)) ? copy : null);
             }
             if (checked.get() == null) {
-                retryLater("a new connection with the pool's settings does not see the same tables");
+                retryLater("a new connection with the pool's settings does not see the same tables as the"
+                        + " application's own connections");
             } else {
                 hasWarned = false;
                 LOG.info("{} use up to {} dedicated database connection(s)", purpose, maxSize);

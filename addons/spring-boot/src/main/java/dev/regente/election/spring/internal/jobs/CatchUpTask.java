@@ -67,6 +67,6 @@ public final class CatchUpTask implements SchedulingAwareRunnable {
 
     @Override
     public String toString() {
-        return "missed slots of " + name;
+        return "catch-up of the missed runs of " + name;
     }
 }

@@ -21,7 +21,8 @@ final class ExactlyOnceJobFactory {
         return SettingException.exactlyOnceImpossible(
                 job,
                 "it does not run only at fixed times",
-                "give it only cron or fixedRate schedules, with one initialDelay");
+                "use only cron or fixedRate in its @Scheduled annotations (no fixedDelay), all with the same"
+                        + " initialDelay");
     }
 
     static ScheduledJob createJob(

@@ -120,7 +120,8 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
         if (!annotation.group().isEmpty()
                 && SpringSchedule.findAnnotations(method).isEmpty()) {
             throw new IllegalStateException(type.getSimpleName() + "." + method.getName()
-                    + " has a group and no schedule: add @Scheduled, or remove the group");
+                    + " has a group and no schedule, but @LeaderOnly(group = ...) works only on scheduled methods: add"
+                    + " @Scheduled, or remove the group");
         }
         if (annotation.exactlyOnce() && SpringSchedule.findAnnotations(method).isEmpty()) {
             throw ExactlyOnceJobFactory.noFixedScheduleException(type.getSimpleName() + "." + method.getName());

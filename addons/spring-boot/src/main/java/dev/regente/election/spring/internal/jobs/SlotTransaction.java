@@ -242,7 +242,8 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
             status = manager.getTransaction(wanted);
             if (!status.isNewTransaction() || !TransactionSynchronizationManager.hasResource(database)) {
                 throw new IllegalStateException(
-                        "the transaction manager has not begun a transaction of its own with a JDBC"
+                        "an exactly-once job cannot run, because the transaction manager has not begun a transaction"
+                                + " of its own with a JDBC"
                                 + " connection. With JPA, it needs the JpaDialect of your provider");
             }
             slot.begin(DataSourceUtils.getConnection(database));
