@@ -113,10 +113,12 @@ final class CompareCommand extends SimSubcommand {
                 .filter(line -> line.pairs() < to - from + 1)
                 .map(line -> countRunsWithMetric(line.metric(), comparison, PairedComparison.Pair::a)
                         + " runs of A and "
-                        + countRunsWithMetric(line.metric(), comparison, PairedComparison.Pair::b) + " of B have "
+                        + countRunsWithMetric(line.metric(), comparison, PairedComparison.Pair::b) + " of B have a"
+                        + " value for "
                         + line.metric()
-                        + ", of " + (to - from + 1) + " each"
-                        + (line.pairs() == 0 ? "" : ": the means are biased, because they leave out the other runs"))
+                        + ", out of " + (to - from + 1) + " runs each"
+                        + (line.pairs() == 0 ? "" : ": the means are biased, because they leave out the runs without"
+                        + " a value"))
                 .toList());
         writeIfRequested(csv, comparison.toSummaryTable()::toCsv, out);
         writeIfRequested(jsonLines, comparison.toRawTable()::toJsonLines, out);

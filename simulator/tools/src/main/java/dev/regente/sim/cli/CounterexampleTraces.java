@@ -21,7 +21,8 @@ final class CounterexampleTraces {
         if (target.model() instanceof KernelModel model) {
             return model;
         }
-        throw new IllegalArgumentException("--html and --trace show kernels and their messages, and " + target.name()
+        throw new IllegalArgumentException("--html and --trace show the messages between kernels (the nodes' protocol"
+                + " code), but the abstract model " + target.name()
                 + " has no kernels; leave these options out to see its steps as text");
     }
 

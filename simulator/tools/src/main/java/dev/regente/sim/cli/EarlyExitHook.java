@@ -40,7 +40,7 @@ final class EarlyExitHook {
                 traces.stream().flatMap(trace -> findExitCaller(trace).stream()).findFirst();
         if (exit.isPresent()) {
             err.println("System.exit was called at " + exit.get()
-                    + ", and there is no result; a kernel must not end the program");
+                    + ", so the simulation has no result; a kernel must not end the program");
             err.flush();
             // The caller of System.exit has already set the exit status, and only halt can override it. Halting may
             // lose the last results of a sweep (a batch of runs); it repeats those runs when it is resumed.

@@ -62,17 +62,22 @@ final class ExploreCommand extends SimSubcommand {
     @Option(
             names = "--network",
             description =
-                    "How the network orders messages: multiset, set or fifo; see docs/simulator/finding-failures.md.")
+                    "How messages are delivered: multiset (in any order, once each), set (in any order, any number of"
+                            + " times or never) or fifo (in sending order on each link); see"
+                            + " docs/simulator/finding-failures.md.")
     private String network;
 
-    @Option(names = "--without", paramLabel = "RULE", description = "Disable a protocol rule; may be repeated.")
+    @Option(names = "--without", paramLabel = "RULE", description = "Disable a protocol rule, to see what goes wrong"
+            + " without it; may be repeated.")
     private List<String> without = new ArrayList<>();
 
     @Option(
             names = "--strategy",
             defaultValue = "bfs",
             description =
-                    "Search strategy: bfs visits every state; pct, pos and swarm follow random paths; portfolio alternates between these three (default: ${DEFAULT-VALUE}).")
+                    "Search strategy: bfs (breadth-first) visits every state; pct, pos and swarm are three ways to"
+                            + " sample random paths; portfolio alternates between these three (default:"
+                            + " ${DEFAULT-VALUE}).")
     private String strategy;
 
     @Option(
@@ -251,7 +256,8 @@ final class ExploreCommand extends SimSubcommand {
         if (target.model().beyondBounds() > 0) {
             out.printf(
                     Locale.ROOT,
-                    "at the bound: %,d kinds of steps were skipped because they exceed a bound%n",
+                    "%,d kinds of steps were not explored, because they would exceed a bound of the search, such as"
+                            + " --terms%n",
                     target.model().beyondBounds());
         }
         if (order == ExplorationStrategy.BFS) {
@@ -266,11 +272,12 @@ final class ExploreCommand extends SimSubcommand {
         coverage.checked().always().forEach(what -> out.println("checked: expect.always: " + what));
         coverage.checked()
                 .eventually()
-                .forEach(goal -> out.println("checked where a run ends: expect.eventually: " + goal.what()));
+                .forEach(goal -> out.println("checked at the end of each finite run: expect.eventually: "
+                        + goal.what()));
         coverage.unchecked().forEach(goal -> out.println("NOT CHECKED: " + goal));
         if (!result.isComplete()) {
             out.println("NOT COMPLETE: " + result.stopped()
-                    + (result.left() > 0 ? ", " + result.left() + " states were not expanded" : ""));
+                    + (result.left() > 0 ? ", " + result.left() + " states were found but not explored further" : ""));
         } else if (result.findings().isEmpty()) {
             out.println("complete: all states within the bounds were visited, "
                     + (coverage.unchecked().isEmpty() ? "all held" : "and what was checked held"));

@@ -34,7 +34,8 @@ final class FingerprintsCommand extends SimSubcommand {
     @Option(
             names = "--ingredients",
             description =
-                    "The fields of each event to hash, as a string of letters for each fingerprint: t=time, n=node, k=kind, m=message, d=effects, s=state"
+                    "Which fields of each event to hash. Give one string of letters for each fingerprint to print,"
+                            + " separated by commas: t=time, n=node, k=kind, m=message, d=effects, s=state"
                             + " (default: ${DEFAULT-VALUE}).",
             split = ",",
             defaultValue = Fingerprint.INGREDIENTS + ",nkm")

@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
 final class MergeCommand extends SimSubcommand {
     private static final String SHARD = ".*\\.\\d+-of-\\d+\\.shard";
 
-    @Parameters(arity = "1..*", paramLabel = "DIR|FILE", description = "Shards, or directories of shards of one sweep.")
+    @Parameters(arity = "1..*", paramLabel = "DIR|FILE", description = "The result files (.shard) of one sweep, or"
+            + " directories that contain them.")
     private List<Path> inputs;
 
     @Option(
@@ -48,8 +49,9 @@ final class MergeCommand extends SimSubcommand {
     static List<String> findWarnings(MergedSweep merge) {
         return merge.hasShardsFromDifferentBuilds()
                 ? List.of(
-                        "the shards come from different builds of the program, whose results may differ; each row has its"
-                                + " version under \"regente\"")
+                        "the shards come from different builds of the program, whose results may differ; each result"
+                                + " row names its"
+                                + " build in the field \"regente\"")
                 : List.of();
     }
 

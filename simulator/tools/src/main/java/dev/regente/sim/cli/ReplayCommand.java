@@ -61,7 +61,9 @@ final class ReplayCommand extends SimSubcommand {
             names = "--branch",
             paramLabel = "EVENT=CHOICE",
             description =
-                    "Change the random choice made at this event, and continue at random. Example: 812=1, or 812=link/1>2:1 if the event made several choices. May be repeated; each branch starts from the previous one.")
+                    "Give a random choice another value, and continue with new random choices. 812=1 sets the first"
+                            + " choice of event 812 to 1; 812=link/1>2:1 sets its choice named link/1>2 to 1 (c in"
+                            + " --step lists the choices). May be repeated; each branch starts from the previous one.")
     private List<String> branches = new ArrayList<>();
 
     @Option(

@@ -109,7 +109,7 @@ final class RoundOptions {
         if (count > ElectionFigure.SLIDE_PANELS) {
             String cut =
                     count > ElectionFigure.MAX_PANELS ? "only the first " + ElectionFigure.MAX_PANELS + " of " : "";
-            err.println(svg + " has " + cut + count + " rounds; for a slide, choose a part, like --rounds "
+            err.println(svg + " has " + cut + count + " rounds, too many for one slide; select fewer, like --rounds "
                     + parseFirstRound() + ".." + (parseFirstRound() + ElectionFigure.SLIDE_PANELS - 1)
                     + " (--steps lists the rounds)");
         }

@@ -134,7 +134,8 @@ final class RunPrinter {
             Stream.concat(goals.always().stream(), goals.sometimes().stream())
                     .filter(each -> each.name().contains("stale-write"))
                     .forEach(each ->
-                            lines.add("nothing to check for " + each + ": only workload: { app: register } writes"));
+                            lines.add("nothing to check for " + each + ": no node writes data unless the scenario has"
+                                    + " workload: { app: register }"));
         }
         return lines;
     }

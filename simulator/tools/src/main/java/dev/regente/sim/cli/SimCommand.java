@@ -84,7 +84,7 @@ public class SimCommand implements Callable<Integer> {
                 out.println("  " + name + " ".repeat(width - name.length()) + "  "
                         + ScenarioSource.find(name).readHeaderComment());
             }
-            out.println("to be explored only:");
+            out.println("models that only sim explore can run:");
             Explorable.all().forEach(each -> out.printf("  %-20s %s%n", each.name(), each.description()));
             out.println("systems:");
             for (SystemUnderTest system : SystemUnderTest.all()) {

@@ -63,7 +63,8 @@ abstract class SimSubcommand implements Callable<Integer> {
             names = {"-k", "--kernel"},
             paramLabel = "PROGRAM",
             description =
-                    "The program to run for algorithm process:NAME. Either NAME.py or \"NAME=COMMAND\"; may be repeated.")
+                    "The external program that implements a scenario's algorithm process:NAME: a Python file NAME.py,"
+                            + " or \"NAME=COMMAND\" for any other program; may be repeated.")
     private List<String> kernels = new ArrayList<>();
 
     /** Runs the command and returns the exit status. */

@@ -121,7 +121,7 @@ record StepConsole(ScenarioStepper run, BufferedReader in, PrintWriter out) {
                 + (change.containsKey(path) && before.containsKey(path) ? "   (was " + before.get(path) + ")" : "")));
         change.forEach((path, value) -> {
             if (value == null) {
-                out.println("* " + path + " is gone (was " + before.get(path) + ")");
+                out.println("* " + path + " was removed (was " + before.get(path) + ")");
             }
         });
     }

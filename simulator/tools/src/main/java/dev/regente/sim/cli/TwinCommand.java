@@ -33,7 +33,8 @@ final class TwinCommand extends SimSubcommand {
     @Option(
             names = "--handlers",
             paramLabel = "PERCENT",
-            description = "Percentage of events that are handled twice, at most 50 (default: ${DEFAULT-VALUE}).",
+            description = "Percentage of events that are handled a second time, by a kernel restored from its saved"
+                    + " state, to check that the result is the same; at most 50 (default: ${DEFAULT-VALUE}).",
             defaultValue = "50")
     private double handlers;
 

@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
         description =
                 "Uses TLC to check that runs are behaviours of a TLA+ model (trace validation). Exit status 0 if all"
                         + " are, 1 if one is rejected or violates a property, 2 if the input is wrong, a run has a fault"
-                        + " that the model lacks, or no run needs a step of the model.")
+                        + " that the model cannot represent, or the model took no step in any run, so that nothing was"
+                        + " checked.")
 final class ValidateCommand extends SimSubcommand {
     private static final int EXPLAINED_RUNS = 3;
 
@@ -87,7 +88,7 @@ final class ValidateCommand extends SimSubcommand {
         if (mappingFile != null && !mapping.comparesState()) {
             printWarnings(List.of(
                     "the mapping never compares the kernel's state with the model's, so a wrong state is not noticed;"
-                            + " let Matches read e.state"));
+                            + " make the mapping's Matches operator compare the model's variables with e.state"));
         }
         List<TraceValidation.Verdict> verdicts;
         try (ProgressLine progress = new ProgressLine(err())) {
@@ -184,12 +185,13 @@ final class ValidateCommand extends SimSubcommand {
                     .filter(verdict -> verdict.result() != TraceValidation.Result.REJECTED)
                     .mapToInt(TraceValidation.Verdict::steps)
                     .sum();
-            out.printf(Locale.ROOT, "the fewest steps of the model that explain them: %,d%n", steps);
+            out.printf(Locale.ROOT, "minimum number of model steps needed to match these runs: %,d%n", steps);
             if (steps == 0) {
                 printWarnings(
                         List.of(
                                 "the model matches the runs without taking a step, so the verdict says nothing about its steps;"
-                                        + " does Matches compare the model with e.state, and does anything happen in the runs?"));
+                                        + " check that the mapping's Matches operator compares the model's variables"
+                                        + " with e.state, and that the runs change the kernel's state"));
             }
         }
         if (!extraSteps.isEmpty()) {

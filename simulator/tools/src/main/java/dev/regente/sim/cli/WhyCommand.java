@@ -39,7 +39,8 @@ final class WhyCommand extends SimSubcommand {
 
     @Option(
             names = "--runs",
-            description = "Number of random continuations from each of these events (default: ${DEFAULT-VALUE}).",
+            description = "How many times the rest of the run is repeated, with new random choices, from each sampled"
+                    + " event (default: ${DEFAULT-VALUE}).",
             defaultValue = "50")
     private int runs;
 
@@ -49,7 +50,8 @@ final class WhyCommand extends SimSubcommand {
             description = "The broken property (default: the only one, or the first that was violated).")
     private String property;
 
-    @Option(names = "--svg", paramLabel = "FILE", description = "Write the curve as a picture.")
+    @Option(names = "--svg", paramLabel = "FILE", description = "Write an SVG chart of the failure probability over"
+            + " the course of the run.")
     private Path svg;
 
     @Override
@@ -85,7 +87,7 @@ final class WhyCommand extends SimSubcommand {
         } else {
             out.printf(
                     Locale.ROOT,
-                    "critical event: %d, from %.0f %% to %.0f %%%n%s%n",
+                    "critical event: %d, at which the share of failing runs rises from %.0f %% to %.0f %%%n%s%n",
                     curve.before().event(),
                     100 * curve.before().failureRate(),
                     100 * curve.after().failureRate(),

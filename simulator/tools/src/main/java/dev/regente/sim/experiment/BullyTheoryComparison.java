@@ -18,7 +18,7 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
 
     /** Adds the comparison rows, for clusters of up to {@code largest} nodes. */
     void addComparisons(int largest) {
-        table.startSection("Bully as textbooks have it");
+        table.startSection("Bully as described in textbooks");
         for (int n = 3; n <= 16; n++) {
             for (int i = 1; i <= n; i++) {
                 compareSingleStarter(n, i);
@@ -28,12 +28,12 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
             IdealCluster crashed = IdealCluster.of(BULLY, n).withDownNodes(List.of(n));
             table.forAlgorithm(BULLY, n)
                     .addExactValue(
-                            "n crashed, 1 starts: sent",
+                            "node n crashed, node 1 starts the election: messages sent",
                             TheoreticalFormulas.bullySentMessages(n, 1),
                             countSentMessages(crashed, 1));
             table.forAlgorithm(BULLY, n)
                     .addExactValue(
-                            "n crashed, all start: sent",
+                            "node n crashed, all others start the election: messages sent",
                             TheoreticalFormulas.bullySentMessages(n, 1),
                             countSentMessages(crashed));
         }
@@ -42,14 +42,16 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
                 compareRandomDelays(n, i);
             }
         }
-        table.startSection("Bully as published, and modified");
+        table.startSection("Bully as published in 1982, and a modified version");
         for (int n : new int[] {3, 5, 8, 16, 32, 64}) {
             IdealCluster crashed = IdealCluster.of(PUBLISHED, n).withDownNodes(List.of(n));
             table.forAlgorithm(PUBLISHED, n)
                     .addExactValue(
-                            "n crashed, n-1 elects: 1 + 6(n-2)", 1 + 6 * (n - 2), countSentMessages(crashed, n - 1));
+                            "node n crashed, node n-1 starts: 1 + 6(n-2) messages", 1 + 6 * (n - 2),
+                                    countSentMessages(crashed, n - 1));
             table.forAlgorithm(PUBLISHED, n)
-                    .addExactValue("n crashed, all elect: 1 + 8(n-2)", 1 + 8 * (n - 2), countSentMessages(crashed));
+                    .addExactValue("node n crashed, all others start: 1 + 8(n-2) messages", 1 + 8 * (n - 2),
+                            countSentMessages(crashed));
         }
         for (int n : new int[] {3, 5, 8, 16, 32}) {
             IdealCluster up = IdealCluster.of(MODIFIED, n);
@@ -57,12 +59,13 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
                 double sent = countSentMessages(up.withDownNodes(List.of(n)), i);
                 table.forAlgorithm(MODIFIED, n)
                         .addExactValue(
-                                "n crashed, " + i + " starts: sent",
+                                "node n crashed, node " + i + " starts the election: messages sent",
                                 TheoreticalFormulas.modifiedBullyMessages(n, i),
                                 sent);
             }
             table.forAlgorithm(MODIFIED, n)
-                    .addExactValue("nobody down, 1 starts: 3n-2", 3 * n - 2, countSentMessages(up, 1));
+                    .addExactValue("no node down, node 1 starts the election: 3n-2 messages", 3 * n - 2,
+                            countSentMessages(up, 1));
         }
     }
 
@@ -70,21 +73,23 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
         IdealCluster up = IdealCluster.of(BULLY, n).withStarters(List.of(i));
         table.forAlgorithm(BULLY, n)
                 .addExactValue(
-                        "nobody down, " + i + " starts: sent",
+                        "no node down, node " + i + " starts the election: messages sent",
                         TheoreticalFormulas.bullyMessagesWithoutCrash(n, i),
                         countSentMessages(up));
         if (i < n) {
             IdealClusterMeasurements run = up.withDownNodes(List.of(n)).run(seed);
-            String what = "n crashed, " + i + " starts: ";
+            String what = "node n crashed, node " + i + " starts the election: ";
             table.forAlgorithm(BULLY, n)
-                    .addExactValue(what + "sent", TheoreticalFormulas.bullySentMessages(n, i), run.totalMessages());
+                    .addExactValue(what + "messages sent", TheoreticalFormulas.bullySentMessages(n, i),
+                            run.totalMessages());
             table.forAlgorithm(BULLY, n)
                     .addExactValue(
-                            what + "delivered",
+                            what + "messages delivered",
                             TheoreticalFormulas.bullyDeliveredMessages(n, i),
                             run.deliveredMessages());
             table.forAlgorithm(BULLY, n)
-                    .addExactValue(what + "last told at", i < n - 1 ? 5 : 4, run.readNumber("agreedAtMillis"));
+                    .addExactValue(what + "time until every node knows the leader", i < n - 1 ? 5 : 4,
+                            run.readNumber("agreedAtMillis"));
         }
     }
 
@@ -97,7 +102,8 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
                 .withDownNodes(List.of(n))
                 .withStarters(idRange(lowest, Math.min(n, lowest + 2)))
                 .withTiming(new Latency.Uniform(0, 5 * MILLI), 10 * MILLI);
-        String what = "random delays, " + lowest + " is the lowest of several starters: sent";
+        String what = "random delays, several nodes start the election and the lowest is node " + lowest
+                + ": messages sent";
         double sent = world.run(seed + lowest).totalMessages();
         table.forAlgorithm(BULLY, n).addExactValue(what, TheoreticalFormulas.bullySentMessages(n, lowest), sent);
     }

@@ -40,20 +40,22 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
     private static final int BATCHES = 50;
 
     void addComparisons() {
-        table.startSection("Failure detector NFD-S: eta 1, loss 1 %, delays exponential of mean 0.02");
+        table.startSection("Failure detector NFD-S: heartbeat period 1, 1 % message loss, exponential delays with mean"
+                + " 0.02 periods");
         for (double bound : new double[] {1.05, 1.25, 1.5, 2.0, 2.05}) {
             compareNfdS(bound);
         }
-        table.startSection("Failure detector phi accrual: intervals normal, mean 100 ms, deviation 10 ms");
+        table.startSection("Failure detector phi accrual: normally distributed heartbeat intervals, mean 100 ms,"
+                + " standard deviation 10 ms");
         for (double phi : new double[] {0.5, 1, 2, 3, 5, 8, 10, 12}) {
             comparePhiAccrual(phi);
         }
         int[] sizes = {3, 5, 8, 16, 32, 64, 128, 256};
-        table.startSection("SWIM: one member crashed, nothing lost");
+        table.startSection("Failure detector SWIM: one member has crashed, no messages are lost");
         for (int n : sizes) {
             compareSwim(n);
         }
-        table.startSection("Steady state: messages a period");
+        table.startSection("Without failures: messages per heartbeat period");
         for (int n : sizes) {
             compareSteadyState(n);
         }
@@ -125,11 +127,14 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
                 .run(heartbeats * ETA);
         TheoreticalFormulas.Quality quality =
                 TheoreticalFormulas.computeNfdSQuality(1, delta, LOSS, x -> Math.exp(-x / DELAY));
-        String what = "detection within " + bound + ": ";
-        table.forAlgorithm("nfd-s", 2).addMean(what + "E[T_MR]", quality.recurrence(), mistakes.recurrences);
-        table.forAlgorithm("nfd-s", 2).addMean(what + "E[T_M]", quality.duration(), mistakes.durations);
+        String what = "crash detected within " + bound + ": ";
+        table.forAlgorithm("nfd-s", 2).addMean(what + "mean time between false suspicions E[T_MR]",
+                quality.recurrence(), mistakes.recurrences);
+        table.forAlgorithm("nfd-s", 2).addMean(what + "mean duration of a false suspicion E[T_M]", quality.duration(),
+                mistakes.durations);
         table.forAlgorithm("nfd-s", 2)
-                .addStatistic(2, what + "P_A", quality.accuracy(), mistakes.estimateAccuracy(), BATCHES);
+                .addStatistic(2, what + "probability that the detector is right P_A", quality.accuracy(),
+                        mistakes.estimateAccuracy(), BATCHES);
     }
 
     private void comparePhiAccrual(double phi) {
@@ -162,13 +167,14 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
             silence.add(found[0] / 1e6);
             suspicions += found[1];
         }
-        String at = "threshold " + phi + ": ";
-        String wait = at + "ms from the last heartbeat to suspicion (within 0.5 %)";
+        String at = "phi threshold " + phi + ": ";
+        String wait = at + "time in ms from the last heartbeat until the node is suspected (must match the formula"
+                + " within 0.5 %)";
         table.forAlgorithm("phi-accrual", 2)
                 .addApproximation(
                         0.005, wait, TheoreticalFormulas.phiTimeout(100, 10, phi), silence.meanInterval(), times);
         if (phi <= 3) {
-            String what = at + "wrong suspicions a heartbeat (within 10 %: the window is a sample)";
+            String what = at + "false suspicions per heartbeat (must match the formula within 10 %)";
             ConfidenceInterval wrong = new Proportion(suspicions, (long) times * count / 2).confidenceInterval();
             table.forAlgorithm("phi-accrual", 2).addApproximation(0.10, what, Math.pow(10, -phi), wrong, times);
         }
@@ -186,7 +192,8 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
             }
             periods.add((double) (1 + run.now() / ETA));
         }
-        String what = "periods to the first suspicion, 1/(1-(1-1/(n-1))^(n-1))";
+        String what = "mean number of probe periods until the crashed member is first suspected,"
+                + " 1/(1-(1-1/(n-1))^(n-1))";
         table.forAlgorithm("swim", n).addMean(what, TheoreticalFormulas.swimMeanDetectionPeriods(n), periods);
     }
 
@@ -196,11 +203,11 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
                 createSimulation(IdealCluster.of("all-to-all", n), setting -> new AllToAll(setting, ETA), 0, seed);
         everybody.run(periods * ETA + ETA / 2);
         double sent = everybody.traffic().byType().get("HEARTBEAT").sent();
-        table.forAlgorithm("all-to-all", n).addExactValue("heartbeats a period, n(n-1)", n * (n - 1), sent / periods);
+        table.forAlgorithm("all-to-all", n).addExactValue("heartbeats per period, n(n-1)", n * (n - 1), sent / periods);
         // Count from the third period on, because opening the connections causes additional heartbeats at the start.
         double beats = countMessages(n, 2 + periods) - countMessages(n, 2);
         table.forAlgorithm("bully, classic", n)
-                .addExactValue("messages a period, n-1: the leader's only", n - 1, beats / periods);
+                .addExactValue("messages per period, n-1 (only the leader sends heartbeats)", n - 1, beats / periods);
     }
 
     private double countMessages(int nodes, int periods) {

@@ -85,11 +85,13 @@ public final class FlappingExperiment implements Experiment {
             settings.progress().accept(variant[0]);
         }
         return """
-                # A principal that does not stay
+                # A preferred leader that keeps crashing
 
-                The highest of five nodes crashes and restarts repeatedly for 10 minutes of virtual time. Heartbeat 100 ms, \
-                timeout 500 ms, lease 500 ms, hold-down 3 s. The table counts changes of leader, and in brackets those to the \
-                principal: minimum to maximum of %d runs.
+                The preferred leader, which is the highest of five nodes, crashes and restarts repeatedly for 10 \
+                minutes of virtual time. Heartbeat 100 ms, timeout 500 ms, lease 500 ms. With `afterStable(3 s)`, it \
+                must be up for 3 s before it takes the leadership back. Each cell shows the number of leader \
+                changes, and in brackets how many of them made the preferred leader lead (minimum to maximum of %d \
+                runs).
 
                 """.formatted(runs) + table.toMarkdown();
     }

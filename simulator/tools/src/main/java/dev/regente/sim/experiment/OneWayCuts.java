@@ -107,13 +107,15 @@ public final class OneWayCuts implements Experiment {
         return """
                 # One-way cuts
 
-                Node 5 of five nodes leads; heartbeat 100 ms, timeout 500 ms, lease 500 ms. One link, all incoming links or \
-                all outgoing links of a node are cut permanently. Whether and when the two ends detect this is random: %d runs \
-                of each cut. After %d of %d cuts, node 5 still leads. For the others, each cell has the leader 25 seconds \
-                later, and the longest time without a leader.
+                Five nodes run with node 5 as the leader; heartbeat 100 ms, timeout 500 ms, lease 500 ms. One link, \
+                all incoming links or all outgoing links of a node are cut permanently, in one direction only. \
+                Whether and when the nodes detect this is random, so each cut is run %d times. For %d of the %d \
+                cuts, node 5 stays the leader. The table lists the other cuts: each cell shows which node leads 25 \
+                seconds after the cut, and the longest time without a leader.
 
                 %s
-                In each of %d runs, the leader changed at most %s, at most %.0f ms after the cut. No promise was broken.
+                In each of %d runs, the leader changed at most %s, at most %.0f ms after the cut. No safety property \
+                was violated.
                 """.formatted(
                         runs,
                         listCuts().size() - table.size(),

@@ -38,7 +38,7 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
                         n, setting -> new SynchronousRing(setting, SynchronousRing.Rule.LARGEST_UNIQUE, k));
                 table.forAlgorithm(ITAI_RODEH, n)
                         .addMean(
-                                "numbers 1.." + k + ": mean rounds",
+                                "each node draws a number from 1 to " + k + ": mean number of rounds",
                                 TheoreticalFormulas.itaiRodehMeanRounds(n, k),
                                 rounds);
             }
@@ -46,9 +46,9 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
         for (int n : new int[] {2, 3, 4, 5, 8, 10, 16}) {
             Sample rounds = sampleRounds(n, setting -> new SynchronousRing(setting, SynchronousRing.Rule.VOLUNTEER, 2));
             table.forAlgorithm(VOLUNTEERS, n)
-                    .addMean("mean rounds", TheoreticalFormulas.volunteerElectionMeanRounds(n), rounds);
+                    .addMean("mean number of rounds", TheoreticalFormulas.volunteerElectionMeanRounds(n), rounds);
         }
-        table.startSection("Raft: votes that split, and times");
+        table.startSection("Raft: probability of a split vote, and time to elect a leader");
         for (int[] nd : new int[][] {{3, 1}, {5, 1}, {5, 2}, {7, 1}, {7, 3}, {9, 2}, {9, 3}, {9, 4}}) {
             for (double latency : new double[] {0.05, 0.1, 0.2}) {
                 compareSplitVotes(nd[0], nd[1], latency);
@@ -60,7 +60,7 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
             double sent = world.withTiming(Latency.fixed(MILLI), 100 * MILLI)
                     .run(seed)
                     .totalMessages();
-            table.forAlgorithm(RAFT, n).addExactValue("one down, no split: 3n-4 messages", 3 * n - 4, sent);
+            table.forAlgorithm(RAFT, n).addExactValue("one node down, no split vote: 3n-4 messages", 3 * n - 4, sent);
         }
         table.startSection("Viewstamped replication: the view change");
         for (int n : new int[] {3, 5, 7, 9, 16, 33}) {
@@ -72,7 +72,8 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
             table.forAlgorithm(VIEW_CHANGE, n)
                     .addExactValue("leader down: (n-1)^2 + 2n-3 messages", messages, run.totalMessages());
             table.forAlgorithm(VIEW_CHANGE, n)
-                    .addExactValue("leader down: the next one leads", 2, run.readNumber("finalLeader"));
+                    .addExactValue("after the leader crashes: id of the new leader (the next node in order)", 2,
+                            run.readNumber("finalLeader"));
         }
     }
 
@@ -106,12 +107,13 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
             splits += run.readNumber("phases") > 1 ? 1 : 0;
             elected.add(run.readNumber("electedAtMillis") * MILLI / unit);
         }
-        String what = down + " down, latency " + latency + " of the range: ";
+        String what = down + " of the nodes down, latency " + latency + " of the election timeout range: ";
         double chance = TheoreticalFormulas.raftSplitVoteProbability(n, n - down, latency);
         table.forAlgorithm(RAFT, n)
-                .addStatistic(2, what + "P(split)", chance, new Proportion(splits, runs).confidenceInterval(), runs);
+                .addStatistic(2, what + "probability of a split vote", chance, new Proportion(splits,
+                        runs).confidenceInterval(), runs);
         if (latency <= 0.1) {
-            String mean = what + "mean time, (1 + 1/(s+1) + l)/(1-P) + l (within 5 %)";
+            String mean = what + "mean time to elect a leader, (1 + 1/(s+1) + l)/(1-P) + l (must match within 5 %)";
             table.forAlgorithm(RAFT, n)
                     .addApproximation(
                             0.05,

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * ids, and large rings with a random sample of orders.
  */
 record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
-    private static final String RANDOM = "Rings: random orders, all start";
+    private static final String RANDOM = "Rings: ids in random order, all nodes start the election";
     private static final String CHANG_ROBERTS = "chang-roberts";
     private static final String HIRSCHBERG_SINCLAIR = "hirschberg-sinclair";
     private static final String LIST = "list-ring";
@@ -49,7 +49,8 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
      * @param largest the largest ring size for which random orders are sampled
      */
     void addComparisons(int enumerated, int largest) {
-        table.startSection("Rings: every order of up to " + enumerated + " nodes, all start");
+        table.startSection("Rings: every order of the ids for up to " + enumerated + " nodes, all nodes start the"
+                + " election");
         for (int n = 3; n <= enumerated; n++) {
             compareAllOrders(n);
         }
@@ -59,11 +60,11 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
                 compareRandomOrders((int) referenceMeans[0], referenceMeans);
             }
         }
-        table.startSection("Rings: some start, or some are down");
+        table.startSection("Rings: message counts when only some nodes start the election, or some nodes are down");
         for (int n : new int[] {3, 5, 8, 16, 64}) {
             compareSubsetsOfStarters(n);
         }
-        table.startSection("Rings: times");
+        table.startSection("Rings: duration of an election in message delays");
         for (int n : new int[] {3, 5, 8, 16, 32, 64, 128, 256}) {
             compareElectionTimes(n);
         }
@@ -90,15 +91,18 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
             hirschberg.add(run(HIRSCHBERG_SINCLAIR, ids).electionMessages());
             phases.add(run("dkr", ids).readNumber("phases"));
         }
-        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("best: 2n-1", 2 * n - 1, chang.min());
+        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("best case: 2n-1 messages", 2 * n - 1, chang.min());
         table.forAlgorithm(CHANG_ROBERTS, n)
-                .addExactValue("mean: n H(n)", TheoreticalFormulas.changRobertsMeanMessages(n, n), chang.mean());
-        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("worst: n(n+1)/2", n * (n + 1) / 2.0, chang.max());
+                .addExactValue("mean: n H(n) messages (H is the harmonic number)",
+                        TheoreticalFormulas.changRobertsMeanMessages(n, n), chang.mean());
+        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("worst case: n(n+1)/2 messages", n * (n + 1) / 2.0,
+                chang.max());
         table.forAlgorithm(HIRSCHBERG_SINCLAIR, n)
                 .addExactValue(
-                        "mean, by windows", TheoreticalFormulas.hirschbergSinclairMeanMessages(n), hirschberg.mean());
+                        "mean number of messages, summed over all phases",
+                                TheoreticalFormulas.hirschbergSinclairMeanMessages(n), hirschberg.mean());
         table.forAlgorithm("dkr", n)
-                .addExactValue("most phases: floor(lg n)", Math.getExponent((double) n), phases.max());
+                .addExactValue("maximum number of phases: floor(lg n)", Math.getExponent((double) n), phases.max());
         checkFormula(
                 n,
                 rings,
@@ -130,7 +134,8 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
             int n, List<int[]> rings, String algorithm, String formula, ToDoubleFunction<int[]> messages) {
         Predicate<int[]> differs = ring ->
                 run(algorithm, Arrays.stream(ring).boxed().toList()).totalMessages() != messages.applyAsDouble(ring);
-        table.forAlgorithm(algorithm, n).addExactValue("rings that do not take " + formula, 0, (double)
+        table.forAlgorithm(algorithm, n).addExactValue("number of id orders whose message count differs from the"
+                + " formula " + formula, 0, (double)
                 rings.stream().filter(differs).count());
     }
 
@@ -151,31 +156,33 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         double error = 2 * n * referenceMeans[2];
         Sample chang = sampleRandomRings(CHANG_ROBERTS, n, IdealClusterMeasurements::electionMessages);
         table.forAlgorithm(CHANG_ROBERTS, n)
-                .addMean("mean: n H(n)", TheoreticalFormulas.changRobertsMeanMessages(n, n), chang);
+                .addMean("mean: n H(n) messages (H is the harmonic number)",
+                        TheoreticalFormulas.changRobertsMeanMessages(n, n), chang);
         Sample hirschberg = sampleRandomRings(HIRSCHBERG_SINCLAIR, n, IdealClusterMeasurements::electionMessages);
         table.forAlgorithm(HIRSCHBERG_SINCLAIR, n)
-                .addMean("mean, by windows", TheoreticalFormulas.hirschbergSinclairMeanMessages(n), hirschberg);
+                .addMean("mean number of messages, summed over all phases",
+                        TheoreticalFormulas.hirschbergSinclairMeanMessages(n), hirschberg);
         table.forAlgorithm("dkr", n)
                 .addMean(
-                        "mean 2nP + 2n",
+                        "mean: 2nP + 2n messages for P phases",
                         phases + 2 * n,
                         error,
                         sampleRandomRings("dkr", n, IdealClusterMeasurements::totalMessages));
         table.forAlgorithm("franklin", n)
                 .addMean(
-                        "mean 2nP + 3n",
+                        "mean: 2nP + 3n messages for P phases",
                         phases + 3 * n,
                         error,
                         sampleRandomRings("franklin", n, IdealClusterMeasurements::totalMessages));
         table.forAlgorithm("peterson", n)
                 .addMean(
-                        "mean 2nP + 2n",
+                        "mean: 2nP + 2n messages for P phases",
                         phases + 2 * n,
                         error,
                         sampleRandomRings("peterson", n, IdealClusterMeasurements::totalMessages));
         Sample alternating = sampleRandomRings("peterson-alternating", n, IdealClusterMeasurements::electionMessages);
         table.forAlgorithm("peterson-alternating", n)
-                .addMean("mean n(k+1)", referenceMeans[3], referenceMeans[4], alternating);
+                .addMean("mean: n(k+1) election messages", referenceMeans[3], referenceMeans[4], alternating);
     }
 
     private Sample sampleRandomRings(String algorithm, int n, ToDoubleFunction<IdealClusterMeasurements> what) {
@@ -194,37 +201,43 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         int k = half.size();
         IdealCluster leLann = IdealCluster.of("le-lann", n);
         table.forAlgorithm("le-lann", n)
-                .addExactValue("all start: n^2", n * n, leLann.run(seed).totalMessages());
+                .addExactValue("all nodes start: n^2 messages", n * n, leLann.run(seed).totalMessages());
         table.forAlgorithm("le-lann", n)
                 .addExactValue(
-                        "k start: kn",
+                        "k nodes start: kn messages",
                         k * n,
                         leLann.withStarters(half).run(seed).totalMessages());
         IdealClusterMeasurements one = runWithSingleStarter(LIST, n, 2);
-        table.forAlgorithm(LIST, n).addExactValue("one starts: 2n", 2 * n, one.totalMessages());
+        table.forAlgorithm(LIST, n).addExactValue("one node starts: 2n messages", 2 * n, one.totalMessages());
         table.forAlgorithm(LIST, n)
-                .addExactValue("one starts: ids carried, n(n+1)/2", n * (n + 1) / 2.0, one.readNumber("idsCarried"));
+                .addExactValue("one node starts: total ids in the messages, n(n+1)/2", n * (n + 1) / 2.0,
+                        one.readNumber("idsCarried"));
         table.forAlgorithm(LIST, n)
                 .addExactValue(
-                        "all start: 2n^2", 2 * n * n, run(LIST, idRange(1, n)).totalMessages());
+                        "all nodes start: 2n^2 messages", 2 * n * n, run(LIST, idRange(1, n)).totalMessages());
         IdealClusterMeasurements down = IdealCluster.of(LIST, n)
                 .withDownNodes(List.of(n))
                 .withStarters(List.of(1))
                 .run(seed);
-        table.forAlgorithm(LIST, n).addExactValue("n down, one starts: 2n attempts", 2 * n, down.totalMessages());
+        table.forAlgorithm(LIST, n).addExactValue("node n is down, one node starts: 2n messages sent", 2 * n,
+                down.totalMessages());
         table.forAlgorithm(LIST, n)
-                .addExactValue("n down, one starts: delivered, 2(n-1)", 2 * (n - 1), down.deliveredMessages());
+                .addExactValue("node n is down, one node starts: messages delivered, 2(n-1)", 2 * (n - 1),
+                        down.deliveredMessages());
         Sample every = new Sample();
         idRange(1, n)
                 .forEach(
                         i -> every.add(runWithSingleStarter(CHANG_ROBERTS, n, i).totalMessages()));
-        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("one starts: best, 2n", 2 * n, every.min());
+        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("one node starts: best case, 2n messages", 2 * n,
+                every.min());
         table.forAlgorithm(CHANG_ROBERTS, n)
-                .addExactValue("one starts: mean, (5n-1)/2", (5.0 * n - 1) / 2, every.mean());
-        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("one starts: worst, 3n-1", 3 * n - 1, every.max());
+                .addExactValue("one node starts: mean, (5n-1)/2 messages", (5.0 * n - 1) / 2, every.mean());
+        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("one node starts: worst case, 3n-1 messages", 3 * n - 1,
+                every.max());
         IdealClusterMeasurements alone = runWithSingleStarter(STARTERS, n, 2);
-        table.forAlgorithm(STARTERS, n).addExactValue("one starts: 2n", 2 * n, alone.totalMessages());
-        table.forAlgorithm(STARTERS, n).addExactValue("one starts: it wins", 2, alone.readNumber("finalLeader"));
+        table.forAlgorithm(STARTERS, n).addExactValue("one node starts: 2n messages", 2 * n, alone.totalMessages());
+        table.forAlgorithm(STARTERS, n).addExactValue("one node starts: id of the leader (the starting node wins)", 2,
+                alone.readNumber("finalLeader"));
         Sample some = new Sample();
         Random random = new Random(seed + n);
         List<Integer> order = new ArrayList<>(idRange(1, n));
@@ -234,28 +247,33 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
             some.add(world.run(seed).electionMessages());
         }
         table.forAlgorithm(STARTERS, n)
-                .addMean(k + " start: mean, n H(k)", TheoreticalFormulas.changRobertsMeanMessages(n, k), some);
+                .addMean(k + " nodes start: mean, n H(k) messages for k starting nodes",
+                        TheoreticalFormulas.changRobertsMeanMessages(n, k), some);
     }
 
     private void compareElectionTimes(int n) {
         IdealClusterMeasurements chang = run(CHANG_ROBERTS, idRange(1, n));
         table.forAlgorithm(CHANG_ROBERTS, n)
-                .addExactValue("all start: elected at, n", n, chang.readNumber("electedAtMillis"));
+                .addExactValue("all nodes start: time until a leader is elected, n message delays", n,
+                        chang.readNumber("electedAtMillis"));
         table.forAlgorithm(CHANG_ROBERTS, n)
-                .addExactValue("all start: last told at, 2n-1", 2 * n - 1, chang.readNumber("agreedAtMillis"));
+                .addExactValue("all nodes start: time until every node knows the leader, 2n-1 message delays",
+                        2 * n - 1, chang.readNumber("agreedAtMillis"));
         double worst = runWithSingleStarter(CHANG_ROBERTS, n, 1).readNumber("electedAtMillis");
-        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("worst single starter: elected at, 2n-1", 2 * n - 1, worst);
+        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("one node starts (worst case): time until a leader is"
+                + " elected, 2n-1 message delays", 2 * n - 1, worst);
         int levels = 32 - Integer.numberOfLeadingZeros(n - 1);
         double hirschberg = run(HIRSCHBERG_SINCLAIR, idRange(1, n)).readNumber("electedAtMillis");
-        String what = "elected at, 2(2^ceil(lg n)-1) + n";
+        String what = "time until a leader is elected, 2(2^ceil(lg n)-1) + n message delays";
         table.forAlgorithm(HIRSCHBERG_SINCLAIR, n).addExactValue(what, 2 * ((1 << levels) - 1) + n, hirschberg);
         double list = runWithSingleStarter(LIST, n, 1).readNumber("agreedAtMillis");
-        table.forAlgorithm(LIST, n).addExactValue("one starts: last told at, 2n-1", 2 * n - 1, list);
+        table.forAlgorithm(LIST, n).addExactValue("one node starts: time until every node knows the leader, 2n-1"
+                + " message delays", 2 * n - 1, list);
     }
 
     /** Creates a chart of the mean number of messages in random rings, both theoretical and simulated. */
     static Chart createChart(TheoryComparisonTable table) {
-        Chart chart = new Chart("Election messages, all start, random rings", "nodes", "messages")
+        Chart chart = new Chart("Election messages (random id order, all nodes start)", "nodes", "messages")
                 .withLogarithmicAxes(true, true);
         Map<String, String> names = Map.of(
                 CHANG_ROBERTS, "Chang-Roberts", HIRSCHBERG_SINCLAIR, "Hirschberg-Sinclair", "dkr", "Dolev-Klawe-Rodeh");

@@ -35,14 +35,14 @@ public final class TheoryExperiment implements Experiment {
                         "theory-messages.svg",
                         RingTheoryComparison.createChart(comparison).toSvg());
         return """
-                # Theory beside the simulator
+                # Theory versus simulation
 
                 Numbers from the literature or derived from the protocol are compared with simulated runs of the kernels: \
                 %,d rows, **%d differ**. Every row is in [theory.csv](theory.csv) and [theory.jsonl](theory.jsonl).
 
                 - Exact numbers must be equal. A mean must lie within four standard errors of theory, a probability or other \
-                statistic within twice its 95 %% interval, an approximation within the share that the row names.
-                - Messages to crashed nodes count as sent; heartbeats do not count. The unit of time is one latency.
+                statistic within twice its 95 %% interval, an approximation within the percentage given in its row.
+                - Messages to crashed nodes count as sent; heartbeats do not count. The time unit is one message delay.
 
                 ![messages by the number of nodes](theory-messages.svg)
 

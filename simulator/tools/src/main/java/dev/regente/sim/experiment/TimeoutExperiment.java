@@ -61,10 +61,11 @@ public final class TimeoutExperiment implements Experiment {
         StringBuilder page = new StringBuilder("""
                 # Which timeout a network needs
 
-                Five healthy nodes run for 10 minutes of virtual time at the level `tokens`, with a heartbeat of 100 ms and \
-                timeouts of 200, 300, 500, 1000, 2000 ms. The column gives the maximum latency. Each cell has the number of leads \
-                that ended and the share of time without a leader (mean of %d runs). Rows in which no lead ended are left out. \
-                In *italic* cells, one heartbeat and a round trip do not fit into the timeout.
+                Five healthy nodes run for 10 minutes of virtual time at the safety level `tokens`, with a heartbeat \
+                of 100 ms and timeouts of 200, 300, 500, 1000, 2000 ms. Each "up to" column is a maximum network \
+                latency. Each cell shows how often a leader lost its leadership, and the share of time without a \
+                leader (mean of %d runs). Rows in which no leader lost it are left out. In *italic* cells, the \
+                heartbeat interval plus a round trip does not fit into the timeout.
 
                 | lost messages | algorithm | timeout | up to 1 ms | up to 25 ms | up to 50 ms | up to 100 ms | up to 200 ms |
                 |---|---|---|---|---|---|---|---|

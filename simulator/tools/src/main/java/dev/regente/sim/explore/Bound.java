@@ -10,12 +10,14 @@ public enum Bound {
      * The number of messages that may be lost. This matters mainly in a FIFO network, because in the other network
      * models a message can stay undelivered forever anyway.
      */
-    LOSSES(0, "N|any", "Maximum number of lost messages (default: 0). Does not apply to the network model 'set'."),
+    LOSSES(0, "N|any", "Maximum number of lost messages (default: 0). Not needed with --network set, which already"
+            + " loses and duplicates messages without limit."),
     /** Number of messages that are delivered again. */
     DUPLICATES(
             0,
             "N|any",
-            "Maximum number of duplicated messages (default: 0). Does not apply to the network model 'set'."),
+            "Maximum number of duplicated messages (default: 0). Not needed with --network set, which already loses"
+                    + " and duplicates messages without limit."),
     /** Number of crashes. */
     CRASHES(0, "N", "Maximum number of crashes (default: 1 for Regente's own election, otherwise 0)."),
     /** The number of restarts. By default, there is one for each crash and each lost or restored disk. */
@@ -36,7 +38,8 @@ public enum Bound {
     DRIFT_PPM(
             0,
             "PPM",
-            "How much each node's clock runs fast or slow in a clock jump, in parts per million (default: 0)."),
+            "Clock drift in parts per million: whenever time advances (see --ticks), each node's clock gains or loses"
+                    + " this much (default: 0)."),
     /** Number of connections that open or close after the start. */
     LINKS(0, "N", "Maximum number of times that a connection opens or closes (default: 0)."),
     /** Number of application requests, such as a leadership transfer or a sale. */

@@ -135,7 +135,8 @@ final class LatencyFileParser {
     private void addLossNote(double percent) {
         if (percent > 0) {
             notes += String.format(
-                    Locale.ROOT, "; %.3g%% of the probes were lost, which only network.loss can simulate", percent);
+                    Locale.ROOT, "; %.3g%% of the probes were lost, which latencies cannot express; set network.loss"
+                            + " to simulate this loss", percent);
         }
     }
 
@@ -354,7 +355,7 @@ final class LatencyFileParser {
         List<Long> sorted = nanos.stream().sorted().toList();
         return String.format(
                         Locale.ROOT,
-                        "%d times from %.3f to %.3f ms, median %.3f ms%s",
+                        "%d latencies from %.3f to %.3f ms, median %.3f ms%s",
                         sorted.size(),
                         sorted.get(0) / 1e6,
                         sorted.get(sorted.size() - 1) / 1e6,

@@ -133,7 +133,8 @@ final class LinkListParser {
                 : counts || ROW_NUMBER.matcher(header.cell(0)).matches()) {
             throw createError(
                     header.line(),
-                    "the first column may be a node or the number of the row; give each column a heading, and name the node columns Source and Target");
+                    "cannot tell whether the first column holds node numbers or row numbers; give each column a"
+                            + " heading, and name the node columns Source and Target");
         }
     }
 
@@ -160,6 +161,6 @@ final class LinkListParser {
     String summarize(List<Topology.Link> links) {
         int nodes = links.stream().mapToInt(link -> link.other().number()).max().orElse(0);
         return links.size() + " links between " + nodes + " nodes"
-                + (fromZero ? "; node 0 of the file is node 1, and so on" : "");
+                + (fromZero ? "; the file numbers nodes from 0, so 1 was added to each number" : "");
     }
 }

@@ -112,7 +112,8 @@ public final class ScenarioDataFolder implements DataFiles {
                         name,
                         number,
                         0,
-                        "more than " + LONGEST_LINE + " characters; write one time or link on each line");
+                        "this line has more than " + LONGEST_LINE + " characters; write one latency or link on"
+                                + " each line");
             }
         }
         return text;

@@ -153,7 +153,8 @@ public record ScenarioSource(String name, String text, ScenarioDataFolder files)
         if (!ignored.isEmpty()) {
             warnings.add(
                     name + " ignores \"" + String.join("\", \"", ignored)
-                            + "\" in the cluster section; only the algorithms bully, ring, random and database support this, and only with a heartbeat");
+                            + "\" in the cluster section; only the algorithms bully, ring, random and database use"
+                            + " these keys, and only if they run with a heartbeat");
         }
         boolean onlyForm = cluster.algorithm().equals("bully")
                 && cluster.heartbeatNanos() == 0

@@ -176,7 +176,7 @@ public final class JsonValues {
         try (JsonParser parser = JSON.createParser(json)) {
             Value value = read(parser, parser.nextToken());
             if (parser.nextToken() != null) {
-                throw new IllegalArgumentException("there is more than one JSON value");
+                throw new IllegalArgumentException("expected one JSON value, but found more text after it");
             }
             return value;
         } catch (JsonProcessingException e) {
@@ -190,7 +190,7 @@ public final class JsonValues {
 
     private static Value read(JsonParser parser, JsonToken token) throws IOException {
         if (token == null) {
-            throw new IllegalArgumentException("there is no JSON value");
+            throw new IllegalArgumentException("expected a JSON value, but the text is empty or incomplete");
         }
         return switch (token) {
             case VALUE_NUMBER_INT -> Value.of(parser.getLongValue());
@@ -221,7 +221,8 @@ public final class JsonValues {
         if (!name.startsWith("$") && (tag == null || !tag.startsWith("$"))) {
             return new Value.Rec(name, fields);
         } else if (type != null || fields.size() > 1) {
-            throw new IllegalArgumentException("names that begin with $ are reserved: " + fields.keySet() + name);
+            throw new IllegalArgumentException("JSON field and type names that begin with $ are reserved: "
+                    + fields.keySet() + name);
         }
         Value content = fields.get(tag);
         return switch (tag) {
@@ -238,7 +239,8 @@ public final class JsonValues {
                 }
                 yield createTaggedCollection(tag, asList(content));
             }
-            default -> throw new IllegalArgumentException("names that begin with $ are reserved: " + tag);
+            default -> throw new IllegalArgumentException("JSON field and type names that begin with $ are reserved: "
+                    + tag);
         };
     }
 

@@ -173,7 +173,7 @@ final class KernelProcessConnection implements AutoCloseable {
         try {
             Value.Rec reply = JsonValues.asObject(JsonValues.read(line));
             if (reply.has("effects") && !(reply.get("effects") instanceof Value.Seq)) {
-                throw new IllegalArgumentException("effects is not an array");
+                throw new IllegalArgumentException("the field \"effects\" is not an array");
             }
             return reply;
         } catch (IllegalArgumentException e) {

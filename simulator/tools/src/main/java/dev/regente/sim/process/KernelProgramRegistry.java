@@ -62,7 +62,8 @@ public final class KernelProgramRegistry implements AutoCloseable {
             String name = named.matches() ? named.group(1) : launch.name().replaceFirst("\\.py$", "");
             int processes = Runtime.getRuntime().availableProcessors();
             if (all.programs.put(name, new KernelProgram(launch, processes)) != null) {
-                throw new ScenarioException("--kernel names two programs " + name + "; write NAME=... for one of them");
+                throw new ScenarioException("two --kernel programs have the same name, " + name + "; give one of them"
+                        + " another name with --kernel NAME=COMMAND");
             }
         }
         if (!options.isEmpty()) {
@@ -183,7 +184,8 @@ public final class KernelProgramRegistry implements AutoCloseable {
         return programs.keySet().stream()
                 .filter(name -> !used.contains(name))
                 .map(name -> "the program " + name
-                        + " of --kernel did not run; a scenario uses it with --set algorithm=process:" + name)
+                        + " of --kernel did not run, because the scenario does not use it; to use it, add --set"
+                        + " algorithm=process:" + name)
                 .toList();
     }
 

@@ -219,7 +219,8 @@ public final class RecordValueConverter {
             }
         }
         throw new IllegalArgumentException(
-                KernelFailure.abbreviate(name + " is none of " + List.of(type.getEnumConstants())));
+                KernelFailure.abbreviate(name + " is not one of the allowed values "
+                        + List.of(type.getEnumConstants())));
     }
 
     private static Class<?> toRawClass(Type type) {

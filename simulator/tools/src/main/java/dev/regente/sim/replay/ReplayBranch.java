@@ -29,7 +29,9 @@ public record ReplayBranch(long event, String label, long value) {
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
                     "\"" + text
-                            + "\" is not a valid branch: write EVENT=VALUE like 812=1, or EVENT=LABEL:VALUE like 812=link/1>2:1");
+                            + "\" is not a valid branch: write 812=1 to set the first random choice of event 812 to 1,"
+                            + " or 812=link/1>2:1 to set its choice named link/1>2 to 1; c in --step lists the choices"
+                            + " of an event");
         }
         return new ReplayBranch(
                 Long.parseLong(matcher.group(1)),
@@ -58,7 +60,8 @@ public record ReplayBranch(long event, String label, long value) {
         Choices choices = Choices.prefix(changed, changed.size(), seed);
         ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run(choices);
         if (choices.recording().size() <= choice.place() || choices.recording().offset(choice.place()) != value) {
-            throw new IllegalArgumentException("event " + event + ": " + choice.label() + " has no value " + value
+            throw new IllegalArgumentException("event " + event + ": the random choice " + choice.label()
+                    + " has no value " + value
                     + "; " + choices.divergence().orElse("the run never makes this choice"));
         }
         return outcome;
@@ -95,7 +98,8 @@ public record ReplayBranch(long event, String label, long value) {
             }
         }
         if (!here.isEmpty()) {
-            throw new IllegalArgumentException("event " + event + " made no choice " + label + "; it made " + here);
+            throw new IllegalArgumentException("event " + event + " made no random choice named " + label
+                    + "; its choices are " + here);
         }
         throw new IllegalArgumentException("nothing was chosen at event " + event + "; nearby events with choices: "
                 + near.stream().map(each -> each.event() + " (" + each + ")").collect(Collectors.joining(", ")));

@@ -45,10 +45,10 @@ public record FailingRunSize(
         int chance = faults / RANDOM_FAULT_WEIGHT;
         return String.format(
                 Locale.ROOT,
-                "%s, %s%s, %s, %s of %d events of which %d led to it, %.3f s",
+                "%s, %s%s, %s, %s, %d events (%d of them led to the violation), %.3f s of virtual time",
                 pluralize(nodes, "node"),
                 pluralize(faults % RANDOM_FAULT_WEIGHT, "fault"),
-                chance == 0 ? "" : " and " + chance + " by chance",
+                chance == 0 ? "" : " and " + pluralize(chance, "random-fault rule"),
                 pluralize(unusual, "unusual choice"),
                 pluralize(steps, "step"),
                 events,

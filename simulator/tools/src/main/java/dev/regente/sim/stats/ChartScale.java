@@ -38,7 +38,7 @@ record ChartScale(double low, double high, boolean logarithmic, List<Double> tic
     private static ChartScale createLogarithmic(double min, double max, double from, double to) {
         if (min <= 0) {
             throw new IllegalArgumentException("a logarithmic axis needs numbers above 0, not "
-                    + NumberFormatting.formatPlain(min) + "; see --log");
+                    + NumberFormatting.formatPlain(min) + "; leave this axis out of --log");
         }
         List<Double> all = new ArrayList<>();
         all.add(1 / roundUp(1 / min));

@@ -51,7 +51,8 @@ public final class ComparisonFairness {
      */
     public static String formatWarning(String advantaged, String waiting) {
         return "only " + advantaged + " notices the closed connections of a crash, partition or cut, while " + waiting
-                + " waits for its timeout; for a fair comparison, set silent: true on these faults";
+                + " waits for its timeout; for a fair comparison, set silent: true on these faults, so that they close"
+                + " no connections";
     }
 
     private static boolean closesConnections(Fault fault) {

@@ -77,7 +77,7 @@ public record TlaTraceMapping(
         Matcher falsifying = FORBIDDEN_STATEMENTS.matcher(stripCommentsAndStrings(configuration));
         if (falsifying.find()) {
             throw new IllegalArgumentException(module + ".cfg sets " + falsifying.group()
-                    + ", which would falsify the verdict; keep only the constants in this file");
+                    + ", which could make the validation give a wrong result; keep only the constants in this file");
         }
         return new TlaTraceMapping(module, name, files, configuration, KernelTraceRecorder::new);
     }
@@ -166,12 +166,14 @@ public record TlaTraceMapping(
                 !scenario.system().equals("election")
                         || AlgorithmCatalog.find(cluster).isPresent()
                         || cluster.safety().equals("classic"),
-                "the shipped models describe bully, ring, random and database at the levels tokens and leased;"
+                "the bundled TLA+ models cover only the algorithms bully, ring, random and database, at the safety"
+                        + " levels tokens and leased;"
                         + " name your own with --mapping");
         rejectIf(
                 cluster.initialLeader() != null,
                 "cannot validate with cluster.initial-leader, because the trace would lack that leader's election; leave that key out");
-        rejectIf(scenario.changesMembers(), "changes of the members are not validated; leave these faults out");
+        rejectIf(scenario.changesMembers(), "the TLA+ models do not cover adding or removing cluster members; remove"
+                + " those faults from the scenario");
         rejectIf(
                 scenario.faults().stream()
                         .anyMatch(fault -> fault instanceof Fault.Restart again && again.as() != null),
@@ -181,18 +183,20 @@ public record TlaTraceMapping(
         if (!cluster.algorithm().equals("database")) {
             return createBundled(
                     "Election",
-                    "Election.tla at the level tokens" + (leased ? ", which has no leases" : ""),
+                    "model Election.tla at the safety level tokens" + (leased ? " (leases are not checked)" : ""),
                     "Nodes = " + nodes + " Cands = " + nodes + " Leased = FALSE D = 0 Opt = {}",
                     ElectionTraceRecorder::new);
         }
-        rejectIf(scenario.clocks().driftPpb() != 0, "Register.tla has no clock drift; use --set clocks.drift=0");
+        rejectIf(scenario.clocks().driftPpb() != 0, "the model Register.tla cannot represent clock drift; use --set"
+                + " clocks.drift=0");
         // Times are rounded down to ticks, so the model's lease gets one extra tick. At the level "leased" this is not
         // needed, because the leader stops acting a little before its lease expires.
         long lease = cluster.leaseNanos() / LeaseStoreTraceRecorder.TICK_NANOS + (leased ? 0 : 1);
-        rejectIf(lease > MAX_LEASE_TICKS, "a lease of more than 1000 s does not fit the integers of TLC");
+        rejectIf(lease > MAX_LEASE_TICKS, "a lease of more than 1000 s overflows the integers of the TLC model"
+                + " checker; use a shorter lease");
         return createBundled(
                 "Register",
-                "Register.tla at the level " + cluster.safety(),
+                "model Register.tla at the safety level " + cluster.safety(),
                 "Nodes = " + nodes + " Leased = " + TlaFormatter.toExpression(leased) + " D = " + lease
                         + " Deletes = TRUE Strays = TRUE",
                 () -> new LeaseStoreTraceRecorder(lease));

@@ -131,7 +131,7 @@ public final class TraceValidation {
                         Result.VACUOUS,
                         verdict.events(),
                         0,
-                        List.of("the model took no step"),
+                        List.of("the model took no step in this run, so nothing was checked"),
                         verdict.violation())
                 : verdict;
     }
@@ -207,7 +207,8 @@ public final class TraceValidation {
             lines.add("the states differ after " + formatSteps(steps));
         }
         if (progress.group(4).equals(progress.group(1))) {
-            lines.add("the mapping has a step here that is no step of Next, nor one of its ExtraSteps");
+            lines.add("the mapping takes a step here that the model's Next action does not allow and that the mapping"
+                    + " does not declare in ExtraSteps");
         }
         lines.add("model before: " + unescapeQuotes(progress.group(6)));
         if (taken > 0 && !steps.isEmpty()) {

@@ -160,7 +160,8 @@ public record TraceExporter(
             lines += (int) part.chars().filter(c -> c == '\n').count();
             if (lines > MAX_LINES) {
                 throw new IllegalArgumentException(
-                        "more than " + MAX_LINES + " messages and notes: narrow --from, --to or --nodes"
+                        "the diagram would have more than " + MAX_LINES + " messages and notes: narrow --from, --to or"
+                                + " --nodes"
                                 + (includeHeartbeats ? ", or leave out --heartbeats" : ""));
             }
             out.append(part);

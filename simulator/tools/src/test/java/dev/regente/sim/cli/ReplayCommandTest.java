@@ -193,7 +193,7 @@ class ReplayCommandTest extends CommandTest {
         assertThat(sim("replay", file.toString(), "--branch", "99999=0")).isEqualTo(2);
         assertThat(err.toString()).contains("there is no event 99999; the run ends with event");
         assertThat(sim("replay", file.toString(), "--branch", "five")).isEqualTo(2);
-        assertThat(err.toString()).contains("write EVENT=VALUE like 812=1");
+        assertThat(err.toString()).contains("write 812=1 to set the first random choice");
     }
 
     @Test

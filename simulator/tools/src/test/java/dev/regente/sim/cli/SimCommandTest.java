@@ -158,7 +158,8 @@ class SimCommandTest extends CommandTest {
                 .contains(
                         "never reached: { at: 3s, crash: 3 }; the run ends at 2s (until)",
                         "never reached: leader at 4s: 2; the run ends at 2s (until)",
-                        "nothing to check for no-stale-writes: only workload: { app: register } writes",
+                        "nothing to check for no-stale-writes: no node writes data unless the scenario has workload: {"
+                                + " app: register }",
                         "as expected: leader at 2s: 3")
                 .noneMatch(line -> line.startsWith("never reached") && line.contains("pause"));
         out.getBuffer().setLength(0);

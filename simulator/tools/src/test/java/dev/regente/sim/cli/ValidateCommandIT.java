@@ -61,7 +61,8 @@ class ValidateCommandIT extends CommandTest {
         Path kept = folder.resolve("kept");
         assertThat(sim("validate", run, "--out=" + kept)).isEqualTo(2);
         assertThat(out.toString())
-                .contains("at 2.000000 s on n1: the model has no disks that lose durable records")
+                .contains("at 2.000000 s on n1: a disk lost a record that was already synced, which the TLA+ model"
+                        + " cannot represent")
                 .contains("0 of 1 runs accepted, 0 rejected, 1 not checked to the end");
         assertThat(kept.resolve("Validation.tla")).content().contains("\"Activate\"");
     }
@@ -92,8 +93,8 @@ class ValidateCommandIT extends CommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
-            Ones    # n' = n + 1 # k = 1 #                                           # 0 # explain them: 2
-            Ones    # n' = n + 2 # k = 1 #                                           # 1 # no step of Next
+            Ones    # n' = n + 1 # k = 1 #                                           # 0 # match these runs: 2
+            Ones    # n' = n + 2 # k = 1 #                                           # 1 # Next action does not allow
             Ones    # n' = n + 2 # k = 1 # ExtraSteps(e, k) == [Two |-> n' = n + 2]  # 0 # the mapping declares: Two
             Ones    # n' = n + 1 # TRUE  #                                           # 2 # 0 of 1 runs accepted
             Ones    # n' = n     # k = 1 #                                           # 2 # 0 of 1 runs accepted
@@ -206,7 +207,7 @@ class ValidateCommandIT extends CommandTest {
                 "cluster: { algorithm: raft-like } | --seed=1 | name your own with --mapping",
                 "cluster: { initial-leader: 2 } | --seed=1 | initial-leader",
                 "faults: [{ at: 1s, restart: 1, as: 2 }] | --seed=1 | under the id of another",
-                "cluster: { algorithm: database } | --set=clocks.drift=100ppm | no clock drift",
+                "cluster: { algorithm: database } | --set=clocks.drift=100ppm | represent clock drift",
                 "until: 1s | --tlc=no-such.jar | mvn dependency:get",
                 "until: 1s | --mapping=NoSuch.tla | there is no file or directory NoSuch.tla",
                 "until: 1s | --seeds=5..4 | from a smaller to a larger"

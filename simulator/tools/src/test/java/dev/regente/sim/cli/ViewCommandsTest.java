@@ -60,7 +60,7 @@ class ViewCommandsTest extends CommandTest {
         Path text = Files.writeString(folder.resolve("text"), "no trace\n");
         assertThat(sim("view", text.toString(), "--html", file("a.html"))).isEqualTo(2);
         assertThat(sim("view", text.toString())).isEqualTo(2);
-        assertThat(err.toString()).contains("give --html FILE");
+        assertThat(err.toString()).contains("name an output: --html FILE");
         assertThat(sim("export", text.toString(), "--format", "svg")).isEqualTo(2);
         assertThat(sim("serve", "heartbeats", "--port", "70000")).isEqualTo(2);
         assertThat(err.toString()).contains("--port 70000").hasLineCount(1);

@@ -111,7 +111,7 @@ class ExploreFromTest {
         String name = recorded("tokens") + "@5s";
         assertThatThrownBy(() -> ExploreTarget.find(name, Bounds.NONE.with(Bound.TERMS, 1)))
                 .isInstanceOf(ScenarioException.class)
-                .hasMessageContaining("the run has reached that term");
+                .hasMessageContaining("the recorded run has already reached that election term");
     }
 
     @Test

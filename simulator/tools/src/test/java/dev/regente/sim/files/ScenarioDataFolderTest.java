@@ -137,9 +137,9 @@ class ScenarioDataFolderTest {
             value = {
                 "1 2|Lisboa Porto ! x, line 2: \"Lisboa Porto\" is not a link; write two node numbers, like 1,2",
                 "1 2|3 3          ! x, line 2: a link from node 3 to itself; remove this line",
-                "Kante,Von,Nach|1,2,1|2,3,1|3,4,1 ! x, line 1: the first column may be a node or the number of the row",
-                "id,x,y|10,2,1    ! x, line 1: the first column may be a node or the number of the row",
-                "from to|1 2 1|2 3 1|3 4 1 ! x, line 1: the first column may be a node or the number of the row",
+                "Kante,Von,Nach|1,2,1|2,3,1|3,4,1 ! x, line 1: cannot tell whether the first column holds node numbers",
+                "id,x,y|10,2,1    ! x, line 1: cannot tell whether the first column holds node numbers",
+                "from to|1 2 1|2 3 1|3 4 1 ! x, line 1: cannot tell whether the first column holds node numbers",
                 "a b              ! x has no links"
             })
     void badLinksAreRefused(String text, String message) {
@@ -170,7 +170,7 @@ class ScenarioDataFolderTest {
         assertThatThrownBy(() -> ScenarioDataFolder.checkSize("x", "\n".repeat(2_000_001)))
                 .hasMessageStartingWith("x has more than 2000000 lines");
         assertThatThrownBy(() -> ScenarioDataFolder.checkSize("x", "1 2\n" + " ".repeat(10_001)))
-                .hasMessageStartingWith("x, line 2: more than 10000 characters");
+                .hasMessageStartingWith("x, line 2: this line has more than 10000 characters");
     }
 
     @ParameterizedTest

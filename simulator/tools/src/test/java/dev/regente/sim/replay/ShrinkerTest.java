@@ -127,7 +127,7 @@ class ShrinkerTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("nothing is violated in this run");
         assertThatThrownBy(() -> new Shrinker(file).withProperty("one-view").shrink())
-                .hasMessage("in this run one-view is not broken; no property is");
+                .hasMessage("in this run one-view is not broken; the run violates no property at all");
     }
 
     @Test

@@ -54,6 +54,6 @@ class FailureCurveTest {
         assertThatThrownBy(() -> new FailureCurve(new ElectionSystem(), held, 5, 5).compute(null, done -> {}))
                 .hasMessageStartingWith("nothing is violated in this run");
         assertThatThrownBy(() -> new FailureCurve(new ElectionSystem(), held, 5, 5).compute("one-view", points -> {}))
-                .hasMessage("in this run one-view is not broken; no property is");
+                .hasMessage("in this run one-view is not broken; the run violates no property at all");
     }
 }

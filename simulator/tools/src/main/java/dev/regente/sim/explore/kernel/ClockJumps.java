@@ -25,7 +25,8 @@ final class ClockJumps {
         int jumps = bounds.get(Bound.TICKS);
         int driftPpm = bounds.get(Bound.DRIFT_PPM);
         if (jumps < 0 || jumps > MAX_JUMPS) {
-            throw new IllegalArgumentException("ticks must be from 0 to " + MAX_JUMPS + ", to keep the search finite");
+            throw new IllegalArgumentException("ticks must be from 0 to " + MAX_JUMPS + " (it limits the number of"
+                    + " clock jumps, to keep the search finite)");
         }
         if (driftPpm < 0 || driftPpm > MAX_DRIFT_PPM) {
             throw new IllegalArgumentException(

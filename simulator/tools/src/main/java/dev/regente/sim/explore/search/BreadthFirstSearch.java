@@ -84,7 +84,7 @@ public final class BreadthFirstSearch<S> {
                 return "the depth of " + limits.depth() + " actions is reached";
             }
             if (!found.isEmpty() && !continueAfterViolation) {
-                return "something was found";
+                return "a violation was found; use --all to search deeper";
             }
             while (visited < level.size()) {
                 String stopped = monitor.describeReachedLimit(seen, seen.size(), "states", estimateMemoryBytes());

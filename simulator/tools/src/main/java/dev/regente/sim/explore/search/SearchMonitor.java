@@ -40,7 +40,8 @@ final class SearchMonitor {
             return "the time is up";
         }
         if (seen.isFull()) {
-            return "the table of states is as large as it can be";
+            return "the table of visited states has reached its maximum size; lower the bounds, or use a random"
+                    + " --strategy";
         }
         return bytes + seen.estimatePeakBytes() > limits.bytes()
                 ? "the budget of " + (limits.bytes() >> 20) + " MiB is used up"

@@ -52,7 +52,7 @@ public class ChangRobertsTla implements Explorable {
 
         @Override
         public String description() {
-            return "chang-roberts-tla with the ids in every order around the ring";
+            return "like chang-roberts-tla, but tries every order of the node ids around the ring";
         }
 
         @Override

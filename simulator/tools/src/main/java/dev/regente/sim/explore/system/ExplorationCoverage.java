@@ -66,7 +66,8 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
         all.eventually()
                 .forEach(goal -> unchecked.add("expect.eventually: " + goal.what()
                         + (checked.eventually().contains(goal)
-                                ? " (checked only where a run ends; its time limit and endless runs are not checked)"
+                                ? " (checked only at the end of each finite run; the expectation's deadline and runs"
+                                        + " that never end are not checked)"
                                 : "")));
         all.leadsTo().forEach(goal -> unchecked.add("expect.leads-to: " + goal));
         all.sometimes().forEach(goal -> unchecked.add("expect.sometimes: " + goal));

@@ -255,7 +255,8 @@ public final class PackedRingModel implements Model<Long> {
                             .toList());
         }
         if (orders.size() > 1) {
-            lines.add("ids by place, the smallest is the best: " + orders.get((int) (state >>> ORDER_SHIFT)));
+            lines.add("node ids in ring order (the smallest id wins the election): "
+                    + orders.get((int) (state >>> ORDER_SHIFT)));
         }
         return lines;
     }

@@ -99,7 +99,8 @@ public final class ScenarioModels {
         }
         if (bounds.get(Bound.TERMS) < reached) {
             // Otherwise no step would be within the bounds, and all properties would appear to hold.
-            throw new ScenarioException("terms must be at least " + reached + " here: the run has reached that term");
+            throw new ScenarioException("terms must be at least " + reached + ", because the recorded run has already"
+                    + " reached that election term at the chosen time");
         }
         return buildModel(file.scenario(), bounds, goals, moment);
     }
