@@ -52,8 +52,10 @@ public final class Main {
             new Command(
                     COURSES, "lab", "dev.regente.labs.LabCommand", "assignments for courses, which grade themselves"),
             new Command(
-                    COURSES, "bench", "dev.regente.bench.BenchCommand", "benchmarks: failover time, CPU and"
-                            + " memory use"),
+                    COURSES,
+                    "bench",
+                    "dev.regente.bench.BenchCommand",
+                    "benchmarks: failover time, CPU and" + " memory use"),
             new Command(
                     EXAMPLES, "atm", "dev.regente.examples.atm.AtmCommand", "a cash machine: an example of fencing"),
             new Command(

@@ -91,8 +91,8 @@ final class OptionsFiles {
                 found.add(literal.group(1) + literal.group(3));
                 next = literal.end();
             } else if (OPEN_QUOTE.matcher(plain.group()).matches()) {
-                throw new IllegalArgumentException(place + ": a value begins with a quote and does not end with one;"
-                        + " add the closing quote");
+                throw new IllegalArgumentException(
+                        place + ": a value begins with a quote and does not end with one;" + " add the closing quote");
             } else if (plain.group().contains("#")) {
                 // Reject the value, because earlier releases truncated it at the #. Silently using the whole value
                 // could make an upgraded node use a different, empty data directory.

@@ -142,8 +142,10 @@ class LeaderOnlyProgramIT {
         leads.set(false);
         assertThat(status.get()).isEmpty();
         assertThat(ids).noneMatch(LeaderOnlyProgramIT::isAlive);
-        assertThat(log).contains("the lease is about to expire: stopping sh", "sh did not end in time after SIGTERM, so"
-                + " it was killed with SIGKILL");
+        assertThat(log)
+                .contains(
+                        "the lease is about to expire: stopping sh",
+                        "sh did not end in time after SIGTERM, so" + " it was killed with SIGKILL");
     }
 
     /** Each helper is an orphan from its start. The main process exits when the helper runs. */

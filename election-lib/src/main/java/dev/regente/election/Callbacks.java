@@ -143,9 +143,10 @@ final class Callbacks {
                 }
             } catch (Throwable e) {
                 over.set(true);
-                SupervisedThread.logSafely(
-                        () -> LOG.error("the application's trace callback threw an exception, so tracing is now turned"
-                                + " off. The election continues", e));
+                SupervisedThread.logSafely(() -> LOG.error(
+                        "the application's trace callback threw an exception, so tracing is now turned"
+                                + " off. The election continues",
+                        e));
             }
         };
     }

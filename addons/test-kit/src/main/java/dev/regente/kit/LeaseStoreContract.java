@@ -153,8 +153,9 @@ public abstract class LeaseStoreContract {
                 return () -> session.compareAndSet(ELECTION, before, held).equals(held);
             });
             assertEquals(
-                    1, Collections.frequency(won, true), "exactly one of the concurrent compareAndSet calls must"
-                            + " succeed");
+                    1,
+                    Collections.frequency(won, true),
+                    "exactly one of the concurrent compareAndSet calls must" + " succeed");
             assertEquals(won.indexOf(true) + 1, openSession().read(ELECTION).holder());
         }
     }
@@ -240,8 +241,9 @@ public abstract class LeaseStoreContract {
             return () -> session.join(createCandidate(contender + 1)) && session.join(createCandidate(1));
         });
         assertEquals(
-                1, Collections.frequency(joined, true), "exactly one of the concurrent join() calls for candidate"
-                        + " number 1 must succeed");
+                1,
+                Collections.frequency(joined, true),
+                "exactly one of the concurrent join() calls for candidate" + " number 1 must succeed");
         assertEquals(CONTENDERS + 1, openSession().candidates().size());
     }
 

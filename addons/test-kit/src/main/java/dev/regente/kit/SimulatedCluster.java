@@ -235,8 +235,8 @@ public final class SimulatedCluster {
      * @throws AssertionError if a check fails or a kernel throws an exception
      */
     public Observations run() {
-        FaultScenario scenario = generated.orElseThrow(() ->
-                new IllegalStateException("run() without a seed works only on a cluster made by"
+        FaultScenario scenario = generated.orElseThrow(
+                () -> new IllegalStateException("run() without a seed works only on a cluster made by"
                         + " SimulatedCluster.of(scenario); on this cluster, call run(seed) or runs(count)"));
         Observations observations = scenario.check(this::createSystem);
         if (!invariants.isEmpty() && observations.lacks(Observation.RESULT)) {

@@ -25,8 +25,8 @@ final class LeadershipHistory {
     synchronized void recordElection(String process, long token) {
         String earlier = holders.putIfAbsent(token, process);
         if (earlier != null && !earlier.equals(process)) {
-            violations.add("token " + token + " was issued twice: to process " + earlier + " and to process "
-                    + process);
+            violations.add(
+                    "token " + token + " was issued twice: to process " + earlier + " and to process " + process);
         }
     }
 

@@ -287,8 +287,8 @@ final class ChaosRun {
                 .collect(Collectors.groupingBy(InjectedFault::fault, TreeMap::new, Collectors.toList()))
                 .forEach((fault, times) -> printFaultRow(report, fault, times, calls));
         if (!changed.isEmpty()) {
-            report.beginTable("membership change | duration (ms) | longest service interruption (ms) |"
-                    + " concurrent fault");
+            report.beginTable(
+                    "membership change | duration (ms) | longest service interruption (ms) |" + " concurrent fault");
             for (CompletedChange each : changed) {
                 report.addRow(
                         "%s | %.0f | %.0f | %s",

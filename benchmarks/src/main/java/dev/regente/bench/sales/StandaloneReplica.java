@@ -114,7 +114,9 @@ final class StandaloneReplica implements AutoCloseable {
                 requests.propose(entry).join();
             } catch (CompletionException e) {
                 throw new IOException(
-                        "the replicated log did not commit a benchmark entry: " + e.getCause().getMessage(), e);
+                        "the replicated log did not commit a benchmark entry: "
+                                + e.getCause().getMessage(),
+                        e);
             }
         };
     }

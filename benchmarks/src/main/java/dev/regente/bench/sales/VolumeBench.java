@@ -56,8 +56,10 @@ public final class VolumeBench extends AbstractBenchmark {
     @Override
     protected boolean measure(MarkdownReport report) throws IOException {
         requireBetween("--sales", (double) sales, BATCH, 1_000_000_000);
-        report.begin("Large volumes", "Measures one node's sales database alone, without a cluster or HTTP, within the"
-                + " heap limit of this JVM.");
+        report.begin(
+                "Large volumes",
+                "Measures one node's sales database alone, without a cluster or HTTP, within the"
+                        + " heap limit of this JVM.");
         report.beginTable("measurement | ");
         Path directory = createTemporaryDirectory();
         Path file = directory.resolve("sales.db");

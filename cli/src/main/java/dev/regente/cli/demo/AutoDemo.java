@@ -52,9 +52,8 @@ final class AutoDemo {
                                     + TIMEOUT.toSeconds() + " s: " + watch.views()
                             : "a node exited while the cluster was starting");
         }
-        progress.accept(
-                "all " + nodes.ids().size() + " nodes are up; node " + principal + ", the principal (preferred"
-                        + " coordinator), coordinates");
+        progress.accept("all " + nodes.ids().size() + " nodes are up; node " + principal + ", the principal (preferred"
+                + " coordinator), coordinates");
 
         SalesClient manager = SampleUsers.logInManager(nodes, watch);
         ReplicaReader copies = new ReplicaReader(manager, nodes);

@@ -139,9 +139,8 @@ record DemoReport(
         List<String> failures = new ArrayList<>(problems);
         failures.addAll(verdict.faults());
         if (kills.size() < MIN_KILLS) {
-            failures.add(
-                    "only " + kills.size() + " kills were carried out, but at least " + MIN_KILLS + " are required to"
-                            + " test failover");
+            failures.add("only " + kills.size() + " kills were carried out, but at least " + MIN_KILLS
+                    + " are required to" + " test failover");
         }
         if (kills.stream().noneMatch(KillScript.Kill::principal)) {
             failures.add("the principal was never killed, so failover from the preferred coordinator was not tested");

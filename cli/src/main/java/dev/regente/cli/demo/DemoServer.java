@@ -141,8 +141,11 @@ final class DemoServer implements AutoCloseable {
             if (page.isPresent()) {
                 LiveServer.sendResponse(exchange, 200, "text/html", page.get());
             } else if (asPage) {
-                sendText(exchange, 404, "this election cannot be replayed: it is not in the traces of the nodes, whose"
-                        + " oldest files may have been deleted");
+                sendText(
+                        exchange,
+                        404,
+                        "this election cannot be replayed: it is not in the traces of the nodes, whose"
+                                + " oldest files may have been deleted");
             } else {
                 LiveServer.sendResponse(
                         exchange, 200, "application/json", JSON.writeValueAsString(replay.listMessages(token)));

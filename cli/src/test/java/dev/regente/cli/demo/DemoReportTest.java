@@ -36,9 +36,11 @@ class DemoReportTest {
                 .containsExactly("no temporary coordinator was killed, so the failure of a node that stands in for the"
                         + " preferred coordinator was not tested");
         assertThat(failures(List.of(TEMPORARY, TEMPORARY, TEMPORARY), false, CORRECT, List.of()))
-                .containsExactly("the principal was never killed, so failover from the preferred coordinator was"
-                        + " not tested", "the principal never returned: the preferred coordinator did not take over"
-                        + " again after it was killed");
+                .containsExactly(
+                        "the principal was never killed, so failover from the preferred coordinator was"
+                                + " not tested",
+                        "the principal never returned: the preferred coordinator did not take over"
+                                + " again after it was killed");
         SalesCheckResult lost = new SalesCheckResult(1, 0, List.of("lost: one"));
         assertThat(failures(List.of(PRINCIPAL, PRINCIPAL, TEMPORARY), true, lost, List.of("no rest")))
                 .containsExactly("no rest", "lost: one");

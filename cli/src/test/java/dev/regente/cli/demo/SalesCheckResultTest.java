@@ -97,9 +97,8 @@ class SalesCheckResultTest {
         assertThat(verdict.lost()).isZero();
         assertThat(verdict.doubled()).isEqualTo(1);
         assertThat(verdict.faults())
-                .containsExactly(
-                        "doubled: node 2 counts 5 sales totalling 58000 cents for seller " + ANA + ", but should count"
-                                + " 4 sales totalling 57000 cents");
+                .containsExactly("doubled: node 2 counts 5 sales totalling 58000 cents for seller " + ANA
+                        + ", but should count" + " 4 sales totalling 57000 cents");
     }
 
     @Test

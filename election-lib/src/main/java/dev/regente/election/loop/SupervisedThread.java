@@ -105,8 +105,10 @@ public final class SupervisedThread {
 
     private void logHandlerFailure(Throwable e) {
         try {
-            LOG.error("the thread {} hit another error while it was recovering from a failure, and tries"
-                    + " again", thread.getName(), e);
+            LOG.error(
+                    "the thread {} hit another error while it was recovering from a failure, and tries" + " again",
+                    thread.getName(),
+                    e);
         } catch (Throwable again) {
             // There is no other place to report it.
         }

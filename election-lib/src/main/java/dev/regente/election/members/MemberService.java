@@ -181,8 +181,9 @@ public final class MemberService {
             return new Refused(old + " run a version that does not support changes of the members: upgrade them first");
         }
         if (kernel.configuration() == null) {
-            return requestChange(host.members(), "waiting for the nodes to store the current list of members before"
-                    + " the change");
+            return requestChange(
+                    host.members(),
+                    "waiting for the nodes to store the current list of members before" + " the change");
         }
         Set<NodeId> behind = kernel.findVotersAwaitedForChange();
         if (!behind.isEmpty()) {
@@ -277,8 +278,8 @@ public final class MemberService {
         }
         Optional<MemberAnswer> inUse = refuseAddressInUse(move.address());
         if (inUse.isPresent() || present == null) {
-            return inUse.orElse(new Refused(move.id() + " is not a member: add it with 'regente node add' instead of"
-                    + " moving it"));
+            return inUse.orElse(new Refused(
+                    move.id() + " is not a member: add it with 'regente node add' instead of" + " moving it"));
         }
         Member moved = new Member(move.id(), present.role(), present.priority(), move.address(), present.identity());
         return requestChange(replaceMember(moved), "the other nodes are storing the new address of " + move.id());

@@ -165,8 +165,8 @@ public final class ElectionHttp implements AutoCloseable {
                         : new Answer(400, TEXT, "this node has many elections: add ?election=NAME\n");
             case "/explain" -> new Answer(200, JSON, formatJson(all, one, ElectionStatusFormatter::formatExplainJson));
             case "/metrics" -> new Answer(200, PROMETHEUS, formatMetrics(all));
-            default -> new Answer(404, TEXT, "unknown path; use one of /live /ready /leader /token /explain"
-                    + " /metrics\n");
+            default ->
+                new Answer(404, TEXT, "unknown path; use one of /live /ready /leader /token /explain" + " /metrics\n");
         };
     }
 

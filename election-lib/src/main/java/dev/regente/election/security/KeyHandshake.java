@@ -157,9 +157,8 @@ public final class KeyHandshake {
             key = key == null ? keys.find(id) : key;
         }
         if (key == null) {
-            throw new HandshakeRefusedException(
-                    "none of its keys " + offered + " is among the keys " + keys.ids() + " of " + self + ": copy the"
-                            + " same key file to all nodes");
+            throw new HandshakeRefusedException("none of its keys " + offered + " is among the keys " + keys.ids()
+                    + " of " + self + ": copy the" + " same key file to all nodes");
         }
         byte[] choice = encodeKeyChoice(key.id(), nonce);
         Hkdf derived = deriveKeys(payload, choice);
@@ -180,8 +179,8 @@ public final class KeyHandshake {
         in.expectEnd();
         key = keys.find(id);
         if (key == null) {
-            throw new HandshakeRefusedException("the other node chose a shared key that this node did not offer in the"
-                    + " handshake");
+            throw new HandshakeRefusedException(
+                    "the other node chose a shared key that this node did not offer in the" + " handshake");
         }
         Hkdf derived = deriveKeys(opening, encodeKeyChoice(id, theirNonce));
         expectedProof = derived.expand("proof of the acceptor");

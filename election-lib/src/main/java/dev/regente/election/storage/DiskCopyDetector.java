@@ -184,8 +184,11 @@ final class DiskCopyDetector {
             byte[] bytes = in.readNBytes(MAX_BYTES);
             return bytes.length == 0 ? null : formatHex(FileBytes.checksum(ByteBuffer.wrap(bytes)));
         } catch (IOException e) {
-            LOG.warn("cannot read the generation id of this virtual machine in {}, so this node may not notice that it"
-                    + " was restored from a VM snapshot: {}", file, e.getMessage());
+            LOG.warn(
+                    "cannot read the generation id of this virtual machine in {}, so this node may not notice that it"
+                            + " was restored from a VM snapshot: {}",
+                    file,
+                    e.getMessage());
             return null;
         }
     }

@@ -104,9 +104,8 @@ public final class RecordTable implements Store {
      */
     public Store openRow(String name) throws StorageException {
         if (name.isEmpty() || name.length() > MAX_NAME_CHARS) {
-            throw new IllegalArgumentException(
-                    "the name of an election in the shared record file must have 1"
-                            + " to " + MAX_NAME_CHARS + " characters, not " + name.length());
+            throw new IllegalArgumentException("the name of an election in the shared record file must have 1" + " to "
+                    + MAX_NAME_CHARS + " characters, not " + name.length());
         }
         if (rows.size() >= MAX_ROWS && !rows.containsKey(name)) {
             throw new StorageException("the shared record file of the elections has at most " + MAX_ROWS

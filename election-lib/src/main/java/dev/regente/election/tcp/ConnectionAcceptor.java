@@ -102,8 +102,10 @@ final class ConnectionAcceptor {
             }
             return local;
         } catch (UnknownHostException e) {
-            throw new MeshException("cannot listen on " + bind + ", because the host name is unknown: give an address"
-                    + " of this machine", e);
+            throw new MeshException(
+                    "cannot listen on " + bind + ", because the host name is unknown: give an address"
+                            + " of this machine",
+                    e);
         }
     }
 

@@ -128,8 +128,9 @@ final class CredentialReloader {
         LOG.info("{} has reloaded its keys or certificates: {}", mesh.config.self(), fresh);
         for (Link link : List.copyOf(mesh.links())) {
             if (!link.authentication().isValidWith(fresh)) {
-                mesh.closeLink(link, "the peer's key or certificate is no longer accepted after this node reloaded its"
-                        + " own");
+                mesh.closeLink(
+                        link,
+                        "the peer's key or certificate is no longer accepted after this node reloaded its" + " own");
             }
         }
     }

@@ -32,8 +32,9 @@ final class HandshakeHandler {
         boolean isDuplicate = known != null && known.isDuplicate(hello);
         if (!link.isOutgoing() && !isDuplicate && peers.isDialledByThisNode(hello)) {
             // Both nodes connected to each other at the same time, and one connection is enough.
-            mesh.closeLink(link, "this connection is redundant, because this node is already connecting to the same"
-                    + " peer");
+            mesh.closeLink(
+                    link,
+                    "this connection is redundant, because this node is already connecting to the same" + " peer");
             return;
         }
         boolean mayBeUnknown = peers.allowsUnlistedPeers() || GreetingPolicy.hasChangedMembers(hello);

@@ -217,8 +217,8 @@ final class Link implements EventLoop.Selected {
     /** Called when both sides are authenticated. The dialling side then sends its greeting. */
     void onAuthenticated() {
         if (authentication.isOutdated()) {
-            mesh.closeLink(this, "the peer's key or certificate is no longer accepted after this node reloaded its"
-                    + " own");
+            mesh.closeLink(
+                    this, "the peer's key or certificate is no longer accepted after this node reloaded its" + " own");
             return;
         }
         state = State.GREETING;

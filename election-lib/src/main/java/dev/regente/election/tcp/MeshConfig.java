@@ -74,8 +74,8 @@ public record MeshConfig(
         facts = Collections.unmodifiableMap(new TreeMap<>(facts));
         channels = List.copyOf(channels);
         if (peers.containsKey(self)) {
-            throw new IllegalArgumentException("node " + self + " is listed among its own peers: list only the other"
-                    + " nodes");
+            throw new IllegalArgumentException(
+                    "node " + self + " is listed among its own peers: list only the other" + " nodes");
         }
         if (channels.size() > Hello.MAX_CHANNELS) {
             throw new IllegalArgumentException(

@@ -127,8 +127,9 @@ final class PeerDialler {
             if (peer.attempt != null
                     && peer.attempt.state() == Link.State.CONNECTING
                     && !peer.listTargets().contains(peer.target)) {
-                mesh.closeLink(peer.attempt, "the name " + address.address.host() + " now resolves to a different IP"
-                        + " address");
+                mesh.closeLink(
+                        peer.attempt,
+                        "the name " + address.address.host() + " now resolves to a different IP" + " address");
             }
             dial(peer);
         } else if (peer.listTargets().isEmpty()) {

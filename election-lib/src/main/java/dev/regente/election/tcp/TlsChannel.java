@@ -153,8 +153,8 @@ final class TlsChannel implements ByteChannel {
         try {
             SSLEngineResult result = engine.unwrap(netIn, plain);
             if (result.getStatus() == SSLEngineResult.Status.BUFFER_OVERFLOW) {
-                throw new SSLException("received a TLS record that is larger than the limit"
-                        + " of " + plain.capacity() + " bytes");
+                throw new SSLException(
+                        "received a TLS record that is larger than the limit" + " of " + plain.capacity() + " bytes");
             }
             return result;
         } finally {
@@ -187,8 +187,8 @@ final class TlsChannel implements ByteChannel {
             throw new ClosedChannelException();
         }
         if (result.getStatus() == SSLEngineResult.Status.BUFFER_OVERFLOW) {
-            throw new SSLException("an outgoing TLS record does not fit into the send buffer"
-                    + " of " + netOut.capacity() + " bytes");
+            throw new SSLException(
+                    "an outgoing TLS record does not fit into the send buffer" + " of " + netOut.capacity() + " bytes");
         }
         return result.bytesProduced();
     }

@@ -74,8 +74,9 @@ public final class BundleReader {
                 yield () -> listener.onMessage(numbered.number(), numbered.message());
             }
             case BundleWriter.ROUND, BundleWriter.ROUND_AGAIN -> readRound(in, kind == BundleWriter.ROUND, listener);
-            default -> throw new MalformedMessage("a batch of election messages with an item of the unknown"
-                    + " kind " + kind);
+            default ->
+                throw new MalformedMessage(
+                        "a batch of election messages with an item of the unknown" + " kind " + kind);
         };
     }
 

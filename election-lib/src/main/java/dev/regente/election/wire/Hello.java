@@ -75,8 +75,8 @@ public record Hello(
         NodeId from = in.readNode();
         NodeId to = in.readNode();
         if (from == null || to == null) {
-            throw new MalformedMessage("a greeting (handshake message) without the node id of its sender or its"
-                    + " receiver");
+            throw new MalformedMessage(
+                    "a greeting (handshake message) without the node id of its sender or its" + " receiver");
         }
         long identity = in.readFixed64();
         long session = in.readFixed64();

@@ -51,8 +51,8 @@ public final class MessageParts {
             throw new MalformedMessage("a part of a new message before the previous message was complete");
         }
         if (joined.size() + part.length - HEADER >= FrameFormat.MAX_FRAME) {
-            throw new MalformedMessage("a multi-part message that is too large: " + FrameFormat.MAX_FRAME + " bytes or"
-                    + " more");
+            throw new MalformedMessage(
+                    "a multi-part message that is too large: " + FrameFormat.MAX_FRAME + " bytes or" + " more");
         }
         joined.write(part, HEADER, part.length - HEADER);
         if (part[1] == 0) {

@@ -95,9 +95,8 @@ final class BatchCodec {
     private static <T> T getByIndex(List<T> list, Value index) {
         long number = toNumber(index);
         if (number < 0 || number >= list.size()) {
-            throw new IllegalArgumentException(
-                    "malformed batch: a sale refers to seller or store number " + number + ", which is not in"
-                            + " the batch");
+            throw new IllegalArgumentException("malformed batch: a sale refers to seller or store number " + number
+                    + ", which is not in" + " the batch");
         }
         return list.get((int) number);
     }

@@ -356,10 +356,9 @@ public class ReplicatedLog extends AbstractSalesLog {
             return;
         }
         long last = Math.max(lastIndex, database.appliedIndex());
-        contradiction =
-                Optional.of("its disk is stale (it holds an old copy of the data, or none), and it may have"
-                        + " acknowledged sales that the other nodes lack (up"
-                        + " to entry " + last + "); back up this node before you change anything");
+        contradiction = Optional.of("its disk is stale (it holds an old copy of the data, or none), and it may have"
+                + " acknowledged sales that the other nodes lack (up"
+                + " to entry " + last + "); back up this node before you change anything");
         LOG.error(
                 "{} ran on an old or empty disk while the other members were down, so the sales that"
                         + " it acknowledged since then exist only here. Its log ends at entry {}, and {}"

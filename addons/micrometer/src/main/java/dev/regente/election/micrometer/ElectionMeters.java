@@ -96,9 +96,8 @@ public final class ElectionMeters implements ElectionMetrics {
                         "regente.node.certificate.expiry.seconds",
                         watched,
                         all -> certificateExpirySeconds(all.get(name)))
-                .description(
-                        "The earliest expiry time in this node's TLS certificate chain, in seconds since 1970; NaN"
-                                + " without TLS")
+                .description("The earliest expiry time in this node's TLS certificate chain, in seconds since 1970; NaN"
+                        + " without TLS")
                 .tags(tags)
                 .strongReference(true)
                 .register(registry);

@@ -66,8 +66,10 @@ public final class ElectionEndpoint {
             Map<String, Object> job = new LinkedHashMap<>();
             job.putAll(
                     lastSlots == null
-                            ? Map.of("lastSlotUnknown", "the last run is unknown, because the store that records"
-                                    + " scheduled runs does not answer")
+                            ? Map.of(
+                                    "lastSlotUnknown",
+                                    "the last run is unknown, because the store that records"
+                                            + " scheduled runs does not answer")
                             : lastSlots.getOrDefault(method.name(), Map.of()));
             method.job().nextSlot().ifPresent(slot -> job.put("nextSlot", slot.toString()));
             method.job().whyNotRunning().ifPresent(why -> job.put("whyNotRunning", why));

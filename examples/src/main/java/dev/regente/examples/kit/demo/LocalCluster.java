@@ -160,9 +160,8 @@ public final class LocalCluster implements AutoCloseable {
         for (HostPort node : addresses) {
             while (!knowsCoordinator(node) && !closed.await(100, TimeUnit.MILLISECONDS)) {
                 if (System.nanoTime() - deadline > 0) {
-                    throw new IOException(
-                            "the node at " + node + " still knows no coordinator after " + TIMEOUT.toSeconds()
-                                    + " s, so the local cluster did not start");
+                    throw new IOException("the node at " + node + " still knows no coordinator after "
+                            + TIMEOUT.toSeconds() + " s, so the local cluster did not start");
                 }
             }
         }

@@ -13,12 +13,11 @@ final class AnswerOptions {
     @Option(
             names = "--column",
             paramLabel = "ROLE=COLUMN",
-            description =
-                    "Say what a column of the file contains: amount=Gross reads the amount from the column Gross."
-                            + " Roles: amount, unit-price (times the quantity), date, store, seller, product, note,"
-                            + " payment,"
-                            + " customer, id, original, order, kind, status, side, paid, voided, refunded, currency, ignore."
-                            + " A column is named by its heading, or as #3.")
+            description = "Say what a column of the file contains: amount=Gross reads the amount from the column Gross."
+                    + " Roles: amount, unit-price (times the quantity), date, store, seller, product, note,"
+                    + " payment,"
+                    + " customer, id, original, order, kind, status, side, paid, voided, refunded, currency, ignore."
+                    + " A column is named by its heading, or as #3.")
     private List<String> columns = new ArrayList<>();
 
     @Option(
@@ -28,12 +27,16 @@ final class AnswerOptions {
                     + " values.")
     private List<String> sales = new ArrayList<>();
 
-    @Option(names = "--return", paramLabel = "COLUMN=VALUE", description = "Import lines that have VALUE in COLUMN as"
-            + " returns.")
+    @Option(
+            names = "--return",
+            paramLabel = "COLUMN=VALUE",
+            description = "Import lines that have VALUE in COLUMN as" + " returns.")
     private List<String> returns = new ArrayList<>();
 
-    @Option(names = "--skip", paramLabel = "COLUMN=VALUE", description = "Do not import lines that have VALUE in"
-            + " COLUMN.")
+    @Option(
+            names = "--skip",
+            paramLabel = "COLUMN=VALUE",
+            description = "Do not import lines that have VALUE in" + " COLUMN.")
     private List<String> skipped = new ArrayList<>();
 
     @Option(

@@ -321,8 +321,10 @@ public final class SaleParser {
         currency = currency.isEmpty() ? other : currency;
         if (!other.isEmpty() && !other.equals(currency)) {
             throw new InvalidLineException(
-                    "other-currency", "{} is not the currency of the shop: convert the amount, or name the shop's"
-                            + " currency with --currency", fieldText(SaleField.CURRENCY));
+                    "other-currency",
+                    "{} is not the currency of the shop: convert the amount, or name the shop's"
+                            + " currency with --currency",
+                    fieldText(SaleField.CURRENCY));
         }
         return kinds.computeSignedAmount(
                 amount, meaning == null ? line.cells() : meanings.withoutAnsweredValues(line.cells()), format, meaning);

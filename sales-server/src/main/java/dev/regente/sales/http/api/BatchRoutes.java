@@ -137,8 +137,10 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
     private static Cpf resolveSeller(JsonBody body, AuthenticatedUser caller) {
         return body.readOptionalText("seller").map(Cpf::parse).orElseGet(() -> {
             if (caller.user().role() != Role.SELLER) {
-                throw Problem.of(400, "missing-field", "the field seller is missing: a manager must give the seller's"
-                        + " CPF for each sale");
+                throw Problem.of(
+                        400,
+                        "missing-field",
+                        "the field seller is missing: a manager must give the seller's" + " CPF for each sale");
             }
             return caller.cpf();
         });

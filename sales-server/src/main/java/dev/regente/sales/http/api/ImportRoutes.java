@@ -100,8 +100,8 @@ public final class ImportRoutes {
         CompletionStage<Uploader> uploader = api.read(exchange, ImportRoutes::loadUploader);
         // Refuse at once instead of queueing, so that waiting files do not fill the heap.
         if (!parserPermit.tryAcquire()) {
-            throw Problem.retryLater(429, "busy", 2, "this server is reading another file for an import; try again in"
-                    + " a moment");
+            throw Problem.retryLater(
+                    429, "busy", 2, "this server is reading another file for an import; try again in" + " a moment");
         }
         return uploader.thenCompose(known -> preview(exchange, options, known))
                 .whenComplete((any, failure) -> parserPermit.release());
@@ -190,8 +190,10 @@ public final class ImportRoutes {
                     query.find("ids").filter("same"::equals).isPresent(),
                     query.find("total").map(ImportRoutes::parseTotal).orElse(null));
         } catch (DateTimeException | IllegalArgumentException e) {
-            throw Problem.of(400, "bad-parameter", "the encoding or the time zone is unknown; use names such as UTF-8"
-                    + " and America/Sao_Paulo");
+            throw Problem.of(
+                    400,
+                    "bad-parameter",
+                    "the encoding or the time zone is unknown; use names such as UTF-8" + " and America/Sao_Paulo");
         }
     }
 
@@ -210,8 +212,10 @@ public final class ImportRoutes {
             list.forEach(answer -> texts.add(answer.asText()));
             return ImportAnswers.NONE.withAdded(texts);
         } catch (IOException e) {
-            throw Problem.of(400, "bad-answers", "the parameter answers is not JSON; it must be a JSON array of import"
-                    + " options");
+            throw Problem.of(
+                    400,
+                    "bad-answers",
+                    "the parameter answers is not JSON; it must be a JSON array of import" + " options");
         } catch (IllegalArgumentException e) {
             throw Problem.of(
                     400,

@@ -22,8 +22,8 @@ public record FailureDetector(boolean oracle, long withinNanos, long accurateFro
      */
     public FailureDetector {
         if (oracle && withinNanos <= 0) {
-            throw new IllegalArgumentException("the failure detector's detection time must be greater than 0, not "
-                    + withinNanos + " ns");
+            throw new IllegalArgumentException(
+                    "the failure detector's detection time must be greater than 0, not " + withinNanos + " ns");
         }
     }
 }

@@ -109,8 +109,10 @@ final class SimulationEngine {
             boolean planned = item.node == null;
             if (planned && events == before && ++actionsWithoutEvent >= eventLimit) {
                 reportViolation(
-                        "event-limit", null, "the run was stopped, because no node handled any of the last "
-                                + actionsWithoutEvent + " scheduled requests");
+                        "event-limit",
+                        null,
+                        "the run was stopped, because no node handled any of the last " + actionsWithoutEvent
+                                + " scheduled requests");
             }
         }
         actionsWithoutEvent = 0;
@@ -119,8 +121,10 @@ final class SimulationEngine {
             String cause = most != null && most.delivered > events / 4
                     ? most.delivered + " of them are " + most.type + " messages"
                     : "is there a timer without delay?";
-            reportViolation("event-limit", null, "the run was stopped after " + events + " events, because it seems"
-                    + " to loop forever: " + cause);
+            reportViolation(
+                    "event-limit",
+                    null,
+                    "the run was stopped after " + events + " events, because it seems" + " to loop forever: " + cause);
         }
         return true;
     }

@@ -209,8 +209,8 @@ public final class LiveRun {
                     + " events: undo a step, or save the run");
         }
         if (action.isOfEvent() && simulation().waitingList().stream().noneMatch(each -> each.id() == what)) {
-            throw new IllegalArgumentException("this event is no longer waiting to be executed; choose one of the"
-                    + " pending events");
+            throw new IllegalArgumentException(
+                    "this event is no longer waiting to be executed; choose one of the" + " pending events");
         }
         if ((action == Move.Action.JOIN || action == Move.Action.LEAVE) && !supportsMembershipChanges()) {
             throw new IllegalArgumentException(runs.whyMembersStay());

@@ -117,8 +117,8 @@ final class FaultEffects {
         } else if (fault instanceof Fault.Pause) {
             nodes.forEach(id -> simulation.pause(id, lasting));
         } else if (fault instanceof Fault.Suspend) {
-            assumptions.markBroken(Assumption.CLOCK_BOUND, "a node's machine was suspended, and its clock stood still"
-                    + " meanwhile");
+            assumptions.markBroken(
+                    Assumption.CLOCK_BOUND, "a node's machine was suspended, and its clock stood still" + " meanwhile");
             nodes.forEach(id -> simulation.suspend(id, lasting));
         } else if (fault instanceof Fault.JumpClock jump) {
             assumptions.markBroken(Assumption.CLOCK_BOUND, "a clock jumped");

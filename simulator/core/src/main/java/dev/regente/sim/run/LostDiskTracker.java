@@ -70,8 +70,10 @@ final class LostDiskTracker {
         // A former sole voter can become leader without asking any peer, so it may contradict the votes that were lost
         // with its disk.
         if (hit.stream().anyMatch(system::wasOnlyVoter)) {
-            assumptions.markBroken(Assumption.HONEST_DISK, "a node that was once the cluster's only voter had its"
-                    + " disk wiped or restored from an older copy");
+            assumptions.markBroken(
+                    Assumption.HONEST_DISK,
+                    "a node that was once the cluster's only voter had its"
+                            + " disk wiped or restored from an older copy");
         }
         List<NodeId> voters = system.changesMembers() ? system.voters(world) : world.nodes();
         long empty =
@@ -81,8 +83,8 @@ final class LostDiskTracker {
                     Assumption.MAJORITY_OF_DISKS, empty + " of " + voters.size() + " voters lost their disks");
         } else if (losses.keySet().containsAll(voters)
                 && voters.stream().anyMatch(node -> losses.get(node) != Loss.FIRST_COPY)) {
-            assumptions.markBroken(Assumption.MAJORITY_OF_DISKS, "every voter had its disk wiped or restored from an"
-                    + " older copy");
+            assumptions.markBroken(
+                    Assumption.MAJORITY_OF_DISKS, "every voter had its disk wiped or restored from an" + " older copy");
         }
     }
 }

@@ -318,9 +318,8 @@ public record RunFile(
         for (int i = 0; i < Fingerprint.INGREDIENTS.length(); i++) {
             String name = Fingerprint.INGREDIENTS.charAt(i) + "=";
             if (i >= words.length || !words[i].startsWith(name)) {
-                throw lines.createError(
-                        "the recorded run is damaged: expected the fingerprint \"" + name + "...\" in the line that"
-                                + " starts with \"ingredients\"");
+                throw lines.createError("the recorded run is damaged: expected the fingerprint \"" + name
+                        + "...\" in the line that" + " starts with \"ingredients\"");
             }
             apart.add(Fingerprint.parse(words[i].substring(name.length())));
         }
@@ -370,7 +369,7 @@ public record RunFile(
                 return value;
             }
         }
-        throw new IllegalArgumentException("the recorded run is damaged: a stored random choice is longer than the"
-                + " maximum of ten bytes");
+        throw new IllegalArgumentException(
+                "the recorded run is damaged: a stored random choice is longer than the" + " maximum of ten bytes");
     }
 }

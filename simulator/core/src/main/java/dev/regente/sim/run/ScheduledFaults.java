@@ -71,8 +71,10 @@ final class ScheduledFaults implements Checker {
         List<MissedFault> missed = new ArrayList<>(withoutTarget);
         for (Fault fault : timed) {
             if (fault.atNanos() > endNanos) {
-                missed.add(new MissedFault(fault, "the run ended at " + Units.formatDuration(endNanos) + " (set by"
-                        + " the key until), before the fault was due"));
+                missed.add(new MissedFault(
+                        fault,
+                        "the run ended at " + Units.formatDuration(endNanos) + " (set by"
+                                + " the key until), before the fault was due"));
             }
         }
         for (ConditionalFault each : conditional) {

@@ -143,8 +143,8 @@ final class ValueFormats {
     private static Latency.Lognormal createLognormal(Long median, Long p99) {
         long half = median == null ? 5_000_000 : median;
         if (p99 != null && p99 < half) {
-            throw new IllegalArgumentException("p99 (the 99th percentile) of a lognormal distribution must not be"
-                    + " less than its median");
+            throw new IllegalArgumentException(
+                    "p99 (the 99th percentile) of a lognormal distribution must not be" + " less than its median");
         }
         return new Latency.Lognormal(half, p99 == null ? 8 * half : p99);
     }

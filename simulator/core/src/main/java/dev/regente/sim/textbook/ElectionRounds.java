@@ -20,8 +20,8 @@ public record ElectionRounds(
      */
     public List<Round> range(int first, int last) {
         if (first < 1 || last < first || first > Math.max(1, all.size())) {
-            throw new IllegalArgumentException("there is no round " + first + "; the last round of this run is "
-                    + all.size());
+            throw new IllegalArgumentException(
+                    "there is no round " + first + "; the last round of this run is " + all.size());
         }
         return all.subList(first - 1, Math.min(last, all.size()));
     }

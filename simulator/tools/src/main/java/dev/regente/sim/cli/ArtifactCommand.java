@@ -21,8 +21,10 @@ import picocli.CommandLine.Parameters;
                         + " checksums and instructions. Or compares a repeated sweep with such a folder: exit status 0 if all runs"
                         + " have the same results, 1 if not.")
 final class ArtifactCommand extends SimSubcommand {
-    @Parameters(arity = "1..*", paramLabel = "DIR|FILE", description = "The result files (.shard) of one sweep, or"
-            + " directories that contain them.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "DIR|FILE",
+            description = "The result files (.shard) of one sweep, or" + " directories that contain them.")
     private List<Path> inputs;
 
     @Option(names = "--out", paramLabel = "DIR", description = "Write the package to this new folder.")

@@ -117,8 +117,9 @@ final class CompareCommand extends SimSubcommand {
                         + " value for "
                         + line.metric()
                         + ", out of " + (to - from + 1) + " runs each"
-                        + (line.pairs() == 0 ? "" : ": the means are biased, because they leave out the runs without"
-                        + " a value"))
+                        + (line.pairs() == 0
+                                ? ""
+                                : ": the means are biased, because they leave out the runs without" + " a value"))
                 .toList());
         writeIfRequested(csv, comparison.toSummaryTable()::toCsv, out);
         writeIfRequested(jsonLines, comparison.toRawTable()::toJsonLines, out);

@@ -67,8 +67,10 @@ final class ExploreCommand extends SimSubcommand {
                             + " docs/simulator/finding-failures.md.")
     private String network;
 
-    @Option(names = "--without", paramLabel = "RULE", description = "Disable a protocol rule, to see what goes wrong"
-            + " without it; may be repeated.")
+    @Option(
+            names = "--without",
+            paramLabel = "RULE",
+            description = "Disable a protocol rule, to see what goes wrong" + " without it; may be repeated.")
     private List<String> without = new ArrayList<>();
 
     @Option(
@@ -272,8 +274,8 @@ final class ExploreCommand extends SimSubcommand {
         coverage.checked().always().forEach(what -> out.println("checked: expect.always: " + what));
         coverage.checked()
                 .eventually()
-                .forEach(goal -> out.println("checked at the end of each finite run: expect.eventually: "
-                        + goal.what()));
+                .forEach(goal ->
+                        out.println("checked at the end of each finite run: expect.eventually: " + goal.what()));
         coverage.unchecked().forEach(goal -> out.println("NOT CHECKED: " + goal));
         if (!result.isComplete()) {
             out.println("NOT COMPLETE: " + result.stopped()

@@ -26,8 +26,10 @@ import picocli.CommandLine.Parameters;
 final class MergeCommand extends SimSubcommand {
     private static final String SHARD = ".*\\.\\d+-of-\\d+\\.shard";
 
-    @Parameters(arity = "1..*", paramLabel = "DIR|FILE", description = "The result files (.shard) of one sweep, or"
-            + " directories that contain them.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "DIR|FILE",
+            description = "The result files (.shard) of one sweep, or" + " directories that contain them.")
     private List<Path> inputs;
 
     @Option(
@@ -48,10 +50,9 @@ final class MergeCommand extends SimSubcommand {
 
     static List<String> findWarnings(MergedSweep merge) {
         return merge.hasShardsFromDifferentBuilds()
-                ? List.of(
-                        "the shards come from different builds of the program, whose results may differ; each result"
-                                + " row names its"
-                                + " build in the field \"regente\"")
+                ? List.of("the shards come from different builds of the program, whose results may differ; each result"
+                        + " row names its"
+                        + " build in the field \"regente\"")
                 : List.of();
     }
 

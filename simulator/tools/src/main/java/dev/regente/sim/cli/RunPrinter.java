@@ -133,9 +133,8 @@ final class RunPrinter {
         if (!scenario.workload().app().equals("register")) {
             Stream.concat(goals.always().stream(), goals.sometimes().stream())
                     .filter(each -> each.name().contains("stale-write"))
-                    .forEach(each ->
-                            lines.add("nothing to check for " + each + ": no node writes data unless the scenario has"
-                                    + " workload: { app: register }"));
+                    .forEach(each -> lines.add("nothing to check for " + each
+                            + ": no node writes data unless the scenario has" + " workload: { app: register }"));
         }
         return lines;
     }

@@ -187,11 +187,10 @@ final class ValidateCommand extends SimSubcommand {
                     .sum();
             out.printf(Locale.ROOT, "minimum number of model steps needed to match these runs: %,d%n", steps);
             if (steps == 0) {
-                printWarnings(
-                        List.of(
-                                "the model matches the runs without taking a step, so the verdict says nothing about its steps;"
-                                        + " check that the mapping's Matches operator compares the model's variables"
-                                        + " with e.state, and that the runs change the kernel's state"));
+                printWarnings(List.of(
+                        "the model matches the runs without taking a step, so the verdict says nothing about its steps;"
+                                + " check that the mapping's Matches operator compares the model's variables"
+                                + " with e.state, and that the runs change the kernel's state"));
             }
         }
         if (!extraSteps.isEmpty()) {

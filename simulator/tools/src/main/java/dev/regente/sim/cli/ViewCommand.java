@@ -33,8 +33,8 @@ final class ViewCommand extends SimSubcommand {
     @Override
     int run() throws IOException {
         if (html == null && trace == null) {
-            throw new IllegalArgumentException("name an output: --html FILE for a web page, or --trace FILE for a"
-                    + " single merged trace");
+            throw new IllegalArgumentException(
+                    "name an output: --html FILE for a web page, or --trace FILE for a" + " single merged trace");
         }
         List<List<TraceFile>> all = new ArrayList<>();
         for (Path file : files) {

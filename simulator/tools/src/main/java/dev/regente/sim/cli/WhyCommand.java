@@ -50,8 +50,10 @@ final class WhyCommand extends SimSubcommand {
             description = "The broken property (default: the only one, or the first that was violated).")
     private String property;
 
-    @Option(names = "--svg", paramLabel = "FILE", description = "Write an SVG chart of the failure probability over"
-            + " the course of the run.")
+    @Option(
+            names = "--svg",
+            paramLabel = "FILE",
+            description = "Write an SVG chart of the failure probability over" + " the course of the run.")
     private Path svg;
 
     @Override

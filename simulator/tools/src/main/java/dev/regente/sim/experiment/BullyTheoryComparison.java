@@ -47,10 +47,13 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
             IdealCluster crashed = IdealCluster.of(PUBLISHED, n).withDownNodes(List.of(n));
             table.forAlgorithm(PUBLISHED, n)
                     .addExactValue(
-                            "node n crashed, node n-1 starts: 1 + 6(n-2) messages", 1 + 6 * (n - 2),
-                                    countSentMessages(crashed, n - 1));
+                            "node n crashed, node n-1 starts: 1 + 6(n-2) messages",
+                            1 + 6 * (n - 2),
+                            countSentMessages(crashed, n - 1));
             table.forAlgorithm(PUBLISHED, n)
-                    .addExactValue("node n crashed, all others start: 1 + 8(n-2) messages", 1 + 8 * (n - 2),
+                    .addExactValue(
+                            "node n crashed, all others start: 1 + 8(n-2) messages",
+                            1 + 8 * (n - 2),
                             countSentMessages(crashed));
         }
         for (int n : new int[] {3, 5, 8, 16, 32}) {
@@ -64,7 +67,9 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
                                 sent);
             }
             table.forAlgorithm(MODIFIED, n)
-                    .addExactValue("no node down, node 1 starts the election: 3n-2 messages", 3 * n - 2,
+                    .addExactValue(
+                            "no node down, node 1 starts the election: 3n-2 messages",
+                            3 * n - 2,
                             countSentMessages(up, 1));
         }
     }
@@ -80,15 +85,17 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
             IdealClusterMeasurements run = up.withDownNodes(List.of(n)).run(seed);
             String what = "node n crashed, node " + i + " starts the election: ";
             table.forAlgorithm(BULLY, n)
-                    .addExactValue(what + "messages sent", TheoreticalFormulas.bullySentMessages(n, i),
-                            run.totalMessages());
+                    .addExactValue(
+                            what + "messages sent", TheoreticalFormulas.bullySentMessages(n, i), run.totalMessages());
             table.forAlgorithm(BULLY, n)
                     .addExactValue(
                             what + "messages delivered",
                             TheoreticalFormulas.bullyDeliveredMessages(n, i),
                             run.deliveredMessages());
             table.forAlgorithm(BULLY, n)
-                    .addExactValue(what + "time until every node knows the leader", i < n - 1 ? 5 : 4,
+                    .addExactValue(
+                            what + "time until every node knows the leader",
+                            i < n - 1 ? 5 : 4,
                             run.readNumber("agreedAtMillis"));
         }
     }
@@ -102,8 +109,8 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
                 .withDownNodes(List.of(n))
                 .withStarters(idRange(lowest, Math.min(n, lowest + 2)))
                 .withTiming(new Latency.Uniform(0, 5 * MILLI), 10 * MILLI);
-        String what = "random delays, several nodes start the election and the lowest is node " + lowest
-                + ": messages sent";
+        String what =
+                "random delays, several nodes start the election and the lowest is node " + lowest + ": messages sent";
         double sent = world.run(seed + lowest).totalMessages();
         table.forAlgorithm(BULLY, n).addExactValue(what, TheoreticalFormulas.bullySentMessages(n, lowest), sent);
     }

@@ -128,13 +128,20 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
         TheoreticalFormulas.Quality quality =
                 TheoreticalFormulas.computeNfdSQuality(1, delta, LOSS, x -> Math.exp(-x / DELAY));
         String what = "crash detected within " + bound + ": ";
-        table.forAlgorithm("nfd-s", 2).addMean(what + "mean time between false suspicions E[T_MR]",
-                quality.recurrence(), mistakes.recurrences);
-        table.forAlgorithm("nfd-s", 2).addMean(what + "mean duration of a false suspicion E[T_M]", quality.duration(),
-                mistakes.durations);
         table.forAlgorithm("nfd-s", 2)
-                .addStatistic(2, what + "probability that the detector is right P_A", quality.accuracy(),
-                        mistakes.estimateAccuracy(), BATCHES);
+                .addMean(
+                        what + "mean time between false suspicions E[T_MR]",
+                        quality.recurrence(),
+                        mistakes.recurrences);
+        table.forAlgorithm("nfd-s", 2)
+                .addMean(what + "mean duration of a false suspicion E[T_M]", quality.duration(), mistakes.durations);
+        table.forAlgorithm("nfd-s", 2)
+                .addStatistic(
+                        2,
+                        what + "probability that the detector is right P_A",
+                        quality.accuracy(),
+                        mistakes.estimateAccuracy(),
+                        BATCHES);
     }
 
     private void comparePhiAccrual(double phi) {

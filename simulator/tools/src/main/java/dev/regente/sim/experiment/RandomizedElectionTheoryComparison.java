@@ -72,7 +72,9 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
             table.forAlgorithm(VIEW_CHANGE, n)
                     .addExactValue("leader down: (n-1)^2 + 2n-3 messages", messages, run.totalMessages());
             table.forAlgorithm(VIEW_CHANGE, n)
-                    .addExactValue("after the leader crashes: id of the new leader (the next node in order)", 2,
+                    .addExactValue(
+                            "after the leader crashes: id of the new leader (the next node in order)",
+                            2,
                             run.readNumber("finalLeader"));
         }
     }
@@ -110,8 +112,12 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
         String what = down + " of the nodes down, latency " + latency + " of the election timeout range: ";
         double chance = TheoreticalFormulas.raftSplitVoteProbability(n, n - down, latency);
         table.forAlgorithm(RAFT, n)
-                .addStatistic(2, what + "probability of a split vote", chance, new Proportion(splits,
-                        runs).confidenceInterval(), runs);
+                .addStatistic(
+                        2,
+                        what + "probability of a split vote",
+                        chance,
+                        new Proportion(splits, runs).confidenceInterval(),
+                        runs);
         if (latency <= 0.1) {
             String mean = what + "mean time to elect a leader, (1 + 1/(s+1) + l)/(1-P) + l (must match within 5 %)";
             table.forAlgorithm(RAFT, n)

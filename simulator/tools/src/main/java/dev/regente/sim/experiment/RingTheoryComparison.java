@@ -49,8 +49,8 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
      * @param largest the largest ring size for which random orders are sampled
      */
     void addComparisons(int enumerated, int largest) {
-        table.startSection("Rings: every order of the ids for up to " + enumerated + " nodes, all nodes start the"
-                + " election");
+        table.startSection(
+                "Rings: every order of the ids for up to " + enumerated + " nodes, all nodes start the" + " election");
         for (int n = 3; n <= enumerated; n++) {
             compareAllOrders(n);
         }
@@ -93,14 +93,17 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         }
         table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("best case: 2n-1 messages", 2 * n - 1, chang.min());
         table.forAlgorithm(CHANG_ROBERTS, n)
-                .addExactValue("mean: n H(n) messages (H is the harmonic number)",
-                        TheoreticalFormulas.changRobertsMeanMessages(n, n), chang.mean());
-        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("worst case: n(n+1)/2 messages", n * (n + 1) / 2.0,
-                chang.max());
+                .addExactValue(
+                        "mean: n H(n) messages (H is the harmonic number)",
+                        TheoreticalFormulas.changRobertsMeanMessages(n, n),
+                        chang.mean());
+        table.forAlgorithm(CHANG_ROBERTS, n)
+                .addExactValue("worst case: n(n+1)/2 messages", n * (n + 1) / 2.0, chang.max());
         table.forAlgorithm(HIRSCHBERG_SINCLAIR, n)
                 .addExactValue(
                         "mean number of messages, summed over all phases",
-                                TheoreticalFormulas.hirschbergSinclairMeanMessages(n), hirschberg.mean());
+                        TheoreticalFormulas.hirschbergSinclairMeanMessages(n),
+                        hirschberg.mean());
         table.forAlgorithm("dkr", n)
                 .addExactValue("maximum number of phases: floor(lg n)", Math.getExponent((double) n), phases.max());
         checkFormula(
@@ -134,9 +137,10 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
             int n, List<int[]> rings, String algorithm, String formula, ToDoubleFunction<int[]> messages) {
         Predicate<int[]> differs = ring ->
                 run(algorithm, Arrays.stream(ring).boxed().toList()).totalMessages() != messages.applyAsDouble(ring);
-        table.forAlgorithm(algorithm, n).addExactValue("number of id orders whose message count differs from the"
-                + " formula " + formula, 0, (double)
-                rings.stream().filter(differs).count());
+        table.forAlgorithm(algorithm, n)
+                .addExactValue(
+                        "number of id orders whose message count differs from the" + " formula " + formula, 0, (double)
+                                rings.stream().filter(differs).count());
     }
 
     /** Adds to {@code rings} every permutation of 1 to n that begins with the ids in {@code first}. */
@@ -156,12 +160,16 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         double error = 2 * n * referenceMeans[2];
         Sample chang = sampleRandomRings(CHANG_ROBERTS, n, IdealClusterMeasurements::electionMessages);
         table.forAlgorithm(CHANG_ROBERTS, n)
-                .addMean("mean: n H(n) messages (H is the harmonic number)",
-                        TheoreticalFormulas.changRobertsMeanMessages(n, n), chang);
+                .addMean(
+                        "mean: n H(n) messages (H is the harmonic number)",
+                        TheoreticalFormulas.changRobertsMeanMessages(n, n),
+                        chang);
         Sample hirschberg = sampleRandomRings(HIRSCHBERG_SINCLAIR, n, IdealClusterMeasurements::electionMessages);
         table.forAlgorithm(HIRSCHBERG_SINCLAIR, n)
-                .addMean("mean number of messages, summed over all phases",
-                        TheoreticalFormulas.hirschbergSinclairMeanMessages(n), hirschberg);
+                .addMean(
+                        "mean number of messages, summed over all phases",
+                        TheoreticalFormulas.hirschbergSinclairMeanMessages(n),
+                        hirschberg);
         table.forAlgorithm("dkr", n)
                 .addMean(
                         "mean: 2nP + 2n messages for P phases",
@@ -201,7 +209,8 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         int k = half.size();
         IdealCluster leLann = IdealCluster.of("le-lann", n);
         table.forAlgorithm("le-lann", n)
-                .addExactValue("all nodes start: n^2 messages", n * n, leLann.run(seed).totalMessages());
+                .addExactValue(
+                        "all nodes start: n^2 messages", n * n, leLann.run(seed).totalMessages());
         table.forAlgorithm("le-lann", n)
                 .addExactValue(
                         "k nodes start: kn messages",
@@ -210,34 +219,43 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         IdealClusterMeasurements one = runWithSingleStarter(LIST, n, 2);
         table.forAlgorithm(LIST, n).addExactValue("one node starts: 2n messages", 2 * n, one.totalMessages());
         table.forAlgorithm(LIST, n)
-                .addExactValue("one node starts: total ids in the messages, n(n+1)/2", n * (n + 1) / 2.0,
+                .addExactValue(
+                        "one node starts: total ids in the messages, n(n+1)/2",
+                        n * (n + 1) / 2.0,
                         one.readNumber("idsCarried"));
         table.forAlgorithm(LIST, n)
                 .addExactValue(
-                        "all nodes start: 2n^2 messages", 2 * n * n, run(LIST, idRange(1, n)).totalMessages());
+                        "all nodes start: 2n^2 messages",
+                        2 * n * n,
+                        run(LIST, idRange(1, n)).totalMessages());
         IdealClusterMeasurements down = IdealCluster.of(LIST, n)
                 .withDownNodes(List.of(n))
                 .withStarters(List.of(1))
                 .run(seed);
-        table.forAlgorithm(LIST, n).addExactValue("node n is down, one node starts: 2n messages sent", 2 * n,
-                down.totalMessages());
         table.forAlgorithm(LIST, n)
-                .addExactValue("node n is down, one node starts: messages delivered, 2(n-1)", 2 * (n - 1),
+                .addExactValue("node n is down, one node starts: 2n messages sent", 2 * n, down.totalMessages());
+        table.forAlgorithm(LIST, n)
+                .addExactValue(
+                        "node n is down, one node starts: messages delivered, 2(n-1)",
+                        2 * (n - 1),
                         down.deliveredMessages());
         Sample every = new Sample();
         idRange(1, n)
                 .forEach(
                         i -> every.add(runWithSingleStarter(CHANG_ROBERTS, n, i).totalMessages()));
-        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("one node starts: best case, 2n messages", 2 * n,
-                every.min());
+        table.forAlgorithm(CHANG_ROBERTS, n)
+                .addExactValue("one node starts: best case, 2n messages", 2 * n, every.min());
         table.forAlgorithm(CHANG_ROBERTS, n)
                 .addExactValue("one node starts: mean, (5n-1)/2 messages", (5.0 * n - 1) / 2, every.mean());
-        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("one node starts: worst case, 3n-1 messages", 3 * n - 1,
-                every.max());
+        table.forAlgorithm(CHANG_ROBERTS, n)
+                .addExactValue("one node starts: worst case, 3n-1 messages", 3 * n - 1, every.max());
         IdealClusterMeasurements alone = runWithSingleStarter(STARTERS, n, 2);
         table.forAlgorithm(STARTERS, n).addExactValue("one node starts: 2n messages", 2 * n, alone.totalMessages());
-        table.forAlgorithm(STARTERS, n).addExactValue("one node starts: id of the leader (the starting node wins)", 2,
-                alone.readNumber("finalLeader"));
+        table.forAlgorithm(STARTERS, n)
+                .addExactValue(
+                        "one node starts: id of the leader (the starting node wins)",
+                        2,
+                        alone.readNumber("finalLeader"));
         Sample some = new Sample();
         Random random = new Random(seed + n);
         List<Integer> order = new ArrayList<>(idRange(1, n));
@@ -247,28 +265,40 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
             some.add(world.run(seed).electionMessages());
         }
         table.forAlgorithm(STARTERS, n)
-                .addMean(k + " nodes start: mean, n H(k) messages for k starting nodes",
-                        TheoreticalFormulas.changRobertsMeanMessages(n, k), some);
+                .addMean(
+                        k + " nodes start: mean, n H(k) messages for k starting nodes",
+                        TheoreticalFormulas.changRobertsMeanMessages(n, k),
+                        some);
     }
 
     private void compareElectionTimes(int n) {
         IdealClusterMeasurements chang = run(CHANG_ROBERTS, idRange(1, n));
         table.forAlgorithm(CHANG_ROBERTS, n)
-                .addExactValue("all nodes start: time until a leader is elected, n message delays", n,
+                .addExactValue(
+                        "all nodes start: time until a leader is elected, n message delays",
+                        n,
                         chang.readNumber("electedAtMillis"));
         table.forAlgorithm(CHANG_ROBERTS, n)
-                .addExactValue("all nodes start: time until every node knows the leader, 2n-1 message delays",
-                        2 * n - 1, chang.readNumber("agreedAtMillis"));
+                .addExactValue(
+                        "all nodes start: time until every node knows the leader, 2n-1 message delays",
+                        2 * n - 1,
+                        chang.readNumber("agreedAtMillis"));
         double worst = runWithSingleStarter(CHANG_ROBERTS, n, 1).readNumber("electedAtMillis");
-        table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("one node starts (worst case): time until a leader is"
-                + " elected, 2n-1 message delays", 2 * n - 1, worst);
+        table.forAlgorithm(CHANG_ROBERTS, n)
+                .addExactValue(
+                        "one node starts (worst case): time until a leader is" + " elected, 2n-1 message delays",
+                        2 * n - 1,
+                        worst);
         int levels = 32 - Integer.numberOfLeadingZeros(n - 1);
         double hirschberg = run(HIRSCHBERG_SINCLAIR, idRange(1, n)).readNumber("electedAtMillis");
         String what = "time until a leader is elected, 2(2^ceil(lg n)-1) + n message delays";
         table.forAlgorithm(HIRSCHBERG_SINCLAIR, n).addExactValue(what, 2 * ((1 << levels) - 1) + n, hirschberg);
         double list = runWithSingleStarter(LIST, n, 1).readNumber("agreedAtMillis");
-        table.forAlgorithm(LIST, n).addExactValue("one node starts: time until every node knows the leader, 2n-1"
-                + " message delays", 2 * n - 1, list);
+        table.forAlgorithm(LIST, n)
+                .addExactValue(
+                        "one node starts: time until every node knows the leader, 2n-1" + " message delays",
+                        2 * n - 1,
+                        list);
     }
 
     /** Creates a chart of the mean number of messages in random rings, both theoretical and simulated. */

@@ -10,8 +10,11 @@ public enum Bound {
      * The number of messages that may be lost. This matters mainly in a FIFO network, because in the other network
      * models a message can stay undelivered forever anyway.
      */
-    LOSSES(0, "N|any", "Maximum number of lost messages (default: 0). Not needed with --network set, which already"
-            + " loses and duplicates messages without limit."),
+    LOSSES(
+            0,
+            "N|any",
+            "Maximum number of lost messages (default: 0). Not needed with --network set, which already"
+                    + " loses and duplicates messages without limit."),
     /** Number of messages that are delivered again. */
     DUPLICATES(
             0,

@@ -135,8 +135,10 @@ final class LatencyFileParser {
     private void addLossNote(double percent) {
         if (percent > 0) {
             notes += String.format(
-                    Locale.ROOT, "; %.3g%% of the probes were lost, which latencies cannot express; set network.loss"
-                            + " to simulate this loss", percent);
+                    Locale.ROOT,
+                    "; %.3g%% of the probes were lost, which latencies cannot express; set network.loss"
+                            + " to simulate this loss",
+                    percent);
         }
     }
 

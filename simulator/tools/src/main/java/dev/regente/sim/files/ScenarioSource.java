@@ -151,10 +151,9 @@ public record ScenarioSource(String name, String text, ScenarioDataFolder files)
         String name = cluster.algorithm() + (cluster.heartbeatNanos() == 0 ? " without heartbeat" : "");
         List<String> warnings = new ArrayList<>();
         if (!ignored.isEmpty()) {
-            warnings.add(
-                    name + " ignores \"" + String.join("\", \"", ignored)
-                            + "\" in the cluster section; only the algorithms bully, ring, random and database use"
-                            + " these keys, and only if they run with a heartbeat");
+            warnings.add(name + " ignores \"" + String.join("\", \"", ignored)
+                    + "\" in the cluster section; only the algorithms bully, ring, random and database use"
+                    + " these keys, and only if they run with a heartbeat");
         }
         boolean onlyForm = cluster.algorithm().equals("bully")
                 && cluster.heartbeatNanos() == 0

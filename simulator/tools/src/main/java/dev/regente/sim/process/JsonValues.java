@@ -221,8 +221,8 @@ public final class JsonValues {
         if (!name.startsWith("$") && (tag == null || !tag.startsWith("$"))) {
             return new Value.Rec(name, fields);
         } else if (type != null || fields.size() > 1) {
-            throw new IllegalArgumentException("JSON field and type names that begin with $ are reserved: "
-                    + fields.keySet() + name);
+            throw new IllegalArgumentException(
+                    "JSON field and type names that begin with $ are reserved: " + fields.keySet() + name);
         }
         Value content = fields.get(tag);
         return switch (tag) {
@@ -239,8 +239,8 @@ public final class JsonValues {
                 }
                 yield createTaggedCollection(tag, asList(content));
             }
-            default -> throw new IllegalArgumentException("JSON field and type names that begin with $ are reserved: "
-                    + tag);
+            default ->
+                throw new IllegalArgumentException("JSON field and type names that begin with $ are reserved: " + tag);
         };
     }
 

@@ -218,9 +218,8 @@ public final class RecordValueConverter {
                 return constant;
             }
         }
-        throw new IllegalArgumentException(
-                KernelFailure.abbreviate(name + " is not one of the allowed values "
-                        + List.of(type.getEnumConstants())));
+        throw new IllegalArgumentException(KernelFailure.abbreviate(
+                name + " is not one of the allowed values " + List.of(type.getEnumConstants())));
     }
 
     private static Class<?> toRawClass(Type type) {

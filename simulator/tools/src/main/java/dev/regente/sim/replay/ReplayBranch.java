@@ -27,11 +27,10 @@ public record ReplayBranch(long event, String label, long value) {
     public static ReplayBranch parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException(
-                    "\"" + text
-                            + "\" is not a valid branch: write 812=1 to set the first random choice of event 812 to 1,"
-                            + " or 812=link/1>2:1 to set its choice named link/1>2 to 1; c in --step lists the choices"
-                            + " of an event");
+            throw new IllegalArgumentException("\"" + text
+                    + "\" is not a valid branch: write 812=1 to set the first random choice of event 812 to 1,"
+                    + " or 812=link/1>2:1 to set its choice named link/1>2 to 1; c in --step lists the choices"
+                    + " of an event");
         }
         return new ReplayBranch(
                 Long.parseLong(matcher.group(1)),
@@ -98,8 +97,8 @@ public record ReplayBranch(long event, String label, long value) {
             }
         }
         if (!here.isEmpty()) {
-            throw new IllegalArgumentException("event " + event + " made no random choice named " + label
-                    + "; its choices are " + here);
+            throw new IllegalArgumentException(
+                    "event " + event + " made no random choice named " + label + "; its choices are " + here);
         }
         throw new IllegalArgumentException("nothing was chosen at event " + event + "; nearby events with choices: "
                 + near.stream().map(each -> each.event() + " (" + each + ")").collect(Collectors.joining(", ")));

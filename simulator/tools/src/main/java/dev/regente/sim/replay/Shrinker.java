@@ -435,8 +435,9 @@ public final class Shrinker {
             if (!broken.contains(wanted)
                     && !listPropertyNames(outcome.findings()).contains(wanted)) {
                 throw new IllegalArgumentException("in this run " + wanted + " is not broken; "
-                        + (broken.isEmpty() ? "the run violates no property at all" : "broken properties: "
-                        + String.join(", ", broken)));
+                        + (broken.isEmpty()
+                                ? "the run violates no property at all"
+                                : "broken properties: " + String.join(", ", broken)));
             }
             return wanted;
         }

@@ -150,7 +150,8 @@ public final class SweepArtifact {
         }
         if (Files.mismatch(published.resolve(SCENARIO), repeated.resolve(SCENARIO)) >= 0) {
             return new Comparison(
-                    false, List.of("the given results belong to another experiment: their scenario differs from the"
+                    false,
+                    List.of("the given results belong to another experiment: their scenario differs from the"
                             + " one in " + published));
         }
         Comparison rows = compareRows(published.resolve(ROWS), repeated.resolve(ROWS));

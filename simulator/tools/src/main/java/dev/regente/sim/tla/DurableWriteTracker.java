@@ -51,8 +51,8 @@ final class DurableWriteTracker {
                 ? -1
                 : pending.stream().map(Occurrence.Written::record).toList().indexOf(found);
         if (at < 0) {
-            throw new TlaTraceRecorder.UnsupportedByModelException("a disk lost a record that was already synced,"
-                    + " which the TLA+ model cannot represent");
+            throw new TlaTraceRecorder.UnsupportedByModelException(
+                    "a disk lost a record that was already synced," + " which the TLA+ model cannot represent");
         }
         return at + 1;
     }

@@ -172,8 +172,10 @@ public record TlaTraceMapping(
         rejectIf(
                 cluster.initialLeader() != null,
                 "cannot validate with cluster.initial-leader, because the trace would lack that leader's election; leave that key out");
-        rejectIf(scenario.changesMembers(), "the TLA+ models do not cover adding or removing cluster members; remove"
-                + " those faults from the scenario");
+        rejectIf(
+                scenario.changesMembers(),
+                "the TLA+ models do not cover adding or removing cluster members; remove"
+                        + " those faults from the scenario");
         rejectIf(
                 scenario.faults().stream()
                         .anyMatch(fault -> fault instanceof Fault.Restart again && again.as() != null),
@@ -187,13 +189,16 @@ public record TlaTraceMapping(
                     "Nodes = " + nodes + " Cands = " + nodes + " Leased = FALSE D = 0 Opt = {}",
                     ElectionTraceRecorder::new);
         }
-        rejectIf(scenario.clocks().driftPpb() != 0, "the model Register.tla cannot represent clock drift; use --set"
-                + " clocks.drift=0");
+        rejectIf(
+                scenario.clocks().driftPpb() != 0,
+                "the model Register.tla cannot represent clock drift; use --set" + " clocks.drift=0");
         // Times are rounded down to ticks, so the model's lease gets one extra tick. At the level "leased" this is not
         // needed, because the leader stops acting a little before its lease expires.
         long lease = cluster.leaseNanos() / LeaseStoreTraceRecorder.TICK_NANOS + (leased ? 0 : 1);
-        rejectIf(lease > MAX_LEASE_TICKS, "a lease of more than 1000 s overflows the integers of the TLC model"
-                + " checker; use a shorter lease");
+        rejectIf(
+                lease > MAX_LEASE_TICKS,
+                "a lease of more than 1000 s overflows the integers of the TLC model"
+                        + " checker; use a shorter lease");
         return createBundled(
                 "Register",
                 "model Register.tla at the safety level " + cluster.safety(),

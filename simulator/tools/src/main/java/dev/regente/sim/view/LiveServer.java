@@ -117,8 +117,11 @@ public final class LiveServer implements AutoCloseable {
 
     private void handleApi(HttpExchange exchange, String what) throws IOException {
         if (!isValidToken(exchange.getRequestHeaders().getFirst(HEADER))) {
-            sendResponse(exchange, 403, "text/plain", "the header " + HEADER + " is missing or wrong; open the address"
-                    + " that sim serve printed\n");
+            sendResponse(
+                    exchange,
+                    403,
+                    "text/plain",
+                    "the header " + HEADER + " is missing or wrong; open the address" + " that sim serve printed\n");
             return;
         }
         byte[] body = exchange.getRequestBody().readNBytes(MAX_BYTES + 1);

@@ -66,8 +66,10 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
 
         /** Returns an SVG chart of the failure rate and its 95 % confidence interval. */
         public String toSvg(String title) {
-            return new Chart(title, "event from which the run continues at random", "share of runs that violate "
-                    + property)
+            return new Chart(
+                            title,
+                            "event from which the run continues at random",
+                            "share of runs that violate " + property)
                     .addLine("share", toChartPoints(ConfidenceInterval::estimate))
                     .addLine("95 % from", toChartPoints(ConfidenceInterval::low))
                     .addLine("95 % to", toChartPoints(ConfidenceInterval::high))

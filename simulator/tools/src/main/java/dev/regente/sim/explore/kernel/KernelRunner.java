@@ -162,8 +162,8 @@ final class KernelRunner {
                 yield action.connected() ? new Event.LinkUp<>(peer) : new Event.LinkDown<>(peer);
             }
             case ASK -> new Event.Asked<>(action.asking().ask());
-            default -> throw new IllegalStateException("internal error: no kernel event corresponds to the action "
-                    + action);
+            default ->
+                throw new IllegalStateException("internal error: no kernel event corresponds to the action " + action);
         };
     }
 
