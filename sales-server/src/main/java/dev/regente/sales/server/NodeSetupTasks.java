@@ -14,6 +14,7 @@ import dev.regente.sales.http.access.PasswordHasher;
 import dev.regente.sales.log.AbstractSalesLog;
 import dev.regente.sales.log.ClusterStatus;
 import dev.regente.sales.log.DaemonThreads;
+import dev.regente.sales.log.LogException;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -87,8 +88,15 @@ final class NodeSetupTasks implements AutoCloseable {
             eachSecond.run();
             createFirstManager();
             loadSampleData();
-        } catch (IOException | DatabaseException | CompletionException e) {
+        } catch (IOException | DatabaseException e) {
             warnOnce(e.getMessage());
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof LogException refusal && (refusal.isLeadershipMoving() || !log.isServing())) {
+                // A planned transfer causes this too, and the task is repeated, so nobody has to act.
+                LOG.info("A setup task (first manager or sample data) is postponed, because the coordinator changes");
+            } else {
+                warnOnce(String.valueOf(e.getCause().getMessage()));
+            }
         }
     }
 
