@@ -251,12 +251,13 @@ public final class FailoverBench extends AbstractBenchmark {
         if (groups.stream().allMatch(group -> group.size() == 1)) {
             return;
         }
-        report.addLine("\nMedian milliseconds until all nodes agree on the new leader. Each column x divides the time"
-                + " to its left by the time of the bare programs, which only send the same messages and make the same"
-                + " disk writes.");
-        report.beginTable(
-                "algorithm | level | nodes | failure | bare programs | Regente | x | embedded, no JVM options | x"
-                        + (withOwn ? " | own program | x" : ""));
+        report.addLine(
+                "\nMedian milliseconds until all nodes agree on the new leader. The bare programs are the baseline:"
+                        + " they only send the same messages and make the same disk writes. Each ratio compares the time to its left"
+                        + " with that baseline.");
+        report.beginTable("algorithm | safety level | nodes | failure | bare programs | regente node | ratio"
+                + " | embedded library, default JVM options | ratio"
+                + (withOwn ? " | your program (--program) | ratio" : ""));
         for (List<FailoverTrials> group : groups) {
             double bare = findMedian(group, BARE);
             String cells = formatCell(bare) + " | " + formatTimeAndRatio(findMedian(group.subList(0, 1), ""), bare);

@@ -375,7 +375,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         }
         var leader = in.readNode();
         if (leader == null) {
-            throw new MalformedMessage("a lease release that names no leader");
+            throw new MalformedMessage("the message that releases a lease lacks the id of the leader");
         }
         return new Release(leader, readTerm(in));
     }

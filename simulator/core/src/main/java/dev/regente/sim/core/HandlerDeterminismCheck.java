@@ -48,9 +48,8 @@ final class HandlerDeterminismCheck {
     HandlerDeterminismCheck(SimulationEngine simulation, int ppm, Program program) {
         if (ppm < 0 || ppm > MAX_PPM) {
             throw new IllegalArgumentException(
-                    "the share of events that are handled twice to check determinism must be between 0 and "
-                            + MAX_PPM + " ppm, not " + ppm
-                            + "; with a larger share, fields that save() omits would go undetected");
+                    "the share of events that are handled twice to check determinism must be between 0 and " + MAX_PPM
+                            + " ppm, not " + ppm);
         }
         this.simulation = simulation;
         this.ppm = ppm;

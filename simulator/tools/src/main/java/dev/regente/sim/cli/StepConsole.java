@@ -95,7 +95,7 @@ record StepConsole(ScenarioStepper run, BufferedReader in, PrintWriter out) {
 
     private void printChoices() {
         List<String> made = run.isOver() ? List.of() : ReplayBranch.formatChoices(run);
-        out.println(made.isEmpty() ? "nothing was chosen at this event" : String.join(", ", made));
+        out.println(made.isEmpty() ? "the simulator made no random choice at this event" : String.join(", ", made));
     }
 
     private void printState(String text) {

@@ -98,8 +98,8 @@ final class WhyCommand extends SimSubcommand {
         if (curve.always() >= 0) {
             out.println(
                     curve.always() == 0
-                            ? "every run failed, from the beginning on"
-                            : "from event " + curve.always() + " on every run failed");
+                            ? "every rerun failed, even those that branched off at the first event"
+                            : "every rerun that branched off at event " + curve.always() + " or later failed");
         }
         RunTimeline.explainMissingLeader(recorded).ifPresent(out::println);
         if (svg != null) {

@@ -100,7 +100,8 @@ public record ReplayBranch(long event, String label, long value) {
             throw new IllegalArgumentException(
                     "event " + event + " made no random choice named " + label + "; its choices are " + here);
         }
-        throw new IllegalArgumentException("nothing was chosen at event " + event + "; nearby events with choices: "
+        throw new IllegalArgumentException("the simulator made no random choice at event " + event
+                + "; nearby events with choices: "
                 + near.stream().map(each -> each.event() + " (" + each + ")").collect(Collectors.joining(", ")));
     }
 

@@ -168,7 +168,8 @@ class ReplayCommandTest extends CommandTest {
         Path branch = folder.resolve("branch.run");
         assertThat(sim("replay", file.toString(), "--branch", "5=0", "--out", branch.toString()))
                 .isEqualTo(2);
-        assertThat(err.toString()).startsWith("nothing was chosen at event 5; nearby events with choices: ");
+        assertThat(err.toString())
+                .startsWith("the simulator made no random choice at event 5; nearby events with choices: ");
         String near = err.toString().replaceAll("(?s).* ([0-9]+) \\(node/[0-9]+/timer=.*", "$1");
         assertThat(near).matches("[0-9]+");
 
