@@ -294,4 +294,17 @@ class SalesClientIT {
         assertThat(views).extracting(NodeStatus::hasResponded).containsExactly(true, false);
         assertThat(views.get(0).cluster().path("term").asInt()).isEqualTo(7);
     }
+
+    @Test
+    void statusAsksAgainIfNoNodeResponds() throws Exception {
+        FakeNode late = node();
+        // the first request discovers the nodes, and the second one is the first attempt
+        late.on("GET", "/api/cluster", 503, "{}").on("GET", "/api/cluster", 503, "{}");
+        late.cluster(late.address());
+
+        List<NodeStatus> views = client(late.address()).fetchStatus();
+
+        assertThat(views).extracting(NodeStatus::hasResponded).containsExactly(true);
+        assertThat(late.asked("/api/cluster")).hasSize(3);
+    }
 }

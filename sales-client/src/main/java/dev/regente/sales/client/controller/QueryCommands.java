@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.client.model.NodeStatus;
 import dev.regente.sales.client.model.ReportQuery;
+import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.SalesQuery;
 import dev.regente.sales.client.view.ReportView;
@@ -178,7 +179,8 @@ public final class QueryCommands {
             if (views.stream().noneMatch(NodeStatus::hasResponded)) {
                 String tried =
                         views.stream().map(view -> view.address().toString()).collect(Collectors.joining(", "));
-                throw SalesException.notDone(SalesException.Kind.NO_NODE, tried, "1500 ms");
+                throw SalesException.notDone(
+                        SalesException.Kind.NO_NODE, tried, SalesClient.LONG_STATUS_TIMEOUT.toSeconds() + " s");
             }
             for (NodeStatus view : views) {
                 ObjectNode node =

@@ -28,6 +28,9 @@ import java.util.UUID;
 public final class SalesClient {
     private static final Duration STATUS_TIMEOUT = Duration.ofMillis(1500);
 
+    /** How long {@link #fetchStatus} waits for each node in its second attempt. */
+    public static final Duration LONG_STATUS_TIMEOUT = Duration.ofSeconds(5);
+
     private final NodeList nodes;
     private final TrustedAuthorities trust;
     private final ClusterHttpClient http;
@@ -314,16 +317,22 @@ public final class SalesClient {
     }
 
     /**
-     * Asks every known node once for its view of the cluster, without a session.
+     * Asks every known node for its view of the cluster, without a session. If none responds, all are asked again with
+     * a longer timeout, because on a busy machine the first TLS handshake alone can take longer than the usual one.
      *
      * @throws SalesException only if interrupted; a node that does not respond is part of the result
      */
     public List<NodeStatus> fetchStatus() throws SalesException {
         discoverNodes();
+        List<NodeStatus> views = fetchStatus(STATUS_TIMEOUT);
+        return views.stream().anyMatch(NodeStatus::hasResponded) ? views : fetchStatus(LONG_STATUS_TIMEOUT);
+    }
+
+    private List<NodeStatus> fetchStatus(Duration timeout) throws SalesException {
         List<NodeStatus> views = new ArrayList<>();
         for (NodeAddress node : nodes.inPreferredOrder()) {
             try {
-                views.add(new NodeStatus(node, fetchClusterViewFrom(node, STATUS_TIMEOUT), null));
+                views.add(new NodeStatus(node, fetchClusterViewFrom(node, timeout), null));
             } catch (IOException e) {
                 views.add(new NodeStatus(
                         node, null, TextSanitizer.of(Objects.requireNonNullElse(e.getMessage(), "no connection"))));
