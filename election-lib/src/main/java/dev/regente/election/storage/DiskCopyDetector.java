@@ -83,9 +83,9 @@ final class DiskCopyDetector {
             long copy = new SecureRandom().nextLong() >>> 1 | 1;
             replaceMarkers(files, copy);
             LOG.warn(
-                    "{} is a copy of the directory that this node used before ({}): it may lack the latest votes"
-                            + " of the node. The node will not vote until it has heard from all other voters, so make "
-                            + "sure that they run",
+                    "The data directory {} was replaced by a copy ({}), so this node's latest votes may be missing."
+                            + " The node will not vote until it has heard from all other voters; make sure that they"
+                            + " are all running",
                     directory,
                     files.size() > 1
                             ? "another data directory was copied over it"

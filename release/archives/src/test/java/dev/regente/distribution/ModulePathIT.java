@@ -70,7 +70,7 @@ class ModulePathIT {
                 Arguments.of("dev.regente.sim", "requires dev.regente.sim.core;", """
                         var checks = new dev.regente.sim.determinism.DeterminismChecks(
                                 dev.regente.sim.files.ScenarioSource.find("minority-leader").scenario(java.util.List.of()));
-                        if (!checks.handlers(10_000).problems().isEmpty()) throw new AssertionError();"""));
+                        if (!checks.compareRepeatedHandlers(10_000).problems().isEmpty()) throw new AssertionError();"""));
     }
 
     private static List<Path> published() throws Exception {

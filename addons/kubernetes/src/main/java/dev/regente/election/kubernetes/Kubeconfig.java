@@ -143,8 +143,8 @@ final class Kubeconfig {
         } catch (URISyntaxException e) {
             // Reported below. The message omits the URL, which may contain a password.
         }
-        throw new IOException(
-                "the " + key + " of its cluster is not a URL of the form " + schemes.replace("?", "") + "://host:port");
+        throw new IOException("the cluster's setting '" + key + "' is not a URL of the form " + schemes.replace("?", "")
+                + "://host:port");
     }
 
     private static ApiServerAccess.Tokens createTokenSource(Section user, Section cluster) {

@@ -42,7 +42,7 @@ class KubeconfigIT {
             current-context: x | current-context: y | has no context 'y'
             user: u, | user: v, | has no user 'v'
             s3cret } | s3cret ] | is not YAML in line 2
-            https://127.0.0.1:1 | ftp://u:s3cret@127.0.0.1 | the server of its cluster is not a URL
+            https://127.0.0.1:1 | ftp://u:s3cret@127.0.0.1 | setting 'server' is not a URL
             server: | insecure-skip-tls-verify: true, server: | has insecure-skip-tls-verify
             server: | certificate-authority: missing.crt, server: | missing.crt does not exist
             server: | certificate-authority-data: czNjcmV0, server: | a certificate or its key cannot be used

@@ -246,7 +246,9 @@ public final class EntryClassifier {
 
     static InvalidLineException partlyRefundedError(String value) {
         return new InvalidLineException(
-                PARTIAL_REFUND, "this sale was partly refunded: write the remaining amount instead", value);
+                PARTIAL_REFUND,
+                "this sale was partly refunded: in the file, enter the amount that is left after the refund, and remove the mark of the refund",
+                value);
     }
 
     private BigDecimal subtractRefund(BigDecimal amount, List<String> cells, FileFormat format)

@@ -74,7 +74,8 @@ final class FaultFormat {
     private static final ValueFormat<String> EVERYTHING = ValueFormat.textMatching(
             "all",
             "all",
-            "as a fault of its own, heal accepts only \"all\", which ends every partition and cut; to end a single one, add a duration like for: 5s to that fault");
+            "a separate \"heal\" entry must be \"heal: all\", which ends all partitions and restores all cut links. To end"
+                    + " only one of them, add a duration such as \"for: 5s\" to the fault that starts it");
 
     private static final String CHAOS_KINDS =
             Stream.of(Fault.Chaos.values()).map(Object::toString).collect(Collectors.joining("|"));

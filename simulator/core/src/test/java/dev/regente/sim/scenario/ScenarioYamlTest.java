@@ -225,7 +225,7 @@ class ScenarioYamlTest {
                 mistake("cluster: { detector: { eventualy-perfect: 3s } }\n", "did you mean \"eventually-perfect\"?"),
                 mistake(
                         "faults:\n  - { at: 1s, heal: 2s }\n",
-                        "line 2, column 21: as a fault of its own, heal accepts only \"all\""),
+                        "line 2, column 21: a separate \"heal\" entry must be \"heal: all\""),
                 mistake("expect: { always: leads(0) }\n", "a node id is 1 or more, not 0"),
                 mistake(
                         "network:\n  loss: 101%\n",
