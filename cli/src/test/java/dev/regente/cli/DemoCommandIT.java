@@ -25,7 +25,7 @@ class DemoCommandIT {
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            assertThat(node.inputReader().readLine()).contains("n1");
+            assertThat(node.inputReader().readLine()).contains("Node 1 has started");
             assertThat(node.isAlive()).isTrue();
 
             node.getOutputStream().close();

@@ -73,7 +73,7 @@ class RunCommandIT {
         line.parseArgs("--id=1", "--peers=1=127.0.0.1:0", "sh");
         assertThat(line.<RunCommand>getCommand().node.timing.lease()).hasSeconds(5);
         assertThat(line.getUsageMessage().replaceAll("\\s+", " "))
-                .contains("for this long (5s)")
+                .contains("for this long (default: 5s)")
                 .doesNotContain("level leased");
     }
 

@@ -68,7 +68,7 @@ class LiveProbeIT {
         // the next term must be written to disk
         duty.stepDown(Duration.ZERO);
         assertThat(halted.await(5, TimeUnit.MINUTES)).isTrue();
-        assertThat(live()).startsWith("503 halted, storage=failed, elections=[duty");
+        assertThat(live()).startsWith("503 This node has left the election because it cannot write to its disk.");
     }
 
     @Test
@@ -88,6 +88,6 @@ class LiveProbeIT {
                 })
                 .open();
         assertThat(busy.await(5, TimeUnit.MINUTES)).isTrue();
-        assertThat(live()).isEqualTo("503 does-not-answer");
+        assertThat(live()).startsWith("503 The election thread of this node did not answer within a second.");
     }
 }

@@ -143,7 +143,7 @@ record DemoReport(
                     + " are required to" + " test failover");
         }
         if (kills.stream().noneMatch(KillScript.Kill::principal)) {
-            failures.add("the principal was never killed, so failover from the preferred coordinator was not tested");
+            failures.add("the preferred coordinator was never killed, so failover from it was not tested");
         }
         if (kills.stream().allMatch(KillScript.Kill::principal)) {
             failures.add("no temporary coordinator was killed, so the failure of a node that stands in for the"

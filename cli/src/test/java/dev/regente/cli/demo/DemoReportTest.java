@@ -37,8 +37,7 @@ class DemoReportTest {
                         + " preferred coordinator was not tested");
         assertThat(failures(List.of(TEMPORARY, TEMPORARY, TEMPORARY), false, CORRECT, List.of()))
                 .containsExactly(
-                        "the principal was never killed, so failover from the preferred coordinator was"
-                                + " not tested",
+                        "the preferred coordinator was never killed, so failover from it was" + " not tested",
                         "the principal never returned: the preferred coordinator did not take over"
                                 + " again after it was killed");
         SalesCheckResult lost = new SalesCheckResult(1, 0, List.of("lost: one"));

@@ -38,13 +38,13 @@ public final class StoredMembers {
             warnings.add("the other nodes look for this node at " + own.get().address() + ", and its settings say "
                     + settings.address()
                     + ": nodes without the new address in their settings cannot connect. To store the new "
-                    + "address, run the command: move "
+                    + "address, run: regente node move "
                     + place);
         }
         if (settings.votes() && !own.map(Member::votes).orElse(false)) {
             warnings.add(
                     "this node is configured as a voter, but the stored list of members gives it no vote. To make it a"
-                            + " voter, run the command: add " + place);
+                            + " voter, run: regente node add " + place);
         }
         return warnings;
     }

@@ -71,7 +71,8 @@ final class ElectionStatusFormatter {
                         .term()));
         text.writeGauge(
                 "regente_mute",
-                "1 if this voter is non-voting, because its disk is new, an old copy, hung or deleted.",
+                "1 if this node should vote but cannot, because its data directory is new, was restored from a copy,"
+                        + " does not respond or was deleted.",
                 mapByElection(all, it -> it.whyMute().isPresent() ? 1 : 0));
         text.writeGauge(
                 "regente_lead_remaining_seconds",

@@ -157,8 +157,8 @@ public final class KeyHandshake {
             key = key == null ? keys.find(id) : key;
         }
         if (key == null) {
-            throw new HandshakeRefusedException("none of its keys " + offered + " is among the keys " + keys.ids()
-                    + " of " + self + ": copy the" + " same key file to all nodes");
+            throw new HandshakeRefusedException("no shared key: the connecting node has the keys " + offered + ", but "
+                    + self + " has " + keys.ids() + ". Copy the same key file to all nodes");
         }
         byte[] choice = encodeKeyChoice(key.id(), nonce);
         Hkdf derived = deriveKeys(payload, choice);

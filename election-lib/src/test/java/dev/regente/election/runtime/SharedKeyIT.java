@@ -88,7 +88,7 @@ class SharedKeyIT {
                     1,
                     "is among the keys ["
                             + new SharedKeyFile(keyFile).load().ids().get(0) + "] of n1");
-            assertRefused(n1, 2, "none of its keys");
+            assertRefused(n1, 2, "no shared key");
         }
     }
 

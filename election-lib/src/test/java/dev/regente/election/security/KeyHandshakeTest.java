@@ -158,7 +158,7 @@ class KeyHandshakeTest {
         assertThatThrownBy(
                         () -> acceptor(keys("old")).handle(dialler(keys("new")).createOpenMessage()))
                 .isInstanceOf(HandshakeRefusedException.class)
-                .hasMessageContaining("none of its keys [new] is among the keys [old] of n1");
+                .hasMessageContaining("the connecting node has the keys [new], but n1 has [old]");
     }
 
     @Test

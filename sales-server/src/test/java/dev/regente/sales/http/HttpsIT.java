@@ -179,7 +179,7 @@ class HttpsIT {
     void certificateThatClientsWouldRejectIsReportedAtStart() throws Exception {
         CertificateFiles right = new CertificateFiles(dir, "right", "ip:127.0.0.1");
         CertificateFiles elsewhere = new CertificateFiles(dir, "elsewhere", "dns:sales.example");
-        assertRefused(elsewhere.source(), "it is not of 127.0.0.1", "IP:127.0.0.1");
+        assertRefused(elsewhere.source(), "it is not valid for 127.0.0.1", "IP:127.0.0.1");
         assertRefused(
                 new ServerTls.Source(right.certificate(), right.key(), null, elsewhere.certificate()),
                 "its authority is not in");

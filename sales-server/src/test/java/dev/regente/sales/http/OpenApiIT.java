@@ -83,8 +83,8 @@ class OpenApiIT {
 
     @Test
     void describedRoutesAreTheRegisteredOnes() throws IOException {
-        Pattern registration =
-                Pattern.compile("\\.(get|post|delete)(?:Quick|File)?\\(\\s*\"((?:/api|/health|/metrics)[^\"]*)\"");
+        Pattern registration = Pattern.compile(
+                "\\.add(?:NonBlocking|File)?(Get|Post|Delete)\\(\\s*\"((?:/api|/health|/metrics)[^\"]*)\"");
         Set<String> registered = new TreeSet<>();
         Path sources = Path.of("src/main/java/dev/regente/sales/http");
         try (Stream<Path> files = Files.walk(sources)) {
@@ -227,7 +227,7 @@ class OpenApiIT {
     private void assertRejected(String route, String name, String value) {
         String path = route + "?" + name + "=" + value;
         String said = send("GET", route, path, manager, null, 400);
-        assertThat(said).as(path).contains("bad-" + name).contains("the parameter " + name);
+        assertThat(said).as(path).contains("bad-" + name).containsPattern("the parameter '?" + name);
     }
 
     /** An invalid position in a list must not return its first page, nor an empty one. */

@@ -165,7 +165,7 @@ public final class ImportRoutes {
         });
         if (newNames.size() > MAX_NEW_NAMES) {
             throw Problem.of(
-                    400, "bad-columns", "the parameter columns may name at most " + MAX_NEW_NAMES + " columns");
+                    400, "bad-columns", "the parameter 'columns' may name at most " + MAX_NEW_NAMES + " columns");
         }
         ImportAnswers answers =
                 query.find("answers").map(ImportRoutes::parseAnswers).orElse(ImportAnswers.NONE);
@@ -199,7 +199,8 @@ public final class ImportRoutes {
 
     private static BigDecimal parseTotal(String text) {
         return AmountParser.parse(text, AmountParser.Decimals.UNKNOWN)
-                .orElseThrow(() -> Problem.of(400, "bad-amount", "the parameter total must be an amount like 1234.50"));
+                .orElseThrow(
+                        () -> Problem.of(400, "bad-amount", "the parameter 'total' must be an amount like 1234.50"));
     }
 
     private static ImportAnswers parseAnswers(String text) {
@@ -215,12 +216,12 @@ public final class ImportRoutes {
             throw Problem.of(
                     400,
                     "bad-answers",
-                    "the parameter answers is not JSON; it must be a JSON array of import" + " options");
+                    "the parameter 'answers' is not JSON; it must be a JSON array of import options");
         } catch (IllegalArgumentException e) {
             throw Problem.of(
                     400,
                     "bad-answers",
-                    "the parameter answers must be a JSON array of import options: " + e.getMessage());
+                    "the parameter 'answers' must be a JSON array of import options: " + e.getMessage());
         }
     }
 

@@ -168,7 +168,7 @@ public record TlaTraceMapping(
                         || cluster.safety().equals("classic"),
                 "the bundled TLA+ models cover only the algorithms bully, ring, random and database, at the safety"
                         + " levels tokens and leased;"
-                        + " name your own with --mapping");
+                        + " for another model pass a mapping file with --mapping");
         rejectIf(
                 cluster.initialLeader() != null,
                 "cannot validate with cluster.initial-leader, because the trace would lack that leader's election; leave that key out");

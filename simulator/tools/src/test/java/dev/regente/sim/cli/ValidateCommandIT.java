@@ -203,8 +203,8 @@ class ValidateCommandIT extends CommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "cluster: { safety: classic } | --seed=1 | name your own with --mapping",
-                "cluster: { algorithm: raft-like } | --seed=1 | name your own with --mapping",
+                "cluster: { safety: classic } | --seed=1 | for another model pass a mapping file with --mapping",
+                "cluster: { algorithm: raft-like } | --seed=1 | for another model pass a mapping file with --mapping",
                 "cluster: { initial-leader: 2 } | --seed=1 | initial-leader",
                 "faults: [{ at: 1s, restart: 1, as: 2 }] | --seed=1 | under the id of another",
                 "cluster: { algorithm: database } | --set=clocks.drift=100ppm | represent clock drift",
