@@ -86,8 +86,7 @@ class SharedKeyIT {
             assertRefused(
                     n2,
                     1,
-                    "is among the keys ["
-                            + new SharedKeyFile(keyFile).load().ids().get(0) + "] of n1");
+                    "but n1 has [" + new SharedKeyFile(keyFile).load().ids().get(0) + "]");
             assertRefused(n1, 2, "no shared key");
         }
     }

@@ -84,7 +84,7 @@ class OpenApiIT {
     @Test
     void describedRoutesAreTheRegisteredOnes() throws IOException {
         Pattern registration = Pattern.compile(
-                "\\.add(?:NonBlocking|File)?(Get|Post|Delete)\\(\\s*\"((?:/api|/health|/metrics)[^\"]*)\"");
+                "\\.add(?:NonBlocking|Upload)?(Get|Post|Delete)\\(\\s*\"((?:/api|/health|/metrics)[^\"]*)\"");
         Set<String> registered = new TreeSet<>();
         Path sources = Path.of("src/main/java/dev/regente/sales/http");
         try (Stream<Path> files = Files.walk(sources)) {
