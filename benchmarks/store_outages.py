@@ -244,7 +244,10 @@ async def main(directory: Path) -> None:
     cells = [(Cluster(row, directory, starting), fault) for row in ROWS for fault in FAULTS]
 
     async def measure(cluster: Cluster, fault: str, leader: asyncio.subprocess.Process) -> str:
-        result = await (measure_failover(cluster, leader) if fault == "kill" else largest_fault_survived(cluster, fault))
+        if fault == "kill":
+            result = await measure_failover(cluster, leader)
+        else:
+            result = await largest_fault_survived(cluster, fault)
         cluster.close()
         print(f"{cluster.row.name}, {fault}: {result} {cluster.reason}", file=sys.stderr, flush=True)
         return result

@@ -67,7 +67,7 @@ public final class Main {
                     EXAMPLES,
                     "clinic",
                     "dev.regente.examples.clinic.ClinicCommand",
-                    "example booking server, readable without a leader"),
+                    "example booking server; reads need no leader"),
             new Command(HELP, "manual", "dev.regente.cli.ManualCommand", "shows the manual in a browser"),
             new Command(
                     HELP,

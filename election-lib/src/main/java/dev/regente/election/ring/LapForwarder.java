@@ -136,8 +136,7 @@ final class LapForwarder {
         NodeId to = sent.to();
         if (waitedNanos > 0 && !to.equals(lap.id().initiator())) {
             // No missed hop is recorded for the initiator. The lap is sent to it again, so a late acknowledgement of
-            // the
-            // first message could not be told from a prompt one of the second.
+            // the first message could not be told from a prompt one of the second.
             node.deadlines().recordMissedHop(to, hop);
         }
         LapId id = lap.id();

@@ -33,8 +33,9 @@ final class ClockJumps {
                     "drift-ppm must be from 0 to " + MAX_DRIFT_PPM + " millionths, not " + driftPpm);
         }
         if (driftPpm > 0 && (jumps > MAX_DRIFTING_JUMPS || nodes.size() > MAX_DRIFTING_NODES)) {
-            throw new IllegalArgumentException("with drift-ppm, explore supports at most " + MAX_DRIFTING_JUMPS
-                    + " ticks and " + MAX_DRIFTING_NODES + " nodes");
+            throw new IllegalArgumentException("if clocks drift (drift-ppm above 0), sim explore supports at most "
+                    + MAX_DRIFTING_JUMPS + " clock jumps (--ticks) and " + MAX_DRIFTING_NODES
+                    + " nodes; lower these, or set drift-ppm to 0");
         }
         this.nodes = nodes;
         this.jumpNanos = jumpNanos;
