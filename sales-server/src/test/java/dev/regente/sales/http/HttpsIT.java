@@ -186,7 +186,8 @@ class HttpsIT {
         assertRefused(
                 new ServerTls.Source(right.certificate(), elsewhere.key(), null, right.certificate()),
                 "does not belong to the certificate");
-        assertRefused(new ServerTls.Source(dir.resolve("none.pem"), right.key(), null, null), "none.pem is not there");
+        assertRefused(
+                new ServerTls.Source(dir.resolve("none.pem"), right.key(), null, null), "none.pem does not exist");
         CertificateFiles old = new CertificateFiles(dir, "old", "ip:127.0.0.1", "-startdate", "-10d", "-validity", "5");
         assertRefused(old.source(), "has expired");
         if (Files.getFileStore(dir).supportsFileAttributeView("posix")) {
