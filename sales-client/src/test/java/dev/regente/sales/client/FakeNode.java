@@ -25,6 +25,8 @@ final class FakeNode implements AutoCloseable {
 
     private record Rule(String method, String path, Deque<Reply> replies) {}
 
+    private static final int NO_REPLY = -2;
+
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Rule> rules = new ArrayList<>();
@@ -66,6 +68,11 @@ final class FakeNode implements AutoCloseable {
     /** Closes the connection after the request, without a reply. */
     FakeNode closeConnection(String method, String path) {
         return add(method, path, new Reply(-1, null, null, ""));
+    }
+
+    /** Leaves the request without a reply, so that the client's timeout ends it. */
+    FakeNode neverReply(String method, String path) {
+        return add(method, path, new Reply(NO_REPLY, null, null, ""));
     }
 
     FakeNode cluster(NodeAddress... members) {
@@ -125,6 +132,9 @@ final class FakeNode implements AutoCloseable {
                 exchange.getRequestHeaders().getFirst("Authorization"),
                 exchange.getRequestHeaders().getFirst("Accept-Language"),
                 body));
+        if (reply.status() == NO_REPLY) {
+            return;
+        }
         if (reply.status() == -1) {
             exchange.close();
             return;

@@ -296,10 +296,10 @@ class SalesClientIT {
     }
 
     @Test
-    void statusAsksAgainIfNoNodeResponds() throws Exception {
+    void statusAsksAgainAfterATimeout() throws Exception {
         FakeNode late = node();
         // the first request discovers the nodes, and the second one is the first attempt
-        late.on("GET", "/api/cluster", 503, "{}").on("GET", "/api/cluster", 503, "{}");
+        late.neverReply("GET", "/api/cluster").neverReply("GET", "/api/cluster");
         late.cluster(late.address());
 
         List<NodeStatus> views = client(late.address()).fetchStatus();

@@ -957,6 +957,19 @@ class SalesCommandIT {
     }
 
     @Test
+    void statusSaysWhyNoServerAnswered() {
+        String address = node.address().toString();
+        node.close();
+
+        Result status = run("--servers", address, "status");
+
+        assertThat(status.status()).isEqualTo(1);
+        assertThat(status.err())
+                .matches("no server reachable within \\d+ ms .*\\R")
+                .contains("(tried " + address + ": no connection)");
+    }
+
+    @Test
     void statusNeedsNoLogin() {
         Result status = run("--servers", node.address().toString(), "status");
 

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.client.model.NodeStatus;
 import dev.regente.sales.client.model.ReportQuery;
-import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.SalesQuery;
 import dev.regente.sales.client.view.ReportView;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -175,12 +175,15 @@ public final class QueryCommands {
 
         @Override
         protected void run() throws SalesException {
+            long beginNanos = System.nanoTime();
             List<NodeStatus> views = options().newClient().fetchStatus();
             if (views.stream().noneMatch(NodeStatus::hasResponded)) {
-                String tried =
-                        views.stream().map(view -> view.address().toString()).collect(Collectors.joining(", "));
-                throw SalesException.notDone(
-                        SalesException.Kind.NO_NODE, tried, SalesClient.LONG_STATUS_TIMEOUT.toSeconds() + " s");
+                String tried = views.stream()
+                        .map(view -> view.address() + ": " + view.trouble())
+                        .collect(Collectors.joining("; "));
+                long waitedMillis =
+                        Duration.ofNanos(System.nanoTime() - beginNanos).toMillis();
+                throw SalesException.notDone(SalesException.Kind.NO_NODE, tried, waitedMillis + " ms");
             }
             for (NodeStatus view : views) {
                 ObjectNode node =

@@ -27,9 +27,7 @@ import java.util.UUID;
  */
 public final class SalesClient {
     private static final Duration STATUS_TIMEOUT = Duration.ofMillis(1500);
-
-    /** How long {@link #fetchStatus} waits for each node in its second attempt. */
-    public static final Duration LONG_STATUS_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration LONG_STATUS_TIMEOUT = Duration.ofSeconds(5);
 
     private final NodeList nodes;
     private final TrustedAuthorities trust;
