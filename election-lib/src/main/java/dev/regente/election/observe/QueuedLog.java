@@ -19,6 +19,14 @@ public final class QueuedLog {
         return new QueuedLog(Log.of(type));
     }
 
+    /**
+     * Returns the log with this name. Operators configure loggers by name, so a class that was renamed or moved uses
+     * this method to keep the name of its logger.
+     */
+    public static QueuedLog of(String name) {
+        return new QueuedLog(Log.of(name));
+    }
+
     /** Returns a variant of this log that queues the lines of all threads, and not only those of a node's threads. */
     public QueuedLog onAllThreads() {
         return new QueuedLog(log.alwaysQueued());

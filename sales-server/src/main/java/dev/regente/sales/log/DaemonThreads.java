@@ -8,7 +8,8 @@ import java.util.concurrent.ThreadFactory;
  * ends a thread reaches the uncaught exception handler, which exits the process when it runs as {@code regente server}.
  */
 public final class DaemonThreads {
-    private static final QueuedLog LOG = QueuedLog.of(DaemonThreads.class).onAllThreads();
+    private static final QueuedLog LOG =
+            QueuedLog.of("dev.regente.sales.log.Threads").onAllThreads();
 
     private DaemonThreads() {}
 

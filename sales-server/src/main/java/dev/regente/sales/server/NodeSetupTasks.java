@@ -29,7 +29,8 @@ import java.util.concurrent.TimeUnit;
  * loads the sample data into an empty system. Each task is retried until the node's own database shows the result.
  */
 final class NodeSetupTasks implements AutoCloseable {
-    private static final QueuedLog LOG = QueuedLog.of(NodeSetupTasks.class).onAllThreads();
+    private static final QueuedLog LOG =
+            QueuedLog.of("dev.regente.sales.server.Housekeeping").onAllThreads();
     private static final long PERIOD_SECONDS = 1;
 
     private final SalesData database;
