@@ -72,7 +72,7 @@ class DriftTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ticks=21 drift-ppm=1, at most 20 ticks", "ticks=2 drift-ppm=500001, 500001"})
+    @CsvSource({"ticks=21 drift-ppm=1, at most 20 clock jumps (--ticks)", "ticks=2 drift-ppm=500001, 500001"})
     void tooManyTicksAndTooMuchDriftAreRejected(String bounds, String message) {
         assertThatThrownBy(() -> model(bounds))
                 .isInstanceOf(IllegalArgumentException.class)
