@@ -68,13 +68,13 @@ final class TextTable implements Table {
         if (text.length() > MAX_LINE_LENGTH) {
             return new Line(number, List.of(), text, "line-too-long");
         }
-        if (text.indexOf('"') >= 0) {
-            Line line = readQuoted(text);
-            return mark.isEmpty() ? line : new Line(line.number(), line.cells(), mark + line.text(), line.fault());
+        Line line = text.indexOf('"') >= 0 ? readQuoted(text) : new Line(number, split(text), text, null);
+        int cellCount = line.cells().size();
+        boolean isCutOff = truncated && pushedBack.isEmpty() && cellCount < width && cellCount > 1;
+        if (isCutOff) {
+            return new Line(line.number(), List.of(), mark + line.text(), "line-cut");
         }
-        List<String> cells = split(text);
-        boolean incomplete = truncated && pushedBack.isEmpty() && cells.size() < width && cells.size() > 1;
-        return new Line(number, incomplete ? List.of() : cells, mark + text, incomplete ? "line-cut" : null);
+        return mark.isEmpty() ? line : new Line(line.number(), line.cells(), mark + line.text(), line.fault());
     }
 
     /**

@@ -220,6 +220,16 @@ class SalesFileFormatsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"sul;Zé;50,00;", "\"sul\";\"Zé\";50,00;", "\"sul\";\"Zé\";\"50,00\";"})
+    void lastLineThatIsCutOffBeforeItsLastColumnIsReported(String line) throws Exception {
+        for (int length = 1; length < line.length(); length++) {
+            String text = "loja;vendedor;valor;nota/sul;Zé;5,00;/" + line.substring(0, length);
+
+            assertThat(read(text, StandardCharsets.UTF_8).bad).as(text).hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
