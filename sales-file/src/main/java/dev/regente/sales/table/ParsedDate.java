@@ -64,7 +64,8 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
     private static final Pattern TIME = Pattern.compile(
             "(?:(?<=\\d)t|[\\s,]+(?:(?:as|at|a las?|um|-)\\s+)?)(\\d{1,2})[:h](\\d{2})?(?::(\\d{2})(?:[.,]\\d+)?)?(?:\\s*+(?:min|horas?|hr?s?|uhr)\\b\\.?)?"
                     + "(?:\\s*+([ap])\\.?\\s?m\\.?)?"
-                    + "\\s*+(?:(z|utc|gmt|[+-]00:?00)|[a-z]{2,3}t)?([+-]\\d{2}(?::?\\d{2})?)?(?:\\s*[(\\[].*)?$");
+                    + "\\s*+(?:(z|utc|gmt|(?:utc|gmt)?[+-]00?(?::?00)?)|(?:utc|[a-z]{2,3}t)?(?:[+-]\\d{1,2}(?::?\\d{2})?)?)"
+                    + "(?:\\s*[(\\[].*)?$");
 
     private static final Pattern UNZONED =
             Pattern.compile("(?i).*\\d[\\sT]+\\d{1,2}:\\d{2}(:\\d{2}([.,]\\d+)?)?(\\s*[ap]\\.?\\s?m\\.?)?");

@@ -40,6 +40,31 @@ class DatesAndAmountsTest {
         assertThat(ParsedDate.parseCell(text, false, ZoneId.systemDefault())).contains(new ParsedDate(day, day));
     }
 
+    /** At 01:00 UTC it is still the day before in São Paulo. */
+    @ParameterizedTest
+    @CsvSource({
+        "Z, 1",
+        "UTC, 1",
+        "GMT, 1",
+        "+00, 1",
+        "+00:00, 1",
+        "GMT+0000 (Coordinated Universal Time), 1",
+        "UTC+0, 1",
+        "-03, 2",
+        "-03:00, 2",
+        "BRT, 2",
+        "GMT-3, 2",
+        "GMT-0300 (Brasilia Standard Time), 2",
+        "UTC-03:00, 2",
+        "GMT+05:30, 2"
+    })
+    void onlyTimeInUtcIsConvertedToLocalDay(String zone, int dayOfMonth) {
+        LocalDate day = LocalDate.of(2026, 11, dayOfMonth);
+
+        assertThat(ParsedDate.parseCell("2026-11-02 01:00:00 " + zone, false, ZoneId.of("America/Sao_Paulo")))
+                .contains(new ParsedDate(day, day));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
