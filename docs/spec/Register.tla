@@ -91,7 +91,7 @@ Learn(n) ==          \* the answer arrives: LeaseKernel.handleAnswer
   /\ ans' = [ans EXCEPT ![n] = None]
   /\ UNCHANGED <<row, wr, over, past, nres>>
 
-Observe(s, r) ==     \* another candidate shows a row: LeaseStoreAccess.observe
+Observe(s, r) ==     \* another candidate shows a row: LeaseStoreAccess.observeRow
   IF r.t > s.know.t \/ (r.t = s.know.t /\ r.v > s.know.v)
   THEN [s EXCEPT !.know = r, !.wait = D, !.top = Max(@, r.t), !.ver = Max(@, r.v)] ELSE s
 
@@ -100,7 +100,7 @@ Hear(n, r) ==        \* a heartbeat, to which a leader yields: LeaseStateMachine
   /\ st' = [st EXCEPT ![n] = Observe([@ EXCEPT !.hold = 0, !.lease = 0], r)]
   /\ UNCHANGED <<row, wr, ans, over, shown, past, holder, nres, err>>
 
-Raise(n, t) ==       \* a term without a row: LeaseStateMachine.handleTerm
+Raise(n, t) ==       \* a term without a row: LeaseStateMachine.handleReportedTerm
   /\ t > st[n].top
   /\ st' = [st EXCEPT ![n].top = t]
   /\ UNCHANGED <<row, wr, ans, over, shown, past, holder, nres, err>>
@@ -115,7 +115,7 @@ HearRelease(n, o) == \* it shows a row that may never have been written: LeaseSt
   /\ st' = [st EXCEPT ![n] = Observe(@, o[3])]
   /\ UNCHANGED <<row, wr, ans, over, shown, past, holder, nres, err>>
 
-Release(n) ==        \* from the known row, and from the one that the last write may have left: LeaseStoreAccess.release
+Release(n) ==        \* from the known row, and from the one that the last write may have left: LeaseStoreAccess.releaseRow
   LET s == st[n]
       from == {r \in {s.know, s.want} : Own(n, r)}
       next == [t |-> Max(s.know.t, s.want.t), h |-> None, p |-> 0, v |-> s.ver + 1]

@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Hands out consecutive ticket numbers to clients. Only the leader issues numbers; the other nodes redirect to it. */
+/**
+ * An example server that hands out consecutive ticket numbers to clients. Only the leader issues numbers; the other
+ * nodes tell the client the leader's port.
+ */
 public final class TicketServer {
     private final int basePort;
     private final Path last;
@@ -35,6 +38,10 @@ public final class TicketServer {
                 .start();
     }
 
+    /**
+     * Starts one node. The arguments are the node's number, the list of peers, the directory that all nodes share, and
+     * the base port. The node accepts clients on the base port plus its own number.
+     */
     public static void main(String[] args) throws Exception {
         int self = Integer.parseInt(args[0]);
         int basePort = Integer.parseInt(args[3]);

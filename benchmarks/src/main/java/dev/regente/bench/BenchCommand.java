@@ -1,13 +1,13 @@
 package dev.regente.bench;
 
 import dev.regente.bench.election.ColdStartBench;
-import dev.regente.bench.election.DatabaseBench;
-import dev.regente.bench.election.ElectionsBench;
+import dev.regente.bench.election.DatabaseChaosBench;
 import dev.regente.bench.election.FailoverBench;
 import dev.regente.bench.election.IdleBench;
+import dev.regente.bench.election.ManyElectionsBench;
 import dev.regente.bench.sales.ChaosBench;
-import dev.regente.bench.sales.CrowdBench;
 import dev.regente.bench.sales.ImportBench;
+import dev.regente.bench.sales.MisbehavingClientsBench;
 import dev.regente.bench.sales.SalesBench;
 import dev.regente.bench.sales.VolumeBench;
 import picocli.CommandLine.Command;
@@ -22,15 +22,15 @@ import picocli.CommandLine.Spec;
         description = "Measures clusters of real processes on this machine.",
         subcommands = {
             FailoverBench.class,
-            DatabaseBench.class,
+            DatabaseChaosBench.class,
             IdleBench.class,
             ColdStartBench.class,
-            ElectionsBench.class,
+            ManyElectionsBench.class,
             SalesBench.class,
             ChaosBench.class,
             ImportBench.class,
             VolumeBench.class,
-            CrowdBench.class,
+            MisbehavingClientsBench.class,
             HelpCommand.class
         },
         mixinStandardHelpOptions = true)

@@ -26,8 +26,9 @@ final class CommandSuggestions {
         meanings.put("version", "--version");
         meanings.put("help", "--help");
         for (Main.Command command : Main.COMMANDS) {
-            for (String name :
-                    new CommandLine(Main.instantiate(command)).getSubcommands().keySet()) {
+            for (String name : new CommandLine(Main.instantiateCommand(command))
+                    .getSubcommands()
+                    .keySet()) {
                 meanings.putIfAbsent(name, command.name() + " " + name);
             }
         }

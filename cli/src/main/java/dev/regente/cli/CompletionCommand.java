@@ -7,7 +7,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints a shell script that completes the commands and their options. */
+/**
+ * {@code regente completion}: prints a script that enables tab completion of the commands and their options in bash and
+ * zsh.
+ */
 @Command(
         name = "completion",
         mixinStandardHelpOptions = true,
@@ -25,7 +28,7 @@ final class CompletionCommand implements Runnable {
     public void run() {
         CommandLine all = new CommandLine(CommandSpec.create());
         for (Main.Command command : Main.COMMANDS) {
-            all.addSubcommand(command.name(), new CommandLine(Main.instantiate(command)));
+            all.addSubcommand(command.name(), new CommandLine(Main.instantiateCommand(command)));
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(AutoComplete.bash("regente", all));

@@ -14,8 +14,8 @@ import java.sql.SQLException;
 import java.util.regex.Pattern;
 
 /**
- * Opens the database of the option {@code --database} as a lease store, which holds the leader's lease. Error messages
- * never quote the URL, which may contain secrets.
+ * Opens the database that the option {@code --database} names, for use as a lease store (the place where the leader's
+ * lease is kept). Error messages never quote the database URL, which may contain secrets.
  */
 final class DatabaseLeaseStoreFactory {
     private static final Pattern WITH_PASSWORD = Pattern.compile("(?i)[?&;](password|pwd)=|//[^/?;]*:[^/?;]*@");
@@ -24,10 +24,10 @@ final class DatabaseLeaseStoreFactory {
     private DatabaseLeaseStoreFactory() {}
 
     /**
-     * Connects to a database.
+     * Connects to a database and returns a lease store that uses it.
      *
-     * @param passwordFile the file that contains the password, or null to use the variable REGENTE_DATABASE_PASSWORD if
-     *     it is set
+     * @param passwordFile the file that contains the password, or null to use the environment variable
+     *     REGENTE_DATABASE_PASSWORD if it is set
      * @throws IOException if the database cannot be reached at the moment; a later attempt may succeed
      */
     static LeaseStore open(String url, Path passwordFile) throws IOException {
@@ -57,7 +57,8 @@ final class DatabaseLeaseStoreFactory {
         try {
             return JdbcRegister.of(new HikariDataSource(pool));
         } catch (HikariPool.PoolInitializationException e) {
-            // An IOException without a cause counts as a temporary failure, so a supervisor restarts the node.
+            // The cause is left out on purpose. The caller treats an IOException without a cause as a temporary
+            // failure, and exits in a way that makes a process supervisor restart the node.
             throw new IOException("the database of the election cannot be used: "
                     + e.getCause().getMessage());
         }

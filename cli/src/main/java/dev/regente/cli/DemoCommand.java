@@ -1,6 +1,6 @@
 package dev.regente.cli;
 
-import dev.regente.cli.demo.Demo;
+import dev.regente.cli.demo.DemoLauncher;
 import dev.regente.election.Algorithm;
 import dev.regente.election.picocli.AlgorithmConverter;
 import java.nio.file.Path;
@@ -93,8 +93,8 @@ public final class DemoCommand implements Callable<Integer> {
         if (skipWarmUp) {
             server.add("--no-rehearsal");
         }
-        Demo demo = new Demo(
-                new Demo.Settings(nodes, AlgorithmConverter.word(algorithm), seconds, clients, rate),
+        DemoLauncher demo = new DemoLauncher(
+                new DemoLauncher.Settings(nodes, AlgorithmConverter.word(algorithm), seconds, clients, rate),
                 port == null ? OptionalInt.empty() : OptionalInt.of(port),
                 server,
                 locale,

@@ -14,25 +14,28 @@ import java.util.function.BooleanSupplier;
 import picocli.CommandLine.ExitCode;
 
 /**
- * {@code regente node replace}: replaces the lost data directory of a voting node with an empty directory, and prints
- * what the node is waiting for.
+ * Implements {@code regente node replace}, which lets a voting node that has lost its data directory continue with an
+ * empty one. The election performs the replacement. This class waits until the node may vote again, and meanwhile
+ * prints what the node is waiting for.
  *
  * @param election an election that was started with {@link dev.regente.election.ElectionBuilder#replacesLostDisk}
- * @param hasExistingVotes whether an event {@linkplain #indicatesExistingVotes has shown} that the data directory
- *     already holds votes
+ * @param hasExistingVotes returns true once the election has reported that the data directory already holds votes; see
+ *     {@link #indicatesExistingVotes}
  */
 record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, PrintStream out, PrintStream err) {
     private static final long POLL_MILLIS = 100;
     private static final long TIMEOUT_MILLIS = 60_000;
     /**
-     * How long to wait for a cluster member to connect, if this node's configuration lists it as an observer or as the
-     * only voter. Members try to connect to a missing node every second.
+     * How long to wait for another cluster member to connect, if this node's configuration lists this node as an
+     * observer or as the only voter. The other members try to connect to a missing node every second.
      */
     private static final long CONNECT_WAIT_MILLIS = 8_000;
 
     /**
      * Describes what the node is waiting for before it may vote, and which nodes are not connected. Returns an empty
-     * string if it is not waiting.
+     * string if the node is not waiting.
+     *
+     * @param state the election's description of its current state
      */
     static String describeWaitReason(Explanation state) {
         if (state.key().equals(Explanation.DOES_NOT_ANSWER)) {
@@ -62,7 +65,11 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
                 && event.explanation().key().equals(Explanation.NOTHING_TO_REPLACE);
     }
 
-    int run() {
+    /**
+     * Waits until the replacement has succeeded or failed, prints the result, closes the election, and returns the exit
+     * status.
+     */
+    int awaitReplacement() {
         try (election) {
             // Discard the first result of explain(), because it may be computed before the election has handled the
             // request to replace the disk. All later results are computed after that request.
@@ -72,7 +79,7 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
             for (long waited = 0; waited < TIMEOUT_MILLIS; waited += POLL_MILLIS) {
                 Explanation state = election.explain();
                 if (state.key().equals(Explanation.STOPPED) || state.key().equals(Explanation.HALTED)) {
-                    return fail("the disk was not replaced. " + state.toSentence(), ExitCode.SOFTWARE);
+                    return reportFailure("the disk was not replaced. " + state.toSentence(), ExitCode.SOFTWARE);
                 }
                 String reason = describeWaitReason(state);
                 if (hasExistingVotes.getAsBoolean()
@@ -81,7 +88,7 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
                 }
                 if (waited >= CONNECT_WAIT_MILLIS
                         && (!listVoters().contains(selfId()) || listVoters().size() == 1)) {
-                    return fail(
+                    return reportFailure(
                             reason.isEmpty()
                                     ? LogPhrases.formatNode(selfId())
                                             + " is not a voter, so there is nothing to replace. Start it"
@@ -97,7 +104,7 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
                 }
                 pause.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
             }
-            return fail(
+            return reportFailure(
                     "not all other voters answered within " + TIMEOUT_MILLIS / 1_000
                             + " s. Start the missing voters, or see --force in --help. State of this node: "
                             + lastReason,
@@ -125,7 +132,7 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
         // Closing the election makes the replacement durable, and delivers the remaining events.
         election.close();
         if (hasExistingVotes.getAsBoolean()) {
-            return fail(
+            return reportFailure(
                     "this data directory already holds votes, so there is nothing to replace; "
                             + (reason.isEmpty() ? "start the node without 'replace'" : reason),
                     ExitCode.USAGE);
@@ -134,7 +141,7 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
         return ExitCode.OK;
     }
 
-    private int fail(String message, int code) {
+    private int reportFailure(String message, int code) {
         err.println("regente node replace: " + message);
         return code;
     }

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Prints the events of a node, one per line, as JSON or text. Identical diagnostic ({@code EXPLAIN}) events are printed
- * at most every ten seconds, because a peer whose connection is rejected causes ten of them a second. Not thread-safe.
+ * Prints the election events of a node, one per line, as JSON or text. A diagnostic ({@code EXPLAIN}) event that is
+ * identical to an earlier one is printed at most once every ten seconds. Without this limit, a peer whose connection is
+ * rejected would cause ten identical lines per second. Not thread-safe.
  */
 final class EventPrinter implements Consumer<ElectionEvent> {
     static final DateTimeFormatter CLOCK =
@@ -46,10 +47,10 @@ final class EventPrinter implements Consumer<ElectionEvent> {
     }
 
     /**
-     * Sets the number of the node, which a lease store (a database or Kubernetes that holds the lease) assigns each
-     * time the node starts.
+     * Sets the node number that appears in the printed events. This is needed with a lease store (a database or
+     * Kubernetes that holds the lease), because the store assigns the number each time the node starts.
      */
-    void setSelf(int number) {
+    void setNodeNumber(int number) {
         if (number != self) {
             self = number;
             json = json == null ? null : new EventJson(number);
@@ -58,7 +59,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
 
     @Override
     public void accept(ElectionEvent event) {
-        if (event.kind() == Kind.EXPLAIN && shouldThrottle(event)) {
+        if (event.kind() == Kind.EXPLAIN && throttleIfRepeated(event)) {
             return;
         }
         out.println(json == null ? formatAsText(event) : json.line(event));
@@ -76,7 +77,11 @@ final class EventPrinter implements Consumer<ElectionEvent> {
         }
     }
 
-    private boolean shouldThrottle(ElectionEvent event) {
+    /**
+     * Returns true if an identical event was printed in the last ten seconds. Otherwise records that the event is
+     * printed now, and returns false.
+     */
+    private boolean throttleIfRepeated(ElectionEvent event) {
         String words = event.explanation().toString();
         Long last = lastPrinted.get(words);
         if (last != null && event.nanos() - last < REPEAT_NANOS) {

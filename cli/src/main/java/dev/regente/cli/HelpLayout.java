@@ -14,7 +14,7 @@ final class HelpLayout {
     private HelpLayout() {}
 
     /** Installs this layout on a command and all of its subcommands. */
-    static void apply(CommandLine line) {
+    static void installOn(CommandLine line) {
         Map<String, IHelpSectionRenderer> sections = line.getHelpSectionMap();
         // Hide picocli's header, which is only the one-line summary for the parent's list of commands. The command's
         // own help shows the description instead.
@@ -25,7 +25,7 @@ final class HelpLayout {
         sections.put(
                 UsageMessageSpec.SECTION_KEY_FOOTER,
                 help -> render(help, help.commandSpec().usageMessage().footer()));
-        line.getSubcommands().values().forEach(HelpLayout::apply);
+        line.getSubcommands().values().forEach(HelpLayout::installOn);
     }
 
     private static String render(Help help, String[] lines) {
@@ -34,22 +34,22 @@ final class HelpLayout {
         for (String line : lines) {
             boolean isExample = line.startsWith(" ") || (line.contains("regente ") && line.contains(" --"));
             if (isExample || line.isEmpty()) {
-                wrap(help, sentence, text);
+                appendWrapped(help, sentence, text);
                 sentence = "";
                 text.append(unescape(line)).append(System.lineSeparator());
             } else if (line.endsWith(".") || line.endsWith(":")) {
-                wrap(help, sentence + line, text);
+                appendWrapped(help, sentence + line, text);
                 sentence = "";
             } else {
                 sentence += line + " ";
             }
         }
-        wrap(help, sentence, text);
+        appendWrapped(help, sentence, text);
         return text.toString();
     }
 
     /** Appends a sentence to the text, wrapped at spaces and at its existing line breaks. */
-    private static void wrap(Help help, String sentence, StringBuilder text) {
+    private static void appendWrapped(Help help, String sentence, StringBuilder text) {
         int width = help.commandSpec().usageMessage().width();
         for (String paragraph : unescape(sentence).lines().toList()) {
             String rest = paragraph.stripTrailing();

@@ -18,17 +18,21 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Runs the program of {@code regente run} while this node leads. The program gets SIGTERM early enough that SIGKILL can
- * follow before the leader's lease expires.
+ * Runs the user's program for the command {@code regente run}, but only while this node is the leader. The program must
+ * have exited before the leader's lease expires. This class therefore sends SIGTERM early enough to leave time for a
+ * SIGKILL if the program does not exit.
  *
- * <p>A {@link OrphanProcessWatchdog} kills the program when this process is killed. While this process is paused, however,
- * nothing stops the program.
+ * <p>If this Java process is killed, an {@link OrphanProcessWatchdog} kills the user's program. While this Java process
+ * is only paused, however, nothing stops the program.
  */
 final class LeaderOnlyProgram {
     /** The safety margin between SIGKILL and the expiry of the lease. */
     static final Duration MARGIN = Duration.ofMillis(200);
 
-    /** How often the leadership is checked, because a higher term can end the leadership before the lease expires. */
+    /**
+     * The interval at which this class checks that the node still leads. Watching the lease alone is not enough,
+     * because the leadership ends early if a higher term begins.
+     */
     private static final long POLL_MILLIS = 50;
 
     /** A message is logged if a process is still running this long after SIGKILL. */
@@ -51,9 +55,10 @@ final class LeaderOnlyProgram {
     /**
      * Creates a runner for a program, without starting the program.
      *
-     * @param environment the variables that are added to the environment of this process for the program
+     * @param environment additional environment variables for the program, which also inherits the environment of this
+     *     process
      * @param grace the time between SIGTERM and SIGKILL
-     * @param log the consumer of a message for each start and stop of the program; it must not block
+     * @param log receives a message each time the program starts or stops; it must not block
      */
     LeaderOnlyProgram(
             List<String> command,
@@ -78,20 +83,23 @@ final class LeaderOnlyProgram {
 
     /**
      * Sets an environment variable for future runs of the program. Must be called by the thread that calls {@link
-     * #run}.
+     * #runWhileLeader}.
      */
     void setVariable(String name, String value) {
         environment.put(name, value);
     }
 
     /**
-     * Starts the program and waits until all of its processes have exited.
+     * Starts the program, and waits until all of its processes have exited. Stops the program as soon as {@link
+     * #mayRun} returns false.
      *
-     * @param leaseLeft the time during which no other node can become leader. This time can outlast {@code lead},
-     *     because a {@link Lead} also ends when this node gets a new fencing token
+     * @param lead this node's current leadership
+     * @param leaseLeft returns the remaining time during which no other node can become the leader. This time can be
+     *     longer than that of {@code lead}, because a {@link Lead} also ends when this node stays the leader but gets a
+     *     new fencing token
      * @return the exit status of the main process, or an empty result if this class stopped the program
      */
-    OptionalInt run(Lead lead, RemainingLease leaseLeft) throws IOException, InterruptedException {
+    OptionalInt runWhileLeader(Lead lead, RemainingLease leaseLeft) throws IOException, InterruptedException {
         Map<String, String> variables = new HashMap<>(environment);
         variables.put("REGENTE_TOKEN", Long.toString(lead.token()));
         try (ProgramProcesses program = new ProgramProcesses(command, variables, tools)) {
@@ -101,7 +109,7 @@ final class LeaderOnlyProgram {
             while (mayRun(lead)) {
                 if (main.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                     log.accept(command.get(0) + " ended with status " + main.exitValue());
-                    stop(program, leaseLeft);
+                    stopProgram(program, leaseLeft);
                     return OptionalInt.of(main.exitValue());
                 }
             }
@@ -109,30 +117,34 @@ final class LeaderOnlyProgram {
                     ? "this node is shutting down"
                     : transferWanted ? "leadership is being transferred" : "the lease is about to expire";
             log.accept(why + ": stopping " + command.get(0));
-            stop(program, leaseLeft);
+            stopProgram(program, leaseLeft);
             return OptionalInt.empty();
         }
     }
 
-    private void stop(ProgramProcesses program, RemainingLease leaseLeft) throws InterruptedException {
+    private void stopProgram(ProgramProcesses program, RemainingLease leaseLeft) throws InterruptedException {
         CompletableFuture<Void> ended = program.terminate();
         long end = System.nanoTime() + grace.toNanos();
         // Check the lease on every iteration, because it may be shortened or renewed during the wait.
         while (!ended.isDone() && System.nanoTime() - end < 0 && leaseLeft.get().compareTo(MARGIN) > 0) {
             ThreadUtils.await(ended, POLL_MILLIS);
         }
-        if (!program.listKnownRunning().isEmpty()) {
+        if (!program.listKnownRunningProcesses().isEmpty()) {
             log.accept(command.get(0) + " did not end in time after SIGTERM, so it was killed with SIGKILL");
         }
         program.kill();
         if (!ThreadUtils.await(ended, KILL_MILLIS)
-                && !program.listKnownRunning().isEmpty()) {
-            log.accept("waiting for the processes " + program.listKnownRunning() + ", which SIGKILL has not stopped");
+                && !program.listKnownRunningProcesses().isEmpty()) {
+            log.accept("waiting for the processes " + program.listKnownRunningProcesses()
+                    + ", which SIGKILL has not stopped");
         }
         ended.join();
     }
 
-    /** Stops the program as at the end of a leadership, and never starts it again. {@link #run} then returns. */
+    /**
+     * Requests that the program is stopped, in the same way as at the end of a leadership, and is never started again.
+     * This method does not wait; {@link #runWhileLeader} returns once the program has exited.
+     */
     void close() {
         closed = true;
     }

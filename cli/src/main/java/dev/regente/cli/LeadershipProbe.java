@@ -8,9 +8,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Implements {@code --probe}, which shows that {@code isLeader()} is correct directly after a pause of the process,
- * when a cached answer would be wrong. This class polls {@code isLeader()}, and prints the first result after each
- * pause.
+ * Implements the option {@code --probe}. The option shows that {@code isLeader()} is correct even directly after the
+ * process was paused (for example by SIGSTOP), when a cached answer would be out of date. This class polls {@code
+ * isLeader()}, and prints the first result after each pause.
  */
 final class LeadershipProbe {
     private static final long MIN_PAUSE_NANOS = 50_000_000;
@@ -33,13 +33,13 @@ final class LeadershipProbe {
 
     /** Starts a daemon thread that polls {@code isLeader()} until the process exits. */
     void start() {
-        ThreadUtils.runInBackground("regente-probe", this::run);
+        ThreadUtils.runInBackground("regente-probe", this::pollForever);
     }
 
-    private void run() {
+    private void pollForever() {
         while (true) {
             LockSupport.parkNanos(intervalNanos);
-            probe();
+            pollOnce();
         }
     }
 
@@ -47,7 +47,7 @@ final class LeadershipProbe {
      * Reads the clock and immediately calls {@code isLeader()}. Prints the result if the time since the previous call
      * shows that the process was paused.
      */
-    void probe() {
+    void pollOnce() {
         long now = clock.getAsLong();
         boolean leads = isLeader.getAsBoolean();
         long sinceLastPoll = now - lastNanos;

@@ -24,7 +24,13 @@ import picocli.CommandLine.ExitCode;
  */
 public final class Main {
 
-    /** A command: the heading under which the usage lists it, its name, its class, and a short description. */
+    /**
+     * Describes one top-level command.
+     *
+     * @param heading the heading under which {@code regente --help} lists the command
+     * @param className the name of the class that implements the command
+     * @param summary the short description that {@code regente --help} shows
+     */
     record Command(String heading, String name, String className, String summary) {}
 
     private static final String ELECTION = "Leader election";
@@ -84,7 +90,7 @@ public final class Main {
     /** The property for how many seconds the JVM caches the address of a host name. */
     private static final String ADDRESS_CACHE_SECONDS = "sun.net.inetaddr.ttl";
 
-    /** The security property for how many seconds the JVM remembers that a name was not found. */
+    /** The security property for how many seconds the JVM caches a failed lookup of a host name. */
     private static final String FAILURE_CACHE_SECONDS = "networkaddress.cache.negative.ttl";
 
     private Main() {}
@@ -102,10 +108,10 @@ public final class Main {
         }
         if (args.length > 0 && args[0].equals("sim")) {
             // The simulator writes the version into the files that it creates.
-            System.setProperty("regente.version", Version.read());
+            System.setProperty("regente.version", VersionReader.read());
         }
         if (args.length > 0 && SERVERS.contains(args[0])) {
-            exitOnFatalError(args[0]);
+            installFatalErrorHandler(args[0]);
             if ("10".equals(Security.getProperty(FAILURE_CACHE_SECONDS))) {
                 // Cache failed DNS lookups for less than the JDK's default of 10 s, because a container's host name
                 // cannot be resolved while it restarts.
@@ -114,11 +120,11 @@ public final class Main {
         }
         int status;
         try {
-            status = run(args, System.out, System.err);
+            status = runCommand(args, System.out, System.err);
         } catch (RuntimeException | Error e) {
-            // Catch errors such as a missing class. The JVM would exit with status 1, which commands use for ordinary
-            // failures.
-            System.err.println("regente: " + describe(e));
+            // Errors such as a missing class get their own exit code. If they were not caught, the JVM would exit with
+            // status 1, which commands use for ordinary failures.
+            System.err.println("regente: " + describeError(e));
             status = INTERNAL_ERROR;
         }
         System.out.flush();
@@ -126,9 +132,12 @@ public final class Main {
     }
 
     /**
-     * Sets the output encoding under both of its property names. Java has renamed the property; picocli reads the old
-     * name, and other commands read the new one. On Windows the console's encoding differs from that of files. Java 17
-     * sets neither property if the output goes to a file.
+     * Sets the system properties {@code stdout.encoding} and {@code sun.stdout.encoding} to the same value, so that all
+     * commands print in the same encoding. The first is Java's new name for the property, which some commands read; the
+     * second is the old name, which picocli (the command-line parser) reads.
+     *
+     * <p>An existing value is kept, because on Windows the console's encoding differs from the default charset. If
+     * neither property is set, as on Java 17 when the output goes to a file, the default charset is used.
      */
     static void setOutputEncodingProperties() {
         String old = "sun.stdout.encoding";
@@ -139,11 +148,11 @@ public final class Main {
     }
 
     /**
-     * Makes this process exit as soon as a thread dies of an {@link Error}, because a server could otherwise look
-     * healthy and do nothing. The exit code makes supervisors restart it. Other exceptions affect at most one client's
-     * request, and are only printed.
+     * Installs a handler that halts this process as soon as any thread dies of an {@link Error}, because a server could
+     * otherwise look healthy while doing nothing. The nonzero exit code makes a process supervisor restart the server.
+     * Other uncaught exceptions affect at most one client's request, and are only printed.
      */
-    private static void exitOnFatalError(String command) {
+    private static void installFatalErrorHandler(String command) {
         Thread.setDefaultUncaughtExceptionHandler((thread, e) -> {
             try {
                 System.err.println("regente " + command + ": the thread " + thread.getName() + " has failed:");
@@ -157,7 +166,8 @@ public final class Main {
         });
     }
 
-    static int run(String[] args, PrintStream out, PrintStream err) {
+    /** Runs the command that the arguments name, and returns its exit code. */
+    static int runCommand(String[] args, PrintStream out, PrintStream err) {
         if (args.length == 0) {
             err.print(formatUsage());
             return ExitCode.USAGE;
@@ -168,22 +178,22 @@ public final class Main {
                 if (rest.length > 0) {
                     String[] asked = Arrays.copyOf(rest, rest.length + 1);
                     asked[rest.length] = "--help";
-                    return run(asked, out, err);
+                    return runCommand(asked, out, err);
                 }
                 out.print(formatUsage());
                 return ExitCode.OK;
             }
             case "--version", "-V" -> {
-                out.println("regente " + Version.read() + ", Java " + System.getProperty("java.runtime.version"));
+                out.println("regente " + VersionReader.read() + ", Java " + System.getProperty("java.runtime.version"));
                 return ExitCode.OK;
             }
             case "train" -> {
-                return CdsTrainingRun.run(rest);
+                return ClassDataSharingTrainer.loadClasses(rest);
             }
             default -> {
                 return isSimRunWithoutOptions(args)
                         ? SimCommand.runScenario(args[2], createConsoleWriter(out), createConsoleWriter(err))
-                        : dispatch(args[0], rest, err);
+                        : parseAndExecute(args[0], rest, err);
             }
         }
     }
@@ -208,8 +218,9 @@ public final class Main {
     }
 
     /**
-     * Returns whether the arguments of {@code node} or {@code server} select {@link MembersCommand}. For {@code node},
-     * a misspelled action also selects it, so that the error message lists the valid actions.
+     * Returns whether the arguments of {@code regente node} or {@code regente server} ask for an action on the
+     * cluster's member list, which {@link MembersCommand} performs. For {@code node}, an unknown action such as a
+     * misspelling also returns true, so that {@code MembersCommand} can list the valid actions in its error message.
      */
     private static boolean isMembersCommand(String name, String... arguments) {
         String action = arguments.length == 0 ? "" : arguments[0];
@@ -220,20 +231,20 @@ public final class Main {
         };
     }
 
-    private static int dispatch(String name, String[] typed, PrintStream err) {
+    private static int parseAndExecute(String name, String[] typed, PrintStream err) {
         for (Command command : COMMANDS) {
             if (command.name().equals(name)) {
                 String[] rest;
                 try {
-                    rest = OptionsFiles.expand(typed);
+                    rest = OptionsFileExpander.expand(typed);
                 } catch (IllegalArgumentException e) {
-                    err.println("regente " + name + ": " + describe(e));
+                    err.println("regente " + name + ": " + describeError(e));
                     return ExitCode.USAGE;
                 }
-                Object instance = isMembersCommand(name, rest) ? new MembersCommand(name) : instantiate(command);
+                Object instance = isMembersCommand(name, rest) ? new MembersCommand(name) : instantiateCommand(command);
                 CommandLine line =
                         name.equals("sim") ? createSimulatorCommandLine(instance, rest) : new CommandLine(instance);
-                return configure(line, "regente " + name).execute(rest);
+                return configureCommandLine(line, "regente " + name).execute(rest);
             }
         }
         err.println("regente: no command is named " + toSingleLine(name)
@@ -260,7 +271,7 @@ public final class Main {
         return new CommandLine(command);
     }
 
-    static Object instantiate(Command command) {
+    static Object instantiateCommand(Command command) {
         try {
             return Class.forName(command.className()).getDeclaredConstructor().newInstance();
         } catch (ReflectiveOperationException | LinkageError e) {
@@ -268,16 +279,19 @@ public final class Main {
         }
     }
 
-    /** Creates a command line that prints one line for every error, never a stack trace. */
+    /**
+     * Creates a picocli parser for the given command. The parser reports every error in a single line, never with a
+     * stack trace.
+     */
     static CommandLine createCommandLine(Object command, String name) {
-        return configure(new CommandLine(command), name);
+        return configureCommandLine(new CommandLine(command), name);
     }
 
-    private static CommandLine configure(CommandLine line, String name) {
+    private static CommandLine configureCommandLine(CommandLine line, String name) {
         setVersionRecursively(line);
-        HelpLayout.apply(line);
+        HelpLayout.installOn(line);
         return line.setCommandName(name)
-                .setExpandAtFiles(false) // OptionsFiles expands them instead
+                .setExpandAtFiles(false) // OptionsFileExpander expands them instead
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((e, args) -> {
                     CommandLine failed = e.getCommandLine();
@@ -290,7 +304,7 @@ public final class Main {
                 })
                 .setExecutionExceptionHandler((e, failed, parsed) -> {
                     String full = failed.getCommandSpec().qualifiedName();
-                    failed.getErr().println(full + ": " + describe(e));
+                    failed.getErr().println(full + ": " + describeError(e));
                     return e instanceof IllegalArgumentException ? ExitCode.USAGE : ExitCode.SOFTWARE;
                 });
     }
@@ -309,16 +323,16 @@ public final class Main {
     }
 
     private static void setVersionRecursively(CommandLine line) {
-        line.getCommandSpec().version("regente " + Version.read());
+        line.getCommandSpec().version("regente " + VersionReader.read());
         line.getSubcommands().values().forEach(Main::setVersionRecursively);
     }
 
-    private static String describe(Throwable e) {
+    private static String describeError(Throwable e) {
         if (e.getMessage() == null) {
             return e.getClass().getSimpleName();
         }
-        // If a class is missing, skip toSingleLine, which needs a library class that may be missing too. Such a message
-        // contains no user input, so it is safe to print.
+        // After a failure to load a class, do not call toSingleLine, because it needs a library class that may be
+        // missing too. Such a message contains no user input, so it is safe to print unfiltered.
         return isMissingClass(e) || isMissingClass(e.getCause()) ? e.getMessage() : toSingleLine(e.getMessage());
     }
 

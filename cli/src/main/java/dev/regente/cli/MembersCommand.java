@@ -94,7 +94,10 @@ public final class MembersCommand implements Callable<Integer> {
         this.cluster = program.equals(SERVER) ? "sales" : "regente";
     }
 
-    /** Validates the action during parsing, so that a misspelled action is reported before a missing option. */
+    /**
+     * Stores the ACTION argument. The action is validated here, during parsing, so that a misspelled action is reported
+     * before a missing option.
+     */
     @Parameters(index = "0", paramLabel = "ACTION", description = "members, add, remove or move.")
     void setAction(String word) {
         if (!ACTIONS.contains(word)) {

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Prints the messages in a node's trace, like {@code 2 -> 3 ELECTION}, without heartbeats and acknowledgements. The
- * node's event loop only adds trace lines to a queue, and a background thread prints them. If the queue is full,
- * further lines are dropped and counted.
+ * Prints the election messages that a node sends and receives, like {@code 2 -> 3 ELECTION}, without heartbeats and
+ * acknowledgements. It finds the messages in the lines of the node's trace. The node's event loop only adds these lines
+ * to a queue, and a background thread prints them. If the queue is full, further lines are dropped and counted.
  */
 final class MessagePrinter implements Consumer<String> {
     static final int MAX_QUEUED = 4_096;
@@ -36,7 +36,7 @@ final class MessagePrinter implements Consumer<String> {
 
     /** Starts the thread that prints, and returns this object. */
     MessagePrinter start() {
-        Thread printer = new Thread(this::printAll, "regente-messages");
+        Thread printer = new Thread(this::printUntilInterrupted, "regente-messages");
         printer.setDaemon(true);
         printer.start();
         return this;
@@ -53,7 +53,7 @@ final class MessagePrinter implements Consumer<String> {
         return MESSAGE.matcher(traceLine).results().filter(message -> !MessageLabel.isRoutine(message.group(1)));
     }
 
-    private void printAll() {
+    private void printUntilInterrupted() {
         try {
             while (true) {
                 printNext();

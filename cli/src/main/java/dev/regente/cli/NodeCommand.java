@@ -128,7 +128,7 @@ public final class NodeCommand implements Callable<Integer> {
         Election election;
         try {
             ElectionBuilder builder = createBuilder().listener(event -> {
-                printer.setSelf(built.get().config().self().number());
+                printer.setNodeNumber(built.get().config().self().number());
                 printer.accept(event);
                 if (event.kind() == ElectionEvent.Kind.STARTED && events == EventFormat.TEXT) {
                     // Print the state immediately, so that the user sees which peers the node is waiting for.
@@ -148,10 +148,12 @@ public final class NodeCommand implements Callable<Integer> {
             observation.startHttp(election, printer);
             election.start();
         } catch (ElectionStartException | IOException e) {
-            return fail(e.getMessage(), ElectionStartException.isTemporary(e) ? ExitCode.SOFTWARE : ExitCode.USAGE);
+            return reportFailure(
+                    e.getMessage(), ElectionStartException.isTemporary(e) ? ExitCode.SOFTWARE : ExitCode.USAGE);
         }
         if (action != null) {
-            int status = new DiskReplacement(election, hasExistingVotes::get, System.out, System.err).run();
+            int status =
+                    new DiskReplacement(election, hasExistingVotes::get, System.out, System.err).awaitReplacement();
             changeDataFilesOwner();
             return status;
         }
@@ -166,15 +168,15 @@ public final class NodeCommand implements Callable<Integer> {
         // A graceful shutdown releases the leadership, so that the other nodes need not wait for the lease to expire.
         Runtime.getRuntime().addShutdownHook(new Thread(election::close, "regente-close"));
         try {
-            return fail(end.get(), ExitCode.SOFTWARE);
+            return reportFailure(end.get(), ExitCode.SOFTWARE);
         } catch (InterruptedException | ExecutionException e) {
             return ExitCode.OK;
         }
     }
 
     /**
-     * Changes the owner of the files in the data directory to the directory's owner. An administrator may run {@code
-     * regente node replace}, but the user who runs the node must be able to open the files.
+     * Makes the owner of the data directory the owner of all files in it. An administrator may run {@code regente node
+     * replace} and so create these files, but the user who runs the node must be able to open them.
      */
     private void changeDataFilesOwner() {
         try (Stream<Path> files = Files.list(node.data)) {
@@ -208,7 +210,8 @@ public final class NodeCommand implements Callable<Integer> {
         return node.createBuilder().safety(safety).preemption(preemption);
     }
 
-    private int fail(String message, int code) {
+    /** Prints the message to standard error, and returns {@code code} for use as the exit status. */
+    private int reportFailure(String message, int code) {
         CommandLine line = spec.commandLine();
         line.getErr().println(spec.qualifiedName() + ": " + message);
         line.getErr().flush();

@@ -41,15 +41,15 @@ record NodeConsole(Election election, Reader in, PrintStream errors) {
             election.handOff(0);
         } else if (words[0].equals("hand-off") && words.length == 2 && words[1].matches("[1-9][0-9]{0,8}")) {
             election.handOff(Integer.parseInt(words[1]));
-        } else if (words[0].equals("step-down") && words.length == 2 && parseDuration(words[1]) != null) {
-            election.stepDown(parseDuration(words[1]));
+        } else if (words[0].equals("step-down") && words.length == 2 && parseDurationOrNull(words[1]) != null) {
+            election.stepDown(parseDurationOrNull(words[1]));
         } else {
             errors.println(
                     "regente node: '" + line + "' is not a command. Use one of: hand-off, hand-off 2, step-down 10s");
         }
     }
 
-    private static Duration parseDuration(String text) {
+    private static Duration parseDurationOrNull(String text) {
         try {
             return new DurationConverter().convert(text);
         } catch (TypeConversionException e) {

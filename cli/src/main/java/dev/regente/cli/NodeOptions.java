@@ -28,7 +28,10 @@ final class NodeOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    /** The node's number. It is 0 with a lease store, which assigns the number when the node starts. */
+    /**
+     * The node's number. With a lease store this field stays 0, because the store assigns the number when the node
+     * starts.
+     */
     @Option(names = "--id", paramLabel = "N", description = "The number of this node, 1 or more.")
     int id;
 

@@ -78,7 +78,10 @@ final class ObservationOptions {
         }
     }
 
-    /** Adds the requested metrics and traces to an election. */
+    /**
+     * Adds the requested metrics, trace, message printing and event log to the builder of the election of node {@code
+     * id}.
+     */
     void configure(int id, ElectionBuilder builder) throws IOException {
         if (http != null) {
             builder.metrics(counters);
@@ -118,8 +121,8 @@ final class ObservationOptions {
                     "--http: the host name '" + http.getHostString() + "' is unknown on this machine",
                     new UnknownHostException(http.getHostString()));
         }
-        // These properties affect the whole process, so the library does not set them. The time limits keep a silent
-        // client from occupying a thread.
+        // The following properties of the JDK's HTTP server affect the whole process, so this command sets them and the
+        // library does not. The time limits keep a client that sends nothing from occupying a thread.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "10");
         System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "10");
         // With the JDK's default limit of 380 KiB for headers, many concurrent requests could fill a node's small heap.

@@ -7,16 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A watchdog shell that kills the processes of a program when this process dies. The shell detects that death when its
- * standard input is closed. Linux's parent-death signal is not enough: it is cancelled when the program changes its
- * user, and does not reach the program's children.
+ * Starts a watchdog shell that kills the processes of the program that {@code regente run} has started, if this JVM
+ * dies. The shell notices the death of the JVM because its standard input is then closed. Linux can itself signal a
+ * process when its parent dies, but that is not enough: the signal is cancelled when the program changes its user, and
+ * does not reach the program's children.
  */
 final class OrphanProcessWatchdog implements AutoCloseable {
     /**
-     * The watchdog script. Each input line lists the known processes as {@code PID:START}; the start time
-     * distinguishes a process from a later one with the same id. After killing those, the script kills all processes
-     * whose environment or resource limits contain {@code $1}, a random number that the program's processes inherit.
-     * The script repeats this search, because processes may fork meanwhile.
+     * The watchdog script. Each input line lists the known processes as {@code PID:START}, where the start time
+     * distinguishes a process from a later process with the same id. When the input ends, the script kills the
+     * processes in the last line. It then kills all processes whose environment or resource limits contain {@code $1},
+     * a random number that the program's processes inherit. The script repeats this search, because processes may fork
+     * meanwhile.
      */
     private static final String SCRIPT = """
             trap '' HUP INT QUIT TERM TSTP
@@ -36,7 +38,12 @@ final class OrphanProcessWatchdog implements AutoCloseable {
 
     private final OutputStream input;
 
-    /** Starts the watchdog shell. If this machine has no shell, the guard does nothing. */
+    /**
+     * Starts the watchdog shell.
+     *
+     * @param mark the random number by which the watchdog recognizes the program's processes
+     * @param hasShell whether this machine has a shell; if not, this watchdog does nothing
+     */
     OrphanProcessWatchdog(long mark, boolean hasShell) throws IOException {
         input = !hasShell
                 ? OutputStream.nullOutputStream()

@@ -17,17 +17,20 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Tracks and stops all processes of one run of a program, including those whose parent has exited. Searches run on
- * background threads, because reading {@code /proc} can take longer than a lease.
+ * Starts the program that was given to {@code regente run}, and tracks and stops all its processes, including those
+ * whose parent has exited. Searches for processes run on background threads, because reading {@code /proc} can take
+ * longer than the leader's lease lasts.
  *
- * <p>The program stays in the process group of this process, so that Ctrl-Z and a kill of the group reach it. The group
- * therefore cannot be used to identify the program's processes. They are instead recognized as descendants of processes
- * seen earlier, and on Linux also by a marker: a random number that they inherit in two places, because neither place
- * is reliable alone:
+ * <p>The program stays in the process group of this JVM, so that Ctrl-Z and a kill of the group reach the program too.
+ * The group therefore cannot be used to identify the program's processes. They are instead recognized as descendants of
+ * processes seen earlier, and on Linux also by a marker: a random number that they inherit. The marker is stored in two
+ * places, because neither place is reliable alone:
  *
  * <ul>
- *   <li>the environment, which {@code env -i} clears and servers overwrite with their process title;
- *   <li>the soft limit of file locks, which Linux does not enforce, and which only {@code prlimit} can set for us.
+ * <li>In an environment variable. However, {@code env -i} clears the environment, and some servers overwrite it with
+ * their process title.
+ * <li>As the soft limit on the number of file locks, which is harmless because Linux does not enforce that limit.
+ * However, Java can set the limit only if the tool {@code prlimit} is installed.
  * </ul>
  */
 final class ProgramProcesses implements AutoCloseable {
@@ -52,7 +55,7 @@ final class ProgramProcesses implements AutoCloseable {
      */
     record Tools(boolean shell, boolean prlimit) {
         /** Finds out which of the tools work on this machine. */
-        static Tools find() throws InterruptedException {
+        static Tools detect() throws InterruptedException {
             return new Tools(
                     runsSuccessfully(List.of(OrphanProcessWatchdog.SHELL, "-c", "exit")),
                     LINUX && runsSuccessfully(wrapWithFileLockLimit(Long.MAX_VALUE, List.of("prlimit", "--version"))));
@@ -81,7 +84,10 @@ final class ProgramProcesses implements AutoCloseable {
     private volatile OrphanProcessWatchdog guard;
     private volatile boolean isKilled;
 
-    /** Starts the program, with the input and output of this process and with more variables in its environment. */
+    /**
+     * Starts the program. It shares the standard input and output of this JVM, and inherits the environment of this JVM
+     * plus the variables in {@code environment}.
+     */
     ProgramProcesses(List<String> command, Map<String, String> environment, Tools tools) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(tools.prlimit() ? wrapWithFileLockLimit(marker, command) : command);
         builder.environment().putAll(environment);
@@ -95,11 +101,11 @@ final class ProgramProcesses implements AutoCloseable {
             throw e;
         }
         known.add(main.toHandle());
-        updateGuard();
+        updateWatchdog();
         ThreadUtils.runInBackground("regente-descendants", () -> {
             for (long millis = SEARCH_MILLIS; !ThreadUtils.await(stopping, millis); millis = SCAN_INTERVAL.toMillis()) {
                 recordDescendants();
-                updateGuard();
+                updateWatchdog();
             }
         });
     }
@@ -115,12 +121,13 @@ final class ProgramProcesses implements AutoCloseable {
     }
 
     /** Returns the known processes that are still running, without searching for new ones. */
-    List<ProcessHandle> listKnownRunning() {
+    List<ProcessHandle> listKnownRunningProcesses() {
         return List.copyOf(known).stream().filter(ProgramProcesses::isRunning).toList();
     }
 
     /**
-     * Sends SIGTERM to all processes, the known ones first. Does not block. The result completes when all have exited.
+     * Sends SIGTERM to all processes of the program, beginning with those that are already known. Does not block. The
+     * returned future completes when all processes have exited.
      */
     CompletableFuture<Void> terminate() {
         stopping.complete(null);
@@ -129,8 +136,8 @@ final class ProgramProcesses implements AutoCloseable {
     }
 
     /**
-     * Sends SIGTERM, and waits until all processes have exited. Processes that start after the signal do not get it,
-     * because they may be part of the program's clean-up.
+     * Sends SIGTERM, and waits until all processes have exited. Processes that start after the signal was sent are not
+     * sent SIGTERM, because they may be part of the program's clean-up.
      */
     private void terminateAndAwait() {
         // This thread has just started, so its start time gives the current time in the clock ticks that /proc uses.
@@ -141,13 +148,13 @@ final class ProgramProcesses implements AutoCloseable {
             // Without /proc, descendants cannot be found any more once their parents have exited.
             recordDescendants();
         }
-        List<ProcessHandle> first = listKnownRunning();
+        List<ProcessHandle> first = listKnownRunningProcesses();
         first.forEach(ProcessHandle::destroy);
-        List<ProcessHandle> running = findRunning();
+        List<ProcessHandle> running = findRunningProcesses();
         running.stream()
                 .filter(each -> !first.contains(each) && LINUX && parseTicks(readStatField(each.pid(), START)) <= now)
                 .forEach(ProcessHandle::destroy);
-        for (; !running.isEmpty(); running = findRunning()) {
+        for (; !running.isEmpty(); running = findRunningProcesses()) {
             if (isKilled) {
                 running.forEach(ProcessHandle::destroyForcibly);
             }
@@ -155,13 +162,19 @@ final class ProgramProcesses implements AutoCloseable {
         }
     }
 
-    /** Sends SIGKILL to the known processes now, and to the others when {@link #terminate} finds them. */
+    /**
+     * Sends SIGKILL to the known processes at once. Any other process of the program gets SIGKILL as soon as the search
+     * that {@link #terminate} has started finds it.
+     */
     void kill() {
         isKilled = true;
         List.copyOf(known).forEach(ProcessHandle::destroyForcibly);
     }
 
-    /** Kills any remaining processes. There are none unless the caller failed before it could stop the program. */
+    /**
+     * Kills any remaining processes, and ends the watchdog. Normally no process remains, because the caller has already
+     * stopped the program.
+     */
     @Override
     public void close() {
         stopping.complete(null);
@@ -173,8 +186,8 @@ final class ProgramProcesses implements AutoCloseable {
      * Sends the list of known processes to the {@link OrphanProcessWatchdog}, the watchdog that kills them if this JVM dies.
      * Restarts the watchdog if it was killed.
      */
-    private void updateGuard() {
-        List<String> processes = listKnownRunning().stream()
+    private void updateWatchdog() {
+        List<String> processes = listKnownRunningProcesses().stream()
                 .map(each -> each.pid() + ":" + readStatField(each.pid(), START))
                 // On Linux, a process without a start time has just exited.
                 .filter(each -> !LINUX || !each.endsWith(":"))
@@ -200,7 +213,7 @@ final class ProgramProcesses implements AutoCloseable {
     }
 
     /** Searches for all processes of the program that are running now. */
-    private List<ProcessHandle> findRunning() {
+    private List<ProcessHandle> findRunningProcesses() {
         List<ProcessHandle> found = scanProcesses();
         // Search twice, because one search can miss a process that starts a child and exits during the search.
         return found.isEmpty() ? scanProcesses() : found;
@@ -213,8 +226,8 @@ final class ProgramProcesses implements AutoCloseable {
                     .filter(each -> !known.contains(each) && hasMarker(each))
                     .forEach(known::add);
         }
-        updateGuard();
-        return listKnownRunning();
+        updateWatchdog();
+        return listKnownRunningProcesses();
     }
 
     private boolean hasMarker(ProcessHandle process) {
@@ -223,8 +236,9 @@ final class ProgramProcesses implements AutoCloseable {
     }
 
     /**
-     * Returns whether a process is running and is not a zombie, which Java reports as alive. If this is process 1 of a
-     * container, a zombie stays forever, because Java reaps only the processes that it started.
+     * Returns whether a process is still running. Java reports a zombie (a process that has exited, but whose exit
+     * status nobody has collected) as alive, so zombies are excluded here. If this JVM is process 1 of a container, a
+     * zombie stays forever, because Java collects the status only of the processes that it started itself.
      */
     private static boolean isRunning(ProcessHandle process) {
         // A process whose main thread has exited is also reported as a zombie, so check the thread count too.

@@ -111,14 +111,14 @@ public final class RunCommand implements Callable<Integer> {
         if (LeaderOnlyProgram.findExecutable(program.get(0)).isEmpty()) {
             throw new IllegalArgumentException("there is no program " + program.get(0) + " on this machine");
         }
-        ProgramProcesses.Tools tools = ProgramProcesses.Tools.find();
+        ProgramProcesses.Tools tools = ProgramProcesses.Tools.detect();
         LeaderOnlyProgram runner = new LeaderOnlyProgram(
                 program, Map.of("REGENTE_CLUSTER", node.cluster), grace, tools, this::printQueued);
         Semaphore elected = new Semaphore(0);
         Election election;
         try {
-            // The current leader is never preempted, because the return of a higher-priority node is no reason to
-            // restart the program.
+            // The sticky policy keeps a higher-priority node from taking over from the current leader, because the
+            // return of such a node is no reason to restart the program.
             ElectionBuilder builder = node.createBuilder()
                     .safety(Safety.LEASED)
                     .preemption(Preemption.sticky())
@@ -132,7 +132,8 @@ public final class RunCommand implements Callable<Integer> {
                         }
                     });
             if (!node.usesLeaseStore()) {
-                // Without preemption, only a membership change requests a leadership transfer.
+                // Have the election ask before it transfers the leadership, so that the program can be stopped first.
+                // With the sticky policy, only a change of the cluster's members causes such a transfer.
                 builder.asksBeforeHandOff();
             }
             observation.configure(node.id, builder);
@@ -149,8 +150,8 @@ public final class RunCommand implements Callable<Integer> {
             print(e.getMessage());
             return ElectionStartException.isTemporary(e) ? ExitCode.SOFTWARE : ExitCode.USAGE;
         }
-        // Closing the election releases the leadership, so the shutdown hook waits until the program has stopped and
-        // the election is closed.
+        // Closing the election releases the leadership, so that another node can take over at once. The shutdown hook
+        // therefore keeps the JVM alive until the program has stopped and the election is closed.
         CompletableFuture<Void> ended = new CompletableFuture<>();
         Runnable atExit = () -> {
             runner.close();
@@ -189,9 +190,10 @@ public final class RunCommand implements Callable<Integer> {
             }
             runner.setVariable(
                     "REGENTE_NODE", Integer.toString(election.config().self().number()));
-            OptionalInt status = runner.run(lead.get(), () -> awaitRemainingLease(election));
+            OptionalInt status = runner.runWhileLeader(lead.get(), () -> awaitRemainingLease(election));
             if (status.isPresent()) {
-                // Supervisors treat exit status 2 as a configuration error, and would not restart the node.
+                // Report the program's exit status 2 as 1. Supervisors treat 2 as a configuration error, and would not
+                // restart the node.
                 return status.getAsInt() == ExitCode.USAGE ? ExitCode.SOFTWARE : status.getAsInt();
             }
         }
@@ -211,8 +213,8 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /**
-     * Prints a message through the log queue. A running node must not block on standard error, which nobody
-     * may be reading.
+     * Prints a message from the thread of the log queue instead of the calling thread. Writing to standard error can
+     * block if nobody reads it, and a running node must not block.
      */
     private void printQueued(String message) {
         LogQueue.SHARED.add(() -> print(message));

@@ -164,7 +164,7 @@ class ArchitectureTest {
                 "ElectionNode",
                 "NamedElectionBuilder",
                 "Members",
-                "WarmUp");
+                "JvmWarmUp");
         List<String> behind = List.of(
                 "PeerSettings",
                 "SingleElectionNode",
@@ -177,7 +177,7 @@ class ArchitectureTest {
                 "NetworkSettings",
                 "ElectionState",
                 "Callbacks",
-                "AllMetrics");
+                "CompositeMetrics");
         String root = "dev.regente.election";
         Set<String> internal = new TreeSet<>();
         Set<String> upwards = new TreeSet<>();

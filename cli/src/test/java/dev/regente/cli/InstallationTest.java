@@ -26,13 +26,13 @@ class InstallationTest {
     @Test
     void exampleOfOptionsIsAccepted() throws IOException {
         Path example = LINUX.resolve("server.options");
-        int options = server.parseArgs(OptionsFiles.expand("@" + example))
+        int options = server.parseArgs(OptionsFileExpander.expand("@" + example))
                 .matchedOptions()
                 .size();
         assertThat(options).isGreaterThan(10);
         String everything = Files.readString(example).replace("# --", "--");
         Path all = Files.writeString(directory.resolve("all.options"), everything);
-        assertThat(server.parseArgs(OptionsFiles.expand("@" + all)).matchedOptions())
+        assertThat(server.parseArgs(OptionsFileExpander.expand("@" + all)).matchedOptions())
                 .hasSizeGreaterThan(options);
     }
 

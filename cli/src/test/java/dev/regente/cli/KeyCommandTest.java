@@ -30,7 +30,7 @@ class KeyCommandTest {
     void keyIsCreatedOnceAndNewKeysAreAddedBeforeIt() throws Exception {
         Path file = directory.resolve("cluster.key");
         assertThat(execute(file.toString())).isZero();
-        List<String> first = new SharedKeyFile(file).load().ids();
+        List<String> first = new SharedKeyFile(file).load().keyNames();
         assertThat(first).hasSize(1);
         assertThat(out.toString()).startsWith("key " + first.get(0) + " is in " + file);
         assertThat(execute(file.toString())).isEqualTo(2);
@@ -38,7 +38,7 @@ class KeyCommandTest {
                 .containsExactly(
                         "regente key: " + file + " already exists: add a key to it with --add, or give another name");
         assertThat(execute(file.toString(), "--add")).isZero();
-        assertThat(new SharedKeyFile(file).load().ids()).hasSize(2).endsWith(first.get(0));
+        assertThat(new SharedKeyFile(file).load().keyNames()).hasSize(2).endsWith(first.get(0));
         String secret = Files.readString(file).split("\\s+")[1];
         assertThat(out.toString() + err).doesNotContain(secret);
     }

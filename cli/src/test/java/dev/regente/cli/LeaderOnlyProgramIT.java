@@ -38,7 +38,7 @@ class LeaderOnlyProgramIT {
     private Duration grace = Duration.ofMillis(500);
 
     private LeaderOnlyProgram shell(String script) throws InterruptedException {
-        return shell(script, ProgramProcesses.Tools.find());
+        return shell(script, ProgramProcesses.Tools.detect());
     }
 
     private LeaderOnlyProgram shell(String script, ProgramProcesses.Tools tools) {
@@ -59,7 +59,7 @@ class LeaderOnlyProgramIT {
         CompletableFuture<OptionalInt> status = new CompletableFuture<>();
         new Thread(() -> {
                     try {
-                        status.complete(program.run(lead, leaseLeft));
+                        status.complete(program.runWhileLeader(lead, leaseLeft));
                     } catch (Exception e) {
                         status.completeExceptionally(e);
                     }
@@ -91,7 +91,7 @@ class LeaderOnlyProgramIT {
     @Test
     void programThatEndsByItselfGivesItsStatus() throws Exception {
         assertThat(shell("echo $REGENTE_TOKEN $REGENTE_NODE > $DIR/seen; exit 9")
-                        .run(lead, lead::remaining))
+                        .runWhileLeader(lead, lead::remaining))
                 .hasValue(9);
         assertThat(awaitFile("seen")).isEqualTo("7 3");
     }
@@ -159,7 +159,7 @@ class LeaderOnlyProgramIT {
         String script = "(" + prefix + " sh -c 'echo $$ > $0/helper; exec sleep 600' $DIR &);"
                 + " until [ -s $DIR/helper ]; do sleep 0.01; done; exit 5";
         assertThat(shell(script, new ProgramProcesses.Tools(false, needsPrlimit))
-                        .run(lead, lead::remaining))
+                        .runWhileLeader(lead, lead::remaining))
                 .hasValue(5);
         assertThat(isAlive(awaitFile("helper"))).isFalse();
     }
@@ -184,7 +184,7 @@ class LeaderOnlyProgramIT {
         LeaderOnlyProgram other = shell("echo $$ > $DIR/other; exec sleep 600");
         CompletableFuture<OptionalInt> status = start(other);
         String id = awaitFile("other");
-        assertThat(shell("exit 0").run(lead, lead::remaining)).hasValue(0);
+        assertThat(shell("exit 0").runWhileLeader(lead, lead::remaining)).hasValue(0);
         assertThat(isAlive(id)).isTrue();
         other.close();
         assertThat(status.get()).isEmpty();

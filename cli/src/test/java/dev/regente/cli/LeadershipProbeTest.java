@@ -22,15 +22,15 @@ class LeadershipProbeTest {
                 nanos::get,
                 new PrintStream(out, true, StandardCharsets.UTF_8));
         nanos.addAndGet(1_000_000);
-        probe.probe();
+        probe.pollOnce();
         nanos.addAndGet(49_000_000);
-        probe.probe();
+        probe.pollOnce();
         assertThat(out.size()).isZero();
 
         nanos.addAndGet(2_000_000_000);
-        probe.probe();
+        probe.pollOnce();
         nanos.addAndGet(1_000_000);
-        probe.probe();
+        probe.pollOnce();
 
         assertThat(out.toString(StandardCharsets.UTF_8).lines())
                 .containsExactly("{\"event\":\"probe\",\"node\":3,\"isLeader\":false,\"gapMillis\":2000,"

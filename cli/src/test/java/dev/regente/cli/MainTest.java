@@ -118,8 +118,8 @@ class MainTest {
 
     @Test
     void helpListsEachCommandInOneLineAndBreaksNoExample() {
-        Main.COMMANDS.forEach(command ->
-                assertReadableHelp(Main.createCommandLine(Main.instantiate(command), "regente " + command.name())));
+        Main.COMMANDS.forEach(command -> assertReadableHelp(
+                Main.createCommandLine(Main.instantiateCommand(command), "regente " + command.name())));
     }
 
     private static void assertReadableHelp(CommandLine command) {
@@ -266,7 +266,7 @@ class MainTest {
     }
 
     private int run(String... args) {
-        return Main.run(args, stream(out), stream(err));
+        return Main.runCommand(args, stream(out), stream(err));
     }
 
     private int execute(String... args) {

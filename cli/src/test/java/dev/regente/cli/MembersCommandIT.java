@@ -25,7 +25,9 @@ class MembersCommandIT {
         System.setOut(out);
         System.setErr(out);
         try {
-            assertThat(Main.run(args, out, out)).as(String.join(" ", args)).isEqualTo(status);
+            assertThat(Main.runCommand(args, out, out))
+                    .as(String.join(" ", args))
+                    .isEqualTo(status);
         } finally {
             System.setOut(before);
             System.setErr(errors);

@@ -63,7 +63,7 @@ class ReferenceTest {
     void commands() throws IOException {
         Map<String, CommandLine> all = new LinkedHashMap<>();
         for (Main.Command command : Main.COMMANDS) {
-            collect("regente " + command.name(), new CommandLine(Main.instantiate(command)), all);
+            collect("regente " + command.name(), new CommandLine(Main.instantiateCommand(command)), all);
             if (command.name().equals("node")) {
                 collect("regente node members", new CommandLine(new MembersCommand("node")), all);
             }

@@ -62,7 +62,7 @@ class RunCommandIT {
         List<String> words = new ArrayList<>(List.of("run", "@" + options, "--", "sh", "-c"));
         words.addAll(List.of("printf '%s\\n' \"$@\" > $0", seen.toString()));
         words.addAll(arguments);
-        assertThat(Main.run(words.toArray(String[]::new), System.out, System.err))
+        assertThat(Main.runCommand(words.toArray(String[]::new), System.out, System.err))
                 .isZero();
         assertThat(Files.readAllLines(seen)).isEqualTo(arguments);
     }

@@ -137,7 +137,7 @@ class StartFailuresIT {
                     .findFirst()
                     .orElseThrow();
             StringWriter err = new StringWriter();
-            CommandLine line = Main.createCommandLine(Main.instantiate(command), "regente " + command.name());
+            CommandLine line = Main.createCommandLine(Main.instantiateCommand(command), "regente " + command.name());
             line.setErr(new PrintWriter(err, true));
             int status = line.execute(arguments.toArray(String[]::new));
             assertThat(err.toString().strip().lines()).as(err.toString()).hasSize(1);

@@ -35,7 +35,7 @@ public final class Votes {
 
     private static boolean mayVote(Path file) throws IOException {
         return Files.exists(file)
-                && RecordStore.peek(file).stream()
+                && RecordStore.readWithoutLocking(file).stream()
                         .anyMatch(stored -> TermRecord.fromValue(stored).disk().admitted());
     }
 }

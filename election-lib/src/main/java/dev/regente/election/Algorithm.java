@@ -28,8 +28,8 @@ public enum Algorithm {
     RING;
 
     /**
-     * Returns the factory of this algorithm's nominator, the part of a kernel that decides when a node becomes a
-     * candidate.
+     * Returns a factory for this algorithm's nominator. The nominator is the part of the election's state machine that
+     * decides when a node becomes a candidate.
      */
     Function<Nominator.Confirmation, Nominator> nominatorFactory() {
         return this == BULLY ? BullyNominator::new : RingNominator::new;

@@ -51,8 +51,8 @@ public final class Attachment<M> {
     private final Kernel<M> kernel;
     private final MessageCodec<M> codec;
     /**
-     * Maps each store's name to the predicate that recognizes its snapshots, or to null if the store keeps only its
-     * last record.
+     * Maps the name of each of the kernel's stores (its files of durable state) to the predicate that recognizes
+     * snapshot records. The predicate is null for a store that keeps only its last record.
      */
     private final Map<String, Predicate<Value>> stores = new TreeMap<>();
 
@@ -89,7 +89,8 @@ public final class Attachment<M> {
     }
 
     /**
-     * Gives the kernel a store (a file for its durable state) that keeps only its last record, of at most 4076 bytes.
+     * Gives the kernel a store with the given name that keeps only the record that was written last. A store is a file
+     * for the kernel's durable state. The record may have at most 4076 bytes.
      */
     public Attachment<M> keepsLast(String store) {
         stores.put(store, null);
@@ -113,7 +114,7 @@ public final class Attachment<M> {
     }
 
     /**
-     * Turns events of the election into requests to the kernel. The function never receives
+     * Sets the function that turns each event of the election into requests to the kernel. The function never receives
      * {@link ElectionEvent.Kind#EXPLAIN}.
      */
     public Attachment<M> fromElection(Function<ElectionEvent, List<Ask>> translation) {
@@ -121,15 +122,17 @@ public final class Attachment<M> {
         return this;
     }
 
-    /** Turns notices of the kernel into requests to the election. */
+    /** Sets the function that turns each notice of the kernel into requests to the election. */
     public Attachment<M> toElection(Function<Notice, List<ElectionRequest>> translation) {
         toElection = translation;
         return this;
     }
 
     /**
-     * Lets the cluster's {@linkplain Election#members member list} change. Without this call, the configured list
-     * always applies.
+     * Declares that the kernel supports changes of the cluster's {@linkplain Election#members member list} at run time.
+     * Without this call, such changes are refused, and the configured list always applies.
+     *
+     * @param changes creates the requests that tell the kernel about a new member list
      */
     public Attachment<M> followsMembers(MemberChanges changes) {
         memberChanges = changes;
@@ -137,10 +140,11 @@ public final class Attachment<M> {
     }
 
     /**
-     * Sets the request that the kernel receives when the election finds that this node's stores may be missing writes,
-     * because a clone (a second process on a copy of its data directory) has run, or the directory was rolled back. A
-     * kernel that votes or acknowledges writes must then act as after a start from a
-     * {@linkplain dev.regente.election.kernel.Restored#copy copy}. The request may be repeated after a restart.
+     * Sets the request that the kernel receives when the election finds that this node's stores may be missing writes.
+     * That happens if a clone (a second process on a copy of this node's data directory) has run, or if the directory
+     * was rolled back. A kernel that votes or acknowledges writes must then behave as if it had just started from a
+     * restored {@linkplain dev.regente.election.kernel.Restored#copy copy} of its stores. The request may be repeated
+     * after a restart.
      *
      * @param request creates the request from a random number that identifies this incident. Called on the event loop
      */
@@ -185,8 +189,9 @@ public final class Attachment<M> {
     }
 
     /**
-     * Sends a request to the kernel. {@code ask} is called on the event loop when the request's turn comes, so that one
-     * request can combine those of many threads; it must return at once. Returns false if the node does not run, or its
+     * Sends a request to the kernel, but creates the request only when the event loop is ready to handle it. The
+     * supplier {@code ask} can therefore combine the work that many threads have submitted meanwhile into one request.
+     * The supplier is called on the event loop, and must return at once. Returns false if the node does not run, or its
      * request queue is full. Thread-safe.
      *
      * @throws IllegalStateException before the start of the election
@@ -199,7 +204,10 @@ public final class Attachment<M> {
         return running.request(ask);
     }
 
-    /** Checks the names before any store is opened: two attachments of one name would use the same files. */
+    /**
+     * Throws if two attachments have the same name, because they would use the same files. Called before any store is
+     * opened.
+     */
     static void checkNames(List<Attachment<?>> all) {
         Set<String> names = new TreeSet<>();
         for (Attachment<?> each : all) {
@@ -219,7 +227,12 @@ public final class Attachment<M> {
         return memberChanges != null;
     }
 
-    /** Tells the kernel that the member list has changed. Called on the event loop. */
+    /**
+     * Tells the kernel that the member list has changed. Called on the event loop.
+     *
+     * @param isFirstDisk whether this node became a voter with its current data directory, and no earlier directory has
+     *     voted under its id
+     */
     void notifyMembersChanged(Roster members, boolean isFirstDisk) {
         if (memberChanges != null) {
             memberChanges.changed(members, isFirstDisk).forEach(host::requestNow);
@@ -234,7 +247,7 @@ public final class Attachment<M> {
     }
 
     /** Returns why the kernel cannot switch to this member list yet; empty if it can. Called on the event loop. */
-    String whyNotYet(Roster next) {
+    String findReasonToDelayMemberChange(Roster next) {
         return memberChanges == null ? "" : memberChanges.whyNotYet(next);
     }
 
@@ -244,10 +257,12 @@ public final class Attachment<M> {
     }
 
     /**
-     * Opens the stores of the kernel. {@code state} queues its callbacks, and {@code requests} receives its requests to
-     * the election on the event loop.
+     * Opens the kernel's stores, and returns everything that the event loop needs to run the kernel.
+     *
+     * @param state the election's state, through which this attachment's callbacks are queued
+     * @param requests receives the kernel's requests to the election, on the event loop
      */
-    KernelSetup<M> open(NodeStorage storage, ElectionState state, Consumer<ElectionRequest> requests)
+    KernelSetup<M> openStores(NodeStorage storage, ElectionState state, Consumer<ElectionRequest> requests)
             throws StorageException {
         Map<String, Store> opened = new TreeMap<>();
         for (Map.Entry<String, Predicate<Value>> each : stores.entrySet()) {
@@ -261,8 +276,11 @@ public final class Attachment<M> {
         return setup;
     }
 
-    /** Connects this attachment to the event loop that runs the kernel which {@link #open} has set up. */
-    void runOn(NodeLoop node) {
+    /**
+     * Connects this attachment to the event loop that runs its kernel, so that requests can be sent to the kernel.
+     * {@link #openStores} must have been called first.
+     */
+    void bindToLoop(NodeLoop node) {
         host = node.findHost(setup);
     }
 
@@ -286,7 +304,7 @@ public final class Attachment<M> {
 
         @Override
         public void onExplanation(Explanation explanation, long nanos) {
-            state.queueCallbackIfIdle("the explanations of " + name, () -> explanations.accept(explanation));
+            state.queueOptionalCallback("the explanations of " + name, () -> explanations.accept(explanation));
         }
     }
 }

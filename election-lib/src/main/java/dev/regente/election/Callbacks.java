@@ -32,10 +32,13 @@ final class Callbacks {
     BiConsumer<Lead, RevokeReason> revoked = (lead, reason) -> {};
     Consumer<Leadership> leaderChanged = leadership -> {};
     Consumer<ElectionEvent> listener = event -> {};
-    AllMetrics metrics = AllMetrics.NONE;
+    CompositeMetrics metrics = CompositeMetrics.NONE;
     /** The application's eligibility check; null if there is none. */
     EligibilityWatch.@Nullable Check check;
-    /** How long this node stays out of elections after {@link #elected} has thrown; null if it keeps leading. */
+    /**
+     * How long this node stays out of elections after the {@link #elected} callback has thrown; null if the node keeps
+     * leading despite the exception.
+     */
     @Nullable
     BackOff backOff;
     /** The application address that this node advertises to other nodes; null if it advertises none. */
@@ -63,8 +66,8 @@ final class Callbacks {
         static final BackOff DEFAULT = new BackOff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
         BackOff {
-            Durations.check(first, "time to wait after a failed onElected");
-            Durations.check(most, "longest time to wait after a failed onElected");
+            Durations.checkSettingRange(first, "time to wait after a failed onElected");
+            Durations.checkSettingRange(most, "longest time to wait after a failed onElected");
             if (first.compareTo(most) > 0) {
                 throw new IllegalArgumentException(
                         "the time to wait after a failed onElected (" + Durations.format(first)
@@ -73,7 +76,10 @@ final class Callbacks {
         }
     }
 
-    /** Returns a copy of these callbacks, which later calls of the builder do not change. */
+    /**
+     * Returns a copy of these callbacks, so that later changes to the builder do not affect an election that was
+     * already built.
+     */
     Callbacks copy() {
         Callbacks copy = new Callbacks();
         copy.elected = elected;
@@ -153,7 +159,7 @@ final class Callbacks {
 
     void addMetrics(ElectionMetrics more) {
         Objects.requireNonNull(more, "metrics");
-        metrics = new AllMetrics(metrics == AllMetrics.NONE ? List.of(more) : List.of(metrics, more));
+        metrics = new CompositeMetrics(metrics == CompositeMetrics.NONE ? List.of(more) : List.of(metrics, more));
     }
 
     /**
@@ -162,7 +168,7 @@ final class Callbacks {
      * @param giveUp ends the leadership after a failure, if a back-off is configured; its second argument is the time
      *     for which this node is not a candidate
      */
-    void callElected(Lead lead, BiConsumer<Lead, Duration> giveUp) {
+    void callOnElected(Lead lead, BiConsumer<Lead, Duration> giveUp) {
         try {
             elected.accept(lead);
             electedFailure = null;
@@ -181,7 +187,7 @@ final class Callbacks {
     }
 
     /**
-     * Returns a task for the callback thread that calls {@code onRevoked}. The task allocates nothing, and retries
+     * Returns a task for the callback thread that calls {@code onRevoked}. The task allocates no memory, and retries
      * after an {@code OutOfMemoryError}, because an application that misses this call would keep acting as the leader.
      */
     Runnable createRevocationTask(Lead lead, RevokeReason reason) {
@@ -189,7 +195,10 @@ final class Callbacks {
         return () -> SupervisedThread.retryOnOutOfMemory(OUT_OF_MEMORY_RETRY_NANOS, call);
     }
 
-    /** Returns the exception of the last {@code onElected} call in one line; null if it did not throw. Thread-safe. */
+    /**
+     * Returns a one-line description of the exception that the last {@code onElected} call threw; null if that call did
+     * not throw. Thread-safe.
+     */
     @Nullable
     String electedFailure() {
         return electedFailure;

@@ -54,17 +54,18 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Opens the data directory or the lease store (a database or Kubernetes that confirms the leader), listens on its
-     * port, and takes part in the election. May be called again after a failure and after {@link #stop}, also from a
-     * callback.
+     * Starts this node: opens the data directory or the lease store (a database or Kubernetes that confirms the
+     * leader), listens on the node's port, and joins the election. May be called again after a failure and after {@link
+     * #stop}, even from a callback.
      *
      * @return this
      * @throws ElectionStartException if the node cannot start; no thread or socket is left open
      * @throws IllegalStateException if the election is already running, or was closed before or during this call
      */
     public Election start() throws ElectionStartException {
-        requireOwnNode("start() cannot be called on an election of an ElectionNode: open() has already started it, so"
-                + " remove the call");
+        requireStandaloneElection(
+                "start() cannot be called on an election of an ElectionNode: open() has already started it, so"
+                        + " remove the call");
         Attachment.checkNames(local.attachments);
         node.start();
         return this;
@@ -127,7 +128,7 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     /** Returns the application address that each node has advertised to this one. A node may have stopped since. */
     public Map<NodeId, Service> services() {
-        return local.services();
+        return local.collectAdvertisedServices();
     }
 
     // --- giving up the leadership
@@ -135,11 +136,12 @@ public final class Election implements LeaderElection, AutoCloseable {
     /**
      * Transfers the leadership to another node, which must then still win the election.
      *
+     * <p>After a successful transfer, the returned future completes on the callback thread, after {@code onRevoked} has
+     * returned. If {@code onRevoked} has not returned within 3 seconds, the future completes on another thread. The
+     * future does not wait for any callback if the transfer is refused, or if this method was called from a callback.
+     *
      * @param target the number of the node that is to take over, or 0 to let the leader choose the best follower
-     * @return the result; a refused transfer is reported as a result with a reason, never as an exception. After a
-     *     transfer the future completes on the callback thread, after {@code onRevoked}, or on another thread if
-     *     {@code onRevoked} has not returned within 3 seconds. A refusal, and the result of a call from a callback, do
-     *     not wait for callbacks
+     * @return the result; a refused transfer is reported as a result with a reason, never as an exception
      */
     public CompletableFuture<HandOffResult> handOff(int target) {
         NodeId to = target == 0 ? null : NodeId.of(target);
@@ -148,7 +150,7 @@ public final class Election implements LeaderElection, AutoCloseable {
         }
         return config().safety() == Safety.CLASSIC
                 ? CompletableFuture.completedFuture(new HandOffResult(false, to, "no-hand-off-at-classic"))
-                : local.driver().handOff(to);
+                : local.requireDriver().handOff(to);
     }
 
     /** Gives up the leadership, if this node has it. The node is then not a candidate for the given time. */
@@ -160,24 +162,29 @@ public final class Election implements LeaderElection, AutoCloseable {
      * Leaves the election as {@link #close} does, except that all queued callbacks still run, and that {@link #start}
      * may be called again. Does nothing before the start.
      *
-     * @throws IllegalStateException for an election of an {@link ElectionNode}, which is closed and opened instead
+     * @throws IllegalStateException if this election belongs to an {@link ElectionNode}; close such an election
+     *     instead, and open it again to rejoin
      */
     public void stop() {
-        requireOwnNode("stop() cannot be called on an election of an ElectionNode: call close() on the election"
-                + " instead, and open a new one to take part again");
+        requireStandaloneElection(
+                "stop() cannot be called on an election of an ElectionNode: call close() on the election"
+                        + " instead, and open a new one to take part again");
         node.stop();
     }
 
-    private void requireOwnNode(String otherwise) {
+    /** Throws with the given message if this election shares an {@link ElectionNode} with other elections. */
+    private void requireStandaloneElection(String otherwise) {
         if (!name().isEmpty()) {
             throw new IllegalStateException(otherwise);
         }
     }
 
     /**
-     * Stops this election, and releases the leadership so that another node can take over without waiting for the
-     * lease. An {@link ElectionNode} continues with its other elections. Waits for the node and then, unless called
-     * from a callback, for the callbacks: at most 5 seconds each, also on an interrupted thread. Afterwards this node
+     * Stops this election, and releases the leadership so that another node can take over without waiting for the lease
+     * to expire. If this election belongs to an {@link ElectionNode}, that node continues with its other elections.
+     *
+     * <p>This method waits up to 5 seconds for the election to stop. Unless it is called from a callback, it then waits
+     * up to 5 more seconds for the callbacks. It waits even if the calling thread is interrupted. Afterwards this node
      * does not lead, and no callback starts except a pending {@code onRevoked}. May be called more than once; a call
      * before {@link #start} prevents the start.
      */
@@ -196,9 +203,9 @@ public final class Election implements LeaderElection, AutoCloseable {
      * <p>{@link Explanation#toSentence} gives the result in plain English.
      */
     public Explanation explain() {
-        Explanation answer = node.explain(() -> local.driver().explain(), List.of(local));
+        Explanation answer = node.explain(() -> local.requireDriver().explain(), List.of(local));
         String failure = state.stopReason();
-        // A named election may have left while its node runs.
+        // An election of an ElectionNode may have been closed while the node itself still runs.
         boolean hasLeft = state.hasLeft() && !answer.key().equals(Explanation.NOT_STARTED);
         return failure != null || hasLeft || answer.key().equals(Explanation.STOPPED)
                 ? Explanation.of(Explanation.STOPPED).with("reason", failure == null ? "closed" : failure)
@@ -206,14 +213,15 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Returns why this voter may not vote now, for instance after it lost its disk or while a write hangs, and what to
-     * do about it. The result is empty if the node may vote, or is an observer.
+     * Returns why this node is currently a non-voting ("mute") voter, and what to do about it. That happens, for
+     * instance, after the node has lost its disk or while a disk write hangs. The result is empty if the node may vote,
+     * or is an observer.
      */
     public Optional<String> whyMute() {
         ElectionDriver driver = local.last;
         return driver == null
                 ? Optional.empty()
-                : driver.loop().query(driver::nonVotingReason).flatMap(why -> why);
+                : driver.loop().readOnLoop(driver::nonVotingReason).flatMap(why -> why);
     }
 
     /**
@@ -234,7 +242,10 @@ public final class Election implements LeaderElection, AutoCloseable {
         return clocks().offset();
     }
 
-    /** Returns the name of this election on its {@link ElectionNode}; empty for an election on a node of its own. */
+    /**
+     * Returns the name of this election on its {@link ElectionNode}, or an empty string for a standalone election,
+     * which was created with {@link ElectionBuilder#build}.
+     */
     public String name() {
         return local.name;
     }
@@ -265,37 +276,61 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     // --- deprecated aliases
 
-    /** @deprecated use {@link ElectionControl#rehearse} */
+    /**
+     * Warms up the JVM for the first real failover, and returns the number of practice leaders that were elected.
+     *
+     * @deprecated use {@link ElectionControl#rehearse}
+     */
     @Deprecated
     public static int rehearse(Duration duration) {
         return ElectionControl.rehearse(duration);
     }
 
-    /** @deprecated use {@link ElectionControl#checkData} */
+    /**
+     * Prepares and checks the data directory, and returns whether this node has used the directory before.
+     *
+     * @deprecated use {@link ElectionControl#checkData}
+     */
     @Deprecated
     public boolean checkData() throws ElectionStartException {
         return control.checkData();
     }
 
-    /** @deprecated use {@link ElectionControl#request(ElectionRequest)} */
+    /**
+     * Sends a request to the election. Returns false if the node does not run.
+     *
+     * @deprecated use {@link ElectionControl#request(ElectionRequest)}
+     */
     @Deprecated
     public boolean request(ElectionRequest request) {
         return control.request(request);
     }
 
-    /** @deprecated use {@link Attachment#request(Ask)} */
+    /**
+     * Sends a request to an attached protocol.
+     *
+     * @deprecated use {@link Attachment#request(Ask)}
+     */
     @Deprecated
     public boolean ask(Attachment<?> attachment, Ask ask) {
         return attachment.request(ask);
     }
 
-    /** @deprecated use {@link Attachment#request(Supplier)} */
+    /**
+     * Sends a request, which {@code ask} creates on the event loop, to an attached protocol.
+     *
+     * @deprecated use {@link Attachment#request(Supplier)}
+     */
     @Deprecated
     public boolean ask(Attachment<?> attachment, Supplier<Ask> ask) {
         return attachment.request(ask);
     }
 
-    /** @deprecated use {@link ElectionControl#isolate} */
+    /**
+     * Cuts or restores the connections of this node, for tests and demonstrations.
+     *
+     * @deprecated use {@link ElectionControl#isolate}
+     */
     @Deprecated
     public void isolate(boolean isolated) {
         control.isolate(isolated);

@@ -1,6 +1,6 @@
 package dev.regente.election;
 
-import static dev.regente.election.ElectionConfig.check;
+import static dev.regente.election.ElectionConfig.checkArgument;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
@@ -60,7 +60,10 @@ public final class ElectionBuilder {
     private boolean warmsUp = true;
     private Security security = Security.NONE;
     private final Callbacks callbacks = new Callbacks();
-    /** The methods called so far that {@link #buildNode} does not allow. */
+    /**
+     * The names of the builder methods called so far that apply only to a single election. {@link #buildNode} throws if
+     * there are any.
+     */
     private final TreeSet<String> singleElectionMethods = new TreeSet<>();
 
     private final List<Attachment<?>> attachments = new ArrayList<>();
@@ -76,8 +79,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Uses a lease in a database, instead of a majority of voters, to confirm leaders: up to 64 equal instances take
-     * part, which may come and go. The node then needs no number, no peers and no directory.
+     * Uses a lease in a database, instead of a majority of voters, to confirm leaders. Up to 64 interchangeable
+     * instances of the application can take part, and they may join and leave at any time. The node then needs no
+     * number, no peers and no data directory.
      */
     public ElectionBuilder register(JdbcRegister database) {
         return register((LeaseStore) database);
@@ -93,7 +97,11 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** @deprecated use {@link #node} */
+    /**
+     * Sets the number of this node.
+     *
+     * @deprecated use {@link #node}
+     */
     @Deprecated
     public ElectionBuilder self(int id) {
         return node(id);
@@ -108,7 +116,7 @@ public final class ElectionBuilder {
      * @throws IllegalArgumentException with one line that shows what is wrong
      */
     public ElectionBuilder peers(String list) {
-        peers.parse(list);
+        peers.parseAndAddPeers(list);
         return this;
     }
 
@@ -256,8 +264,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Before a leadership transfer, sends {@link ElectionEvent.Kind#HAND_OFF_WANTED} and waits for the application's
-     * answer.
+     * Makes the leader ask the application before a leadership transfer that another node wants. The election sends the
+     * event {@link ElectionEvent.Kind#HAND_OFF_WANTED}, and waits until the application approves with {@link
+     * ElectionRequest.HandOff} or declines with {@link ElectionRequest.DeclineHandOff}.
      */
     public ElectionBuilder asksBeforeHandOff() {
         asksBeforeHandOff = true;
@@ -271,13 +280,16 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Keeps nothing on disk: after a restart this node may vote twice in one term. For tests and throw-away nodes.
+     * Makes this node store nothing on disk, so after a restart it may vote twice in one term. This is meant for tests
+     * and throw-away nodes.
      *
-     * <p>After a restart the node votes only once all other voters have recognised it; until then it follows. If a
-     * majority restarts at once, a token may be given out twice. Make all nodes of a cluster volatile, or none.
+     * <p>After a restart the node votes only once all other voters have recognised it; until then it only follows the
+     * leader. If a majority restarts at once, a token may be given out twice. Make all nodes of a cluster volatile, or
+     * none.
      *
-     * <p>At {@link Safety#LEASED} such a voter supports no leader for one lease after each start, because it may have
-     * granted a lease before. So the first leader is elected one lease later, unless there is only one voter.
+     * <p>At {@link Safety#LEASED} such a voter supports no leader for the duration of one lease after each start,
+     * because it may have granted a lease before the start. The first election is therefore delayed by the duration of
+     * one lease, unless there is only one voter.
      */
     public ElectionBuilder volatileData() {
         volatileData = true;
@@ -286,9 +298,9 @@ public final class ElectionBuilder {
 
     /**
      * Declares that the data of this node was restored from a backup into an empty directory, and now belongs to a new
-     * cluster. The node then ignores the machines of the old cluster that knew its previous data directory. It never
-     * concludes from those machines' member list that its own data is outdated. Call this at every start with this
-     * directory.
+     * cluster. Machines of the old cluster may still be running, and may remember this node's previous data directory.
+     * The node ignores such machines, and never takes their member list as a sign that its own data is outdated. Call
+     * this method at every start with this directory.
      */
     public ElectionBuilder restored() {
         singleElectionMethods.add("restored");
@@ -297,11 +309,13 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Lets the empty data directory of this node replace a lost one. Unlike {@link ElectionRequest.Replace}, this takes
-     * effect from the start, so the node never forms a cluster alone, and its list of peers may be outdated. The call
-     * has no effect if the node can already vote with this directory.
+     * Declares that this node's previous data directory is lost, and that its current, empty directory replaces the
+     * lost directory. Unlike {@link ElectionRequest.Replace}, this setting takes effect from the moment the node
+     * starts. The node therefore never forms a cluster alone, and the replacement works even if the node's list of
+     * peers is outdated. The call has no effect if the node can already vote with its current directory.
      *
-     * @param force as for {@link ElectionRequest.Replace}
+     * @param force whether to vote again after hearing from only a majority of the voters instead of all of them; see
+     *     {@link ElectionRequest.Replace} for the risk
      */
     public ElectionBuilder replacesLostDisk(boolean force) {
         singleElectionMethods.add("replacesLostDisk");
@@ -310,9 +324,10 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Lets only the certificates that name one of these node numbers change the {@linkplain Members member list}; by
-     * default all may, except those of removed nodes. A number need not be that of a member. The leader enforces this
-     * setting, so set it on all nodes. Needs {@link Security.Certificates}.
+     * Restricts who may change the {@linkplain Members member list}: only a client whose certificate names one of these
+     * node numbers. By default every certificate is allowed to, except the certificates of removed nodes. The numbers
+     * need not belong to members of the cluster. The leader enforces this setting, so set it on all nodes. Needs {@link
+     * Security.Certificates}.
      */
     public ElectionBuilder membersChangedBy(int... numbers) {
         if (numbers.length == 0) {
@@ -376,10 +391,10 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Gives up the leadership when {@link #onElected} throws, so that another node does the work. Recommended; off by
-     * default. This node is then no candidate for a second, and twice as long after each further failure, up to a
-     * minute; an {@link #onElected} that returns resets this. {@link #onRevoked} follows with {@link
-     * RevokeReason#STEPPED_DOWN}.
+     * Makes this node give up the leadership when the {@link #onElected} callback throws, so that another node does the
+     * work. Recommended; off by default. After the first failure this node is not a candidate for one second. That time
+     * doubles with each further failure, up to a minute, and is reset when the callback returns normally. The {@link
+     * #onRevoked} callback is called with {@link RevokeReason#STEPPED_DOWN}.
      */
     public ElectionBuilder stepDownWhenOnElectedFails() {
         singleElectionMethods.add("stepDownWhenOnElectedFails");
@@ -399,7 +414,10 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** Sets the function to call when a leadership of this node is over: once for each {@link #onElected}, after it. */
+    /**
+     * Sets the function to call when a leadership of this node is over. Each call of the {@link #onElected} callback is
+     * followed by exactly one call of this function.
+     */
     public ElectionBuilder onRevoked(BiConsumer<Lead, RevokeReason> callback) {
         singleElectionMethods.add("onRevoked");
         callbacks.revoked = Objects.requireNonNull(callback, "onRevoked");
@@ -421,9 +439,10 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Sets the receiver of the election's trace, which has one JSON object per line
-     * ({@code docs/simulator/trace-format.md}): every event that the election's state machine handled, and the effects.
-     * Called on the event loop, so it must return at once; {@code observe.TraceLog} writes a file.
+     * Sets the receiver of the election's trace. The trace records every event that the election's state machine
+     * handled, and the effects of that event, as one JSON object per line ({@code docs/simulator/trace-format.md}). The
+     * receiver is called on the event loop, so it must return at once. To write the trace to a file, pass an {@code
+     * observe.TraceLog}.
      */
     public ElectionBuilder trace(Consumer<String> lines) {
         singleElectionMethods.add("trace");
@@ -439,9 +458,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Disables the JVM warm-up. Otherwise, when a process without a lease store hears of its first leader, it
-     * {@linkplain ElectionControl#rehearse runs a few failovers} in the background, because a JVM runs code several
-     * times more slowly the first time.
+     * Disables the JVM warm-up. By default, a process that uses no lease store {@linkplain ElectionControl#rehearse
+     * practises a few failovers} in the background when it first learns of a leader. That speeds up the first real
+     * failover, because a JVM runs code several times more slowly the first time.
      */
     public ElectionBuilder withoutWarmUp() {
         warmsUp = false;
@@ -456,9 +475,10 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Creates the election, after all checks that are possible before a socket is opened.
+     * Checks all settings that can be checked without opening a socket, and creates the election. The election is not
+     * started yet.
      *
-     * @throws IllegalArgumentException with one line that contains the wrong values
+     * @throws IllegalArgumentException if a setting is invalid; the one-line message names the wrong values
      */
     public Election build() {
         if (!callbacks.memberRights.equals(MembershipPermissions.ALL) && !(security instanceof Security.Certificates)) {
@@ -482,9 +502,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Builds a node for many named elections. Callbacks are set where an election is opened, and nothing can be
-     * attached. Priority and preemption policy are defaults for its elections; an eligibility check holds for all of
-     * them.
+     * Builds a node that can take part in many named elections. Set callbacks on each election when you open it, not on
+     * this builder. Such a node does not support {@link #attach}. The priority and the preemption policy of this
+     * builder are the defaults for the node's elections, and an eligibility check applies to all of them.
      *
      * @throws IllegalArgumentException if the settings are invalid; see {@link #build}
      */
@@ -500,12 +520,12 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Returns the action that starts the JVM warm-up. With a lease store there is none, because the store's latency
-     * dominates a failover.
+     * Returns the action that starts the JVM warm-up. The action does nothing if the warm-up is disabled. It also does
+     * nothing with a lease store, because a failover then mostly waits for the store.
      */
     private Consumer<BooleanSupplier> createWarmUpAction() {
         Algorithm chosen = algorithm;
-        return warmsUp && store == null ? isRunning -> WarmUp.beginOnce(chosen, isRunning) : isRunning -> {};
+        return warmsUp && store == null ? isRunning -> JvmWarmUp.beginOnce(chosen, isRunning) : isRunning -> {};
     }
 
     private ElectionConfig createConfig() {
@@ -513,11 +533,11 @@ public final class ElectionBuilder {
     }
 
     private ElectionConfig createMajorityConfig() {
-        check(self >= 1, "the id of this node must be 1 or more, not " + self);
-        check(
+        checkArgument(self >= 1, "the id of this node must be 1 or more, not " + self);
+        checkArgument(
                 peers.isEmpty() || data != null || volatileData,
                 "this node needs a data directory: data(...), or volatileData() to store no votes, as in a test");
-        check(
+        checkArgument(
                 peers.isEmpty() || data == null || !volatileData,
                 "a node cannot both have a data directory and be volatile (store nothing on disk): remove one of the"
                         + " two settings");
@@ -532,21 +552,22 @@ public final class ElectionBuilder {
     }
 
     private ElectionConfig createLeaseStoreConfig() {
-        check(self == 0, "node: the lease store gives each node its number; remove this setting");
-        check(peers.isEmpty(), "peers: the candidates find each other in the lease store; remove this setting");
-        check(
+        checkArgument(self == 0, "node: the lease store gives each node its number; remove this setting");
+        checkArgument(peers.isEmpty(), "peers: the candidates find each other in the lease store; remove this setting");
+        checkArgument(
                 data == null,
                 "data: the lease store keeps all state, so a node needs no data directory; remove this setting");
-        check(
+        checkArgument(
                 !store.settings().keepsKey() || security.equals(Security.NONE),
                 "security: the lease store already provides the key with which the nodes authenticate each other;"
                         + " remove this setting");
-        check(
+        checkArgument(
                 !(security instanceof Security.Certificates),
                 "security: a certificate needs a fixed node number, but a lease store assigns the numbers at run time;"
                         + " use a shared key");
-        check(attachments.isEmpty(), "attach: other kernels need fixed peers, and cannot be used with a lease store");
-        check(role == null || role == Roster.Role.VOTER, "role: " + ElectionConfig.ALL_MAY_LEAD);
+        checkArgument(
+                attachments.isEmpty(), "attach: other kernels need fixed peers, and cannot be used with a lease store");
+        checkArgument(role == null || role == Roster.Role.VOTER, "role: " + ElectionConfig.ALL_MAY_LEAD);
         // A placeholder: the lease store assigns the real number at the start.
         NodeId any = NodeId.of(1);
         String listens = bind == null ? "0.0.0.0:0" : bind;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The checked configuration of one node. Created by {@link ElectionBuilder}.
  *
- * <p>A lease store is a database or Kubernetes, when it confirms the leader instead of voters. The method
+ * <p>A lease store is a database or Kubernetes that confirms the leader in place of voters. The method
  * {@link #register} calls it a register.
  *
  * @param cluster the name of the cluster
@@ -85,18 +85,18 @@ public record ElectionConfig(
      */
     public ElectionConfig {
         addresses = Collections.unmodifiableMap(new TreeMap<>(addresses));
-        check(
+        checkArgument(
                 !cluster.isEmpty() && cluster.length() <= 64 && cluster.chars().noneMatch(Character::isISOControl),
                 "a cluster name has 1 to 64 characters, none of them a control character");
-        check(
+        checkArgument(
                 roster.contains(self),
-                "node " + self.number() + " is not among the peers " + formatNumbers(roster.ids())
+                "node " + self.number() + " is not among the peers " + formatNodeNumbers(roster.ids())
                         + ": list this node too");
-        Durations.check(heartbeat, "heartbeat");
-        Durations.check(timeout, "timeout");
-        Durations.check(lease, "lease");
-        Durations.check(clockTolerance, "clock tolerance");
-        check(
+        Durations.checkSettingRange(heartbeat, "heartbeat");
+        Durations.checkSettingRange(timeout, "timeout");
+        Durations.checkSettingRange(lease, "lease");
+        Durations.checkSettingRange(clockTolerance, "clock tolerance");
+        checkArgument(
                 heartbeat.compareTo(MIN_HEARTBEAT) >= 0,
                 "the heartbeat (" + Durations.format(heartbeat) + ") must be at least "
                         + Durations.format(MIN_HEARTBEAT));
@@ -109,7 +109,7 @@ public record ElectionConfig(
         Map<Address, NodeId> taken = new HashMap<>();
         addresses.forEach((id, text) -> {
             Address address = Address.parse(text);
-            check(
+            checkArgument(
                     address.port() != 0 || id.equals(self),
                     "the port of node " + id.number() + " is 0: give the port on which that node listens");
             NodeId other = address.port() == 0 ? null : taken.put(address, id);
@@ -118,17 +118,17 @@ public record ElectionConfig(
                         + " have the same address, " + address + ": each node needs its own");
             }
         });
-        check(
+        checkArgument(
                 data.isEmpty() || !data.get().toString().isEmpty(),
                 "the path of the data directory is empty: is a shell variable unset?");
         Address.parse(bind);
         if (leaseStore != null) {
-            check(safety != Safety.CLASSIC, "safety: a lease store needs TOKENS or LEASED, not CLASSIC");
-            check(
+            checkArgument(safety != Safety.CLASSIC, "safety: a lease store needs TOKENS or LEASED, not CLASSIC");
+            checkArgument(
                     preemption.toProtocol().kind() != PreemptionPolicy.Kind.AFTER_STABLE,
                     "preemption: with a lease store a leader leads until it stops or transfers the leadership, so"
                             + " afterStable is not supported; call handOff() to move the leadership");
-            check(
+            checkArgument(
                     !asksBeforeHandOff,
                     "asksBeforeHandOff: this setting cannot be used with a lease store; remove it, and call handOff()"
                             + " when the application is ready to give up the leadership");
@@ -223,9 +223,9 @@ public record ElectionConfig(
                 Optional.empty());
     }
 
-    /** Returns the configuration for one named election on this node. */
+    /** Returns a copy of this node's configuration with the settings that may differ between its named elections. */
     ElectionConfig forNamedElection(int priority, Preemption newPreemption, boolean newAsksBeforeHandOff) {
-        check(leaseStore == null || priority != NEVER, "priority: " + ALL_MAY_LEAD);
+        checkArgument(leaseStore == null || priority != NEVER, "priority: " + ALL_MAY_LEAD);
         Roster.Member own = roster.member(self);
         Roster ranked = roster.with(createMember(self, own.role(), priority));
         return copyWith(self, ranked, addresses, newPreemption, newAsksBeforeHandOff);
@@ -241,10 +241,10 @@ public record ElectionConfig(
 
     /** Returns the configured members with their addresses. */
     List<Member> members() {
-        return roster.members().stream().map(this::withAddress).toList();
+        return roster.members().stream().map(this::toMemberWithAddress).toList();
     }
 
-    Member withAddress(Roster.Member member) {
+    Member toMemberWithAddress(Roster.Member member) {
         return new Member(member.id(), member.role(), member.priority(), addresses.get(member.id()), 0);
     }
 
@@ -287,27 +287,28 @@ public record ElectionConfig(
                 leaseStore);
     }
 
-    static String formatNumbers(List<NodeId> ids) {
+    static String formatNodeNumbers(List<NodeId> ids) {
         return String.join(
                 ", ", ids.stream().map(id -> Integer.toString(id.number())).toList());
     }
 
     /**
-     * Rejects a hold-down (the time that a preferred node waits before it asks for leadership) that is not longer than
-     * {@code least}, because it could end before the node notices a failure.
+     * Throws if the hold-down is not longer than {@code least}, which is the timeout or the lease. The hold-down is the
+     * time that a preferred node waits before it asks for the leadership. A shorter hold-down could end before the node
+     * notices a failure.
      */
     private static void checkHoldDown(Preemption preemption, Duration least, String name) {
         PreemptionPolicy policy = preemption.toProtocol();
         Duration holdDown = Duration.ofNanos(policy.holdDownNanos());
-        check(
+        checkArgument(
                 policy.kind() != PreemptionPolicy.Kind.AFTER_STABLE || holdDown.compareTo(least) > 0,
                 "the wait before a preferred node takes over (afterStable, " + Durations.format(holdDown)
                         + ") must be longer than the " + name + " (" + Durations.format(least) + ")");
     }
 
     /**
-     * Returns warnings about a valid but unwise configuration, each one line with the remedy. They are logged at the
-     * start.
+     * Returns warnings about settings that are valid but unwise. Each warning is one line that also says how to fix the
+     * problem. The warnings are logged when the node starts.
      */
     public List<String> advice() {
         List<String> lines = new ArrayList<>();
@@ -342,7 +343,8 @@ public record ElectionConfig(
         return List.copyOf(lines);
     }
 
-    static void check(boolean holds, String message) {
+    /** Throws an {@link IllegalArgumentException} with the given message unless the condition holds. */
+    static void checkArgument(boolean holds, String message) {
         if (!holds) {
             throw new IllegalArgumentException(message);
         }

@@ -32,13 +32,13 @@ public final class ElectionControl {
     /**
      * Warms up the JVM for the first real failover: three nodes in this process elect leaders over loopback, for about
      * {@code duration} with each algorithm. The library does the same in the background when it first learns of a
-     * leader; call this method to warm up before the election starts. The call returns at most two seconds late,
-     * however busy the machine is.
+     * leader; call this method to warm up before the election starts. Even on a busy machine, the call takes at most
+     * two seconds longer than planned.
      *
      * @return the number of leaders that were elected; 0 if this machine is too busy or has no loopback interface
      */
     public static int rehearse(Duration duration) {
-        return WarmUp.runNow(duration);
+        return JvmWarmUp.runNow(duration);
     }
 
     /**
@@ -99,16 +99,24 @@ public final class ElectionControl {
     public boolean request(ElectionRequest request) {
         // Check the value here, because an exception on the loop would stop the node.
         Objects.requireNonNull(request, "request");
-        return !local.state.hasLeft() && local.driver().request(request);
+        return !local.state.hasLeft() && local.requireDriver().queueRequest(request);
     }
 
-    /** @deprecated use {@link Attachment#request(Ask)} */
+    /**
+     * Sends a request to an attached protocol.
+     *
+     * @deprecated use {@link Attachment#request(Ask)}
+     */
     @Deprecated
     public boolean request(Attachment<?> attachment, Ask ask) {
         return attachment.request(ask);
     }
 
-    /** @deprecated use {@link Attachment#request(Supplier)} */
+    /**
+     * Sends a request, which {@code ask} creates on the event loop, to an attached protocol.
+     *
+     * @deprecated use {@link Attachment#request(Supplier)}
+     */
     @Deprecated
     public boolean request(Attachment<?> attachment, Supplier<Ask> ask) {
         return attachment.request(ask);

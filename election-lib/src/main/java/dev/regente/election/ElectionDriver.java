@@ -38,19 +38,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the kernel (the protocol's state machine) of one election on one event loop: passes requests to the kernel,
- * and the kernel's notices to the application. {@link MajorityDriver} adds the parts that only elections with voters
- * need.
- *
- * <p>The kernel's notices are the facts that it publishes to its own node. A lease store is a database or Kubernetes,
- * when it confirms the leader instead of voters.
+ * Connects the kernel of one election to the application, on the node's event loop. The kernel is the protocol's state
+ * machine. This class passes the application's requests to it, and passes its <em>notices</em> (the facts that it
+ * publishes to its own node, such as "elected") back to the application. {@link MajorityDriver} adds the parts that
+ * only elections with voters need.
  */
 class ElectionDriver implements KernelSetup.Listener {
     /** The store in which the only election of a node keeps its votes. */
     static final String TERM_STORE = Attachment.ELECTION + "-" + TermRecord.STORE;
 
     static final Log LOG = Log.of("dev.regente.election.Election");
-    /** How long the result of a leadership transfer waits for {@code onRevoked}. */
+    /**
+     * How long the result of a leadership transfer is held back so that the application's {@code onRevoked} callback
+     * can run first.
+     */
     private static final long REVOKED_MILLIS = 3_000;
 
     /**
@@ -72,7 +73,7 @@ class ElectionDriver implements KernelSetup.Listener {
     private final Callbacks callbacks;
     private final LongFunction<Explanation> kernelState;
 
-    // This is set once, before other threads see this object.
+    // These fields are set once, by bind(), before other threads see this object.
     private NodeLoop loop;
     private KernelHost<ElectionMessage> host;
     private EligibilityCombiner objections;
@@ -94,7 +95,7 @@ class ElectionDriver implements KernelSetup.Listener {
         this.attachments = parts.attachments();
         this.callbacks = state.callbacks;
         this.kernelState = kernelState;
-        ElectionMeter meter = callbacks.metrics == AllMetrics.NONE
+        ElectionMeter meter = callbacks.metrics == CompositeMetrics.NONE
                 ? null
                 : new ElectionMeter(callbacks.metrics, config.heartbeat().toNanos());
         Map<String, Store> stores = Map.of(TermRecord.STORE, parts.term());
@@ -123,12 +124,12 @@ class ElectionDriver implements KernelSetup.Listener {
     // --- start and end
 
     /**
-     * Connects this driver with the host, which runs its kernel on the event loop.
+     * Connects this driver to the host, which runs the kernel on the event loop.
      *
-     * @param previous the driver of this election before a restart, whose eligibility is taken over; null if there was
-     *     none
+     * @param previous the driver that this election had before a restart, or null. If the application had told that
+     *     driver whether this node is eligible, the setting carries over
      */
-    void bind(
+    void bindToHost(
             NodeLoop loop,
             KernelHost<ElectionMessage> host,
             List<EligibilityWatch> checks,
@@ -141,7 +142,7 @@ class ElectionDriver implements KernelSetup.Listener {
         if (previous != null) {
             objections.inheritRequestFrom(previous.objections);
         }
-        attachments.forEach(attachment -> attachment.runOn(loop));
+        attachments.forEach(attachment -> attachment.bindToLoop(loop));
     }
 
     /**
@@ -150,11 +151,14 @@ class ElectionDriver implements KernelSetup.Listener {
      */
     void acceptMemberChanges() {}
 
-    /** Starts the election of a single-election node. Called on the event loop, before the kernel starts. */
+    /**
+     * Reports the start of the node, and passes the first requests to the kernel. Used only if the node has a single
+     * election. Called on the event loop, before the kernel starts.
+     */
     void onStarted() {
         state.onStarted(NanoClock.nanos());
-        // This runs after the kernel has started but before its first write is durable, so before the node can become
-        // a candidate.
+        // The eligibility checks start after the kernel, but before its first disk write has completed. The node
+        // therefore cannot become a candidate before they have started.
         loop.runOnLoop(objections::start);
         callbacks.firstRequests.forEach(first -> host.request(() -> first));
     }
@@ -171,8 +175,8 @@ class ElectionDriver implements KernelSetup.Listener {
     }
 
     /**
-     * Ends a named election while its node keeps running, and then runs a task on the event loop. May be called more
-     * than once.
+     * Leaves this election while the node keeps running its other elections, and then runs {@code afterwards} on the
+     * event loop. May be called more than once.
      */
     Future<?> close(Supplier<?> afterwards) {
         return loop.submit(() -> {
@@ -189,8 +193,8 @@ class ElectionDriver implements KernelSetup.Listener {
         host.requestNow(ask);
     }
 
-    /** Queues a request. Returns false if the node has ended. */
-    boolean request(ElectionRequest request) {
+    /** Queues a request for the kernel. Returns false if the node has stopped. */
+    boolean queueRequest(ElectionRequest request) {
         return host.request(() -> toKernelRequest(request));
     }
 
@@ -222,11 +226,14 @@ class ElectionDriver implements KernelSetup.Listener {
         });
     }
 
-    /** See {@link Election#handOff}. */
+    /**
+     * Transfers the leadership to {@code target}, or to the best follower if it is null; see {@link Election#handOff}.
+     */
     CompletableFuture<HandOffResult> handOff(@Nullable NodeId target) {
         CallbackThread thread = state.callbackThread();
-        // If a callback waits for the result, onRevoked cannot run, so the result must not wait for onRevoked.
-        boolean followsRevoked = !thread.isCurrent();
+        // The result normally completes after onRevoked has run. If the caller is itself a callback, it may block the
+        // callback thread while it waits for the result, so the result must not wait for onRevoked.
+        boolean followsRevoked = !thread.isCurrentThread();
         CompletableFuture<HandOffResult> answer = new CompletableFuture<>();
         CompletableFuture<Optional<HandOffResult>> decision = loop.submit(() -> {
             HandOffResult result = state.handOff(target, () -> ask(new ElectionAsk.HandOff(target)));

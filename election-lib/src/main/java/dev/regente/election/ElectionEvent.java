@@ -46,13 +46,16 @@ public record ElectionEvent(
         AT_RISK,
         /** This node does not lead any more. */
         REVOKED,
-        /** Another node wants the leadership, and the application is asked first. */
+        /**
+         * Another node has asked for the leadership. The application must approve or decline the transfer with an
+         * {@link ElectionRequest}.
+         */
         HAND_OFF_WANTED,
         /** A leadership transfer that was requested on this node has ended. */
         HAND_OFF_ENDED,
         /** This node has left the election until it is restarted. */
         HALTED,
-        /** An explanation of a step of the algorithm. If listeners are slow, some are left out. */
+        /** An explanation of a step of the algorithm. Some of these events are dropped if the listeners are slow. */
         EXPLAIN
     }
 
@@ -95,7 +98,10 @@ public record ElectionEvent(
         return new ElectionEvent(kind, node, term, false, reason, null, nanos, wallMillis);
     }
 
-    /** Returns the name of a constant in lower case, with hyphens. */
+    /**
+     * Returns the name of an enum constant in lower case and with hyphens, such as {@code quorum-lost} for {@code
+     * QUORUM_LOST}.
+     */
     static String toHyphenated(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -22,12 +22,13 @@ public interface ElectionMetrics {
      */
     default void electionBegan(String cause) {}
 
-    /** Called when this node becomes the leader. */
+    /** Called when this node becomes the leader, with the fencing token of the new leadership. */
     default void elected(long token) {}
 
     /**
-     * Called when this node's leadership ends, after {@code tenureNanos}. Called exactly once for each {@link
-     * #elected}.
+     * Called when this node's leadership ends. Called exactly once for each call of {@link #elected}.
+     *
+     * @param tenureNanos how long the leadership lasted
      */
     default void revoked(RevokeReason reason, long tenureNanos) {}
 
@@ -44,13 +45,19 @@ public interface ElectionMetrics {
      */
     default void recordDurable(long nanos) {}
 
-    /** Reports the round-trip time of a heartbeat of this leader, including the peer's disk write if it needed one. */
+    /**
+     * Called on the leader with the round-trip time of a heartbeat to the node {@code peer}. The time includes the
+     * peer's disk write, if it needed one.
+     */
     default void echo(int peer, long nanos) {}
 
     /** Called when a heartbeat of the leader arrives after {@code count} heartbeats were missed. */
     default void heartbeatsMissed(int leader, long count) {}
 
-    /** Called when a timer fired so late that the process or the machine must have been paused. */
+    /**
+     * Called when a timer fired so late that the process or the machine must have been paused, for example by garbage
+     * collection. {@code nanos} is the length of the pause.
+     */
     default void paused(long nanos) {}
 
     /**
@@ -60,8 +67,11 @@ public interface ElectionMetrics {
      */
     default void callbackFailed(String callback) {}
 
-    /** Combines several metrics, called in this order; an exception of one does not affect the others. */
+    /**
+     * Returns metrics that pass each call to all the given metrics, in order. If one of them throws an exception, the
+     * others are still called.
+     */
     static ElectionMetrics all(ElectionMetrics... several) {
-        return several.length == 1 ? several[0] : new AllMetrics(List.of(several));
+        return several.length == 1 ? several[0] : new CompositeMetrics(List.of(several));
     }
 }

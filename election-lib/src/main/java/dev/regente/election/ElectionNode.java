@@ -44,8 +44,8 @@ public final class ElectionNode implements AutoCloseable {
     }
 
     /**
-     * Opens the data directory, listens and connects. Elections are opened after that. Only one call may succeed, and
-     * none after {@link #close}; after a failure it may be called again.
+     * Starts the node: opens the data directory, listens on its port and connects to the peers. Open the elections
+     * afterwards. A node can be started only once, and not after {@link #close}, but a failed start may be repeated.
      *
      * @return this
      * @throws ElectionStartException if the node cannot start; no thread or socket is left open
@@ -69,7 +69,7 @@ public final class ElectionNode implements AutoCloseable {
         return new NamedElectionBuilder(node, name);
     }
 
-    /** Returns whether this node was started and has not stopped, by itself or by {@link #close}. */
+    /** Returns whether this node is running: it was started, and has neither stopped by itself nor been closed. */
     public boolean isRunning() {
         return node.isRunning();
     }
@@ -86,7 +86,7 @@ public final class ElectionNode implements AutoCloseable {
 
     private static Explanation explain(List<LocalElection> all) {
         List<String> halted = all.stream()
-                .filter(each -> each.driver().isHalted())
+                .filter(each -> each.requireDriver().isHalted())
                 .map(each -> each.name)
                 .toList();
         return halted.isEmpty()
@@ -96,7 +96,7 @@ public final class ElectionNode implements AutoCloseable {
 
     /**
      * Sends a request to every election that is open on this node, such as {@link ElectionRequest.Replace} after a lost
-     * disk. Returns false if the node does not run.
+     * disk. Returns false if the node is not running.
      */
     public boolean request(ElectionRequest request) {
         boolean all = isRunning();
@@ -108,7 +108,7 @@ public final class ElectionNode implements AutoCloseable {
 
     /** Returns the election that is open on this node under this name. */
     public Optional<Election> find(String name) {
-        return node.find(name);
+        return node.findElectionHandle(name);
     }
 
     /** Returns all elections that are open on this node, in the order of their names. */
@@ -127,7 +127,8 @@ public final class ElectionNode implements AutoCloseable {
     }
 
     /**
-     * Returns the state of each peer's connection: {@code connected}, or why it is not. Empty if the node does not run.
+     * Returns the state of the connection to each peer: {@code connected}, or the reason why there is no connection.
+     * The map is empty if the node is not running.
      */
     public Map<NodeId, String> links() {
         return node.requireGeneration().loop.describeLinks();

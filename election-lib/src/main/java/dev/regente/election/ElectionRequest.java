@@ -9,8 +9,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to the election, by the application ({@link ElectionControl#request(ElectionRequest)}) or by a protocol
- * that runs beside the election ({@link Attachment}).
+ * A request to the election on this node, such as to step down. The application sends it with {@link
+ * ElectionControl#request(ElectionRequest)}. A protocol that runs beside the election ({@link Attachment}) can send one
+ * too.
  */
 public sealed interface ElectionRequest {
 
@@ -83,7 +84,10 @@ public sealed interface ElectionRequest {
      * @param reason a short reason, which {@link Election#explain} shows
      */
     record Eligible(boolean eligible, @Nullable String reason) implements ElectionRequest {
-        /** Keeps the first line of the reason, as {@link Eligibility} does. */
+        /**
+         * Shortens the reason to its first line if the node is not eligible, and replaces a missing reason by a
+         * default.
+         */
         public Eligible {
             reason = eligible
                     ? Objects.requireNonNullElse(reason, "")
@@ -97,7 +101,10 @@ public sealed interface ElectionRequest {
         }
     }
 
-    /** Requires that the next term is greater than {@code term}. */
+    /**
+     * Makes the election skip terms, so that the next term, and with it the next fencing token, is greater than {@code
+     * term}.
+     */
     record TermFloor(long term) implements ElectionRequest {
         /** Rejects a number outside the valid range of terms. */
         public TermFloor {

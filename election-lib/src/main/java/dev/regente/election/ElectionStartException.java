@@ -11,8 +11,9 @@ import java.security.cert.CertificateNotYetValidException;
 import java.util.Set;
 
 /**
- * Thrown if the node cannot start: a port in use, a data directory of another node, a damaged record. Nothing was
- * changed. The message is one line that says what to do; show it to the operator as it is.
+ * Thrown if the node cannot start, for example because its port is in use, its data directory belongs to another node,
+ * or a stored record is damaged. The failed start has changed nothing. The message is one line that says what to do;
+ * show it to the operator as it is.
  */
 public final class ElectionStartException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -46,8 +47,8 @@ public final class ElectionStartException extends Exception {
     }
 
     /**
-     * Returns whether a failure of a server's own ports or files may be temporary, by the same rules as {@link
-     * #isTemporary()}.
+     * Returns whether an exception may be temporary, by the same rules as {@link #isTemporary()}. A server can use this
+     * method for failures of its own ports and files, outside the election.
      *
      * @param failure an exception; its causes are examined too
      */

@@ -19,10 +19,14 @@ import org.jspecify.annotations.Nullable;
  * Tracks who leads an election, for the queries of {@link Election}, and turns the kernel's notices into events and
  * callbacks. Written on the event loop, and read from any thread.
  *
- * <p>A kernel is a protocol, written as a deterministic state machine; its notices are the facts that it publishes to
- * its own node. Its explanations say why it did, refused or ignored something. A generation is one run of the node,
- * from a start to the next stop or failure. A leadership is "announced" once its {@code onElected} callback has been
- * queued.
+ * <p>This class uses the following terms:
+ *
+ * <ul>
+ * <li>The <em>kernel</em> is the election protocol, written as a deterministic state machine. Its <em>notices</em> are
+ * the facts that it publishes to its own node, such as "elected".
+ * <li>A <em>generation</em> is one run of the node, from a start to the next stop or failure.
+ * <li>A leadership is <em>announced</em> once its {@code onElected} callback has been queued.
+ * </ul>
  */
 final class ElectionState {
     private static final long NO_TOKEN = -1;
@@ -44,7 +48,7 @@ final class ElectionState {
      * kernel still publishes.
      */
     private volatile @Nullable String leftReason;
-    /** Whether {@code close()} has returned. */
+    /** Whether further callbacks are dropped, which is the case once {@code close()} has returned. */
     private volatile boolean dropsCallbacks;
 
     // Used on the event loop only.
@@ -82,8 +86,10 @@ final class ElectionState {
     private record DatedExplanation(Explanation explanation, long nanos) {}
 
     /**
-     * @param giveUp ends a leadership whose {@code onElected} failed, with the time for which this node is then no
-     *     candidate
+     * Creates the state of an election that has no leader yet.
+     *
+     * @param giveUp ends a leadership whose {@code onElected} callback has failed. Its second argument is how long this
+     *     node then stays out of elections
      */
     ElectionState(Callbacks callbacks, BiConsumer<Lead, Duration> giveUp) {
         this.callbacks = callbacks;
@@ -140,10 +146,10 @@ final class ElectionState {
     }
 
     /**
-     * Ends the leadership, wakes all waiting threads and queues {@code onRevoked}. Does not use the event loop,
-     * because the application may have blocked it.
+     * Records that this node leaves the election: ends its leadership, wakes all waiting threads and queues {@code
+     * onRevoked}. Does not use the event loop, because the application may have blocked it.
      */
-    void leave(String reason) {
+    void leaveElection(String reason) {
         synchronized (changed) {
             leftReason = leftReason == null ? reason : leftReason;
             OwnLeadership current = ownLead;
@@ -163,7 +169,10 @@ final class ElectionState {
         return leftReason != null;
     }
 
-    /** Drops all further callbacks, except the revocation of a leadership of which the application has been told. */
+    /**
+     * Drops all further callbacks. The only exception is {@code onRevoked} for a leadership whose {@code onElected} has
+     * been called.
+     */
     void dropCallbacks() {
         dropsCallbacks = true;
     }
@@ -259,8 +268,8 @@ final class ElectionState {
 
     private void onElected(long token, long nanos) {
         OwnLeadership current = ownLead;
-        // Kernels publish the expiry time of a leadership before they announce it. If there was none, the leadership
-        // has expired already.
+        // A kernel normally publishes the expiry time of a leadership before it reports the election, so the Lead
+        // already exists. If it does not, create one that has already expired.
         Lead lead = current != null && current.lead().tokenOrZero() == token
                 ? current.lead()
                 : beginLeadership(token, nanos);
@@ -269,7 +278,7 @@ final class ElectionState {
         queueCallback("onElected", withFailureCounting("onElected", () -> {
             deliveredLead = lead;
             try {
-                callbacks.callElected(lead, giveUp);
+                callbacks.callOnElected(lead, giveUp);
             } finally {
                 leaseEnd.start(0);
             }
@@ -326,7 +335,7 @@ final class ElectionState {
                 explanation,
                 nanos,
                 System.currentTimeMillis());
-        queueCallbackIfIdle("listener", () -> callbacks.listener.accept(event));
+        queueOptionalCallback("listener", () -> callbacks.listener.accept(event));
     }
 
     /** Runs {@code ask}, which requests a leadership transfer from the kernel, and returns the kernel's decision. */
@@ -340,8 +349,8 @@ final class ElectionState {
     }
 
     /**
-     * Ends the leadership at once after a failure of the node, and queues {@code onRevoked}. Allocates nothing. May be
-     * called again.
+     * Ends the leadership at once after a failure of the node, and queues {@code onRevoked}. Allocates no memory, so
+     * that it also works after an {@code OutOfMemoryError}. May be called more than once.
      */
     void endLeadershipNow() {
         OwnLeadership current = ownLead;
@@ -373,7 +382,7 @@ final class ElectionState {
             announcedLead = null;
         }
         if (!startsAgain) {
-            leave("stopped");
+            leaveElection("stopped");
             publish(ElectionEvent.Kind.HALTED, 0, reason, nanos);
         }
     }
@@ -385,8 +394,8 @@ final class ElectionState {
         thread.add(name, skipAfterClose(callback));
     }
 
-    /** Queues a callback, or drops it if many are queued. */
-    void queueCallbackIfIdle(String name, Runnable callback) {
+    /** Queues an optional callback, which is dropped if many callbacks are already waiting. */
+    void queueOptionalCallback(String name, Runnable callback) {
         thread.addOptional(name, skipAfterClose(callback));
     }
 
@@ -399,13 +408,14 @@ final class ElectionState {
     }
 
     /**
-     * Queues {@code onRevoked} when the lease has expired, without relying on the event loop, which may be blocked. If
-     * the leadership ends earlier, the event loop reports that with the reason. Runs on the callback thread.
+     * Queues {@code onRevoked} if the lease has expired, and otherwise sets a timer to check again. It runs on the
+     * callback thread, so it works even if the event loop is blocked. If the leadership ends before the lease does, the
+     * event loop queues {@code onRevoked} instead, with the exact reason.
      */
     private void revokeIfLeaseExpired() {
         Lead lead = deliveredLead;
         if (lead == null || !lead.hasToken()) {
-            return; // the level classic has no lease
+            return; // Without a token, the safety level is classic, which has no lease.
         }
         long left = lead.leaseLeftNanos();
         if (left > 0) {

@@ -3,11 +3,12 @@ package dev.regente.election;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of an {@link EligibilityCheck}: whether this node may be elected, and whether it may go on if it leads
- * already.
+ * The result of an {@link EligibilityCheck}: whether this node may be elected, and whether it may remain the leader if
+ * it already is.
  *
  * @param verdict the result
- * @param reason one line for {@link Election#explain} and the log; empty if it is eligible
+ * @param reason why the node is not eligible, in one line for {@link Election#explain} and the log; empty if the node
+ *     is eligible
  */
 public record Eligibility(Verdict verdict, @Nullable String reason) {
     private static final Eligibility ELIGIBLE = new Eligibility(Verdict.ELIGIBLE, "");
@@ -28,7 +29,7 @@ public record Eligibility(Verdict verdict, @Nullable String reason) {
         MUST_NOT_LEAD
     }
 
-    /** Keeps the first line of the reason. */
+    /** Shortens the reason to its first line. If a node that is not eligible has no reason, uses "no reason given". */
     public Eligibility {
         String line =
                 reason == null ? "" : reason.lines().findFirst().orElse("").strip();

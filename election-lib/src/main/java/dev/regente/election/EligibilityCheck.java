@@ -1,10 +1,11 @@
 package dev.regente.election;
 
 /**
- * Checks whether this node may lead, as far as the application knows: see {@link ElectionBuilder#eligibleWhen}.
+ * A check, written by the application, of whether this node is fit to be the leader. Register it with {@link
+ * ElectionBuilder#eligibleWhen}.
  *
- * <p>Called periodically on a thread of its own, so it may block, for instance on a database query, without delaying
- * the election or its callbacks. There is never more than one call at a time, and none is interrupted.
+ * <p>It is called periodically on a thread of its own, so it may block, for instance on a database query, without
+ * delaying the election or its callbacks. There is never more than one call at a time, and a call is never interrupted.
  */
 @FunctionalInterface
 public interface EligibilityCheck {

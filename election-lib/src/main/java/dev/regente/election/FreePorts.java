@@ -23,8 +23,8 @@ public final class FreePorts {
     }
 
     /**
-     * Returns a list of the nodes 1 to {@code count} on free ports, as {@link ElectionBuilder#peers(String)} takes
-     * them: {@code 1=127.0.0.1:20481,2=...}
+     * Returns a peer list for the nodes 1 to {@code count} on free ports, in the format of {@link
+     * ElectionBuilder#peers(String)}: {@code 1=127.0.0.1:20481,2=...}
      *
      * @throws IOException if there are not enough free ports
      */

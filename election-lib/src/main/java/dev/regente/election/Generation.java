@@ -28,11 +28,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a {@link Node}, from a start to the next stop or failure: its storage, its registration in the lease
- * store, its event loop and its kernels (the protocols' state machines). It starts from the state that was stored on
- * disk, as a new process would. Its fields do not change after {@link #listen}.
+ * Holds the resources that a {@link Node} uses from one start to the next stop or failure. That period is called a
+ * <em>generation</em>; each restart creates a new instance of this class.
  *
- * <p>A lease store is a database or Kubernetes, when it confirms the leader instead of voters.
+ * <p>The resources are the node's storage, its registration in the lease store (if a database or Kubernetes confirms
+ * the leader), its event loop and its kernels (the protocols' state machines). A generation starts from the state that
+ * was stored on disk, as a new process would. Its fields do not change after {@link #listen}.
  */
 final class Generation implements NodeLoop.Owner {
     /** The callbacks from a generation to its node. Called on the event loop. */
@@ -47,7 +48,9 @@ final class Generation implements NodeLoop.Owner {
         void onGenerationEnded(Generation ended, boolean hasFailed);
     }
 
-    /** The elections whose kernels run. Elements are removed on the loop only. */
+    /**
+     * The drivers of the elections that are running in this generation. Elements are removed only on the event loop.
+     */
     final List<ElectionDriver> drivers = new CopyOnWriteArrayList<>();
 
     ElectionConfig config;
@@ -76,8 +79,8 @@ final class Generation implements NodeLoop.Owner {
     /**
      * Opens the data directory, or registers this node as a candidate in the lease store. Blocks.
      *
-     * @param keepsPort whether to listen where the previous generation did: the system may have chosen the port, and
-     *     peers know it
+     * @param keepsPort whether to listen on the same port as the previous generation. This matters if the operating
+     *     system chose that port, because the peers know only that number
      */
     void open(@Nullable Generation previous, boolean keepsPort) throws StorageException, RegistrationException {
         port = keepsPort ? previous.loop.port() : 0;
@@ -88,7 +91,8 @@ final class Generation implements NodeLoop.Owner {
             store = new StoreThread("regente-" + candidate.id() + "-database", candidate);
             config = config.withNodeId(candidate.id());
         } else if (previous != null && config.data().isEmpty()) {
-            storage = previous.storage; // its votes are in memory
+            storage = previous.storage; // A node without a data directory keeps its votes in memory, so reuse that
+            // storage.
         } else {
             if (previous != null && (keepsPort || previous.hasLostFile)) {
                 previous.throwIfDirectoryDeleted();
@@ -114,7 +118,7 @@ final class Generation implements NodeLoop.Owner {
     /** Registers this node as a candidate in the configured lease store. Blocks. */
     static CandidateRegistration registerCandidate(ElectionConfig config, long identity) throws RegistrationException {
         String facts = new NetworkSettings(config)
-                .sharedSettings().entrySet().stream()
+                .collectSharedSettings().entrySet().stream()
                         .map(fact -> fact.getKey() + " " + fact.getValue())
                         .collect(Collectors.joining(", "));
         boolean hasOwnKey = config.security() instanceof Security.SharedKey;
@@ -125,7 +129,7 @@ final class Generation implements NodeLoop.Owner {
      * Creates the event loop and opens the port, but starts no thread. Blocks. The caller must then either start the
      * loop or call {@link #abandon}.
      */
-    void listen(MeshConfig network, List<KernelSetup<?>> kernels, NodeLoop.@Nullable Sharing sharing)
+    void listen(MeshConfig network, List<KernelSetup<?>> kernels, NodeLoop.@Nullable SharedChannelSettings sharing)
             throws MeshException {
         loop = new NodeLoop(port == 0 ? network : network.withPort(port), kernels, sharing, store, this, callbacks);
         if (!config.cluster().equals(MeshConfig.WARM_UP)) {
@@ -144,7 +148,7 @@ final class Generation implements NodeLoop.Owner {
     /**
      * Connects an election to its new driver, which runs the election's kernel and answers the application's queries.
      */
-    void bind(LocalElection election, ElectionDriver driver, KernelHost<ElectionMessage> host, String logName) {
+    void bindElection(LocalElection election, ElectionDriver driver, KernelHost<ElectionMessage> host, String logName) {
         List<EligibilityWatch> checks = new ArrayList<>();
         // An observer needs the eligibility checks too, because it may become a voter later.
         if (driver.config.roster().member(config.self()).role() != Roster.Role.WITNESS) {
@@ -153,7 +157,7 @@ final class Generation implements NodeLoop.Owner {
                 checks.add(createEligibilityWatch(logName, election.state.callbacks.check));
             }
         }
-        driver.bind(loop, host, checks, node::onLeaderChanged, election.last);
+        driver.bindToHost(loop, host, checks, node::onLeaderChanged, election.last);
         election.last = driver;
         election.state.resetForStart(config.self(), callbacks);
     }
@@ -169,7 +173,7 @@ final class Generation implements NodeLoop.Owner {
             loop.abandon();
         }
         closeStores();
-        store.leave();
+        store.leaveCandidateList();
     }
 
     /** Begins a graceful stop, which releases all leaderships. {@link Owner#onGenerationEnded} follows. */

@@ -1,7 +1,7 @@
 package dev.regente.election;
 
+import dev.regente.election.jdbc.TableCache;
 import dev.regente.election.jdbc.TableLocation;
-import dev.regente.election.jdbc.Tables;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.jdbc.LeaseTables;
 import dev.regente.election.tcp.Address;
@@ -65,14 +65,17 @@ public final class JdbcRegister implements LeaseStore {
         return new JdbcRegister(database, place, settings.address(), false, settings.interval());
     }
 
-    /** Returns a lease store whose tables are in this schema (on MySQL: database), whatever schema a connection has. */
+    /**
+     * Returns a lease store whose tables are in the given schema (on MySQL, the given database), regardless of the
+     * current schema of a connection.
+     */
     public JdbcRegister inSchema(String schema) {
         return withTablePlace(place.inSchema(schema));
     }
 
     /**
-     * Returns a lease store that uses the tables in this schema, spelled exactly, if the connection's own schema does
-     * not contain them.
+     * Returns a lease store that falls back to the tables in the given schema if the connection's own schema does not
+     * contain them. The name must be spelled exactly as in the database.
      */
     public JdbcRegister orInSchema(String schema) {
         return withTablePlace(place.withFallbackSchema(schema));
@@ -93,12 +96,12 @@ public final class JdbcRegister implements LeaseStore {
     }
 
     /**
-     * Returns the statements that create the tables of elections and of scheduled jobs, if you create your tables
-     * yourself.
+     * Returns the SQL statements that create the tables of elections and of scheduled jobs. Use them if you create the
+     * tables yourself, for example in a migration.
      */
     public List<String> tableDefinitions() {
         List<String> all = new ArrayList<>(LeaseTables.formatDefinitions(place));
-        all.add(Tables.formatSlotsDefinition(place.qualify(Tables.SLOTS)));
+        all.add(TableCache.formatSlotsDefinition(place.qualify(TableCache.SLOTS)));
         return List.copyOf(all);
     }
 

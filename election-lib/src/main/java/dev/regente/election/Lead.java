@@ -24,7 +24,7 @@ public final class Lead {
     /** Decides whether a leadership created by {@link #of} is valid; null for the leadership of a real election. */
     private final @Nullable BooleanSupplier validity;
 
-    /** When the leadership expires; null once it is over for good. */
+    /** When the leadership expires; null once it has ended permanently. */
     private final AtomicReference<@Nullable Expiry> end = new AtomicReference<>();
 
     /** The latest expiry time that this leadership has ever had. */
@@ -53,10 +53,10 @@ public final class Lead {
     }
 
     /**
-     * Creates a leadership without an election, for tests and for other {@link LeaderElection}s.
+     * Creates a leadership without an election, for tests and for custom implementations of {@link LeaderElection}.
      *
      * @param token the fencing token, 1 or more
-     * @param lasts supplies the result of {@link #isValid}; it is called on the thread that calls that method
+     * @param lasts supplies the result of {@link #isValid}; it is called on the thread that calls {@code isValid}
      */
     public static Lead of(long token, BooleanSupplier lasts) {
         if (token < 1) {
@@ -93,8 +93,8 @@ public final class Lead {
     }
 
     /**
-     * Returns how long the leadership lasts unless extended: zero once it is over, one second for a valid leadership of
-     * {@link #of}.
+     * Returns how long the leadership will last unless it is extended, or zero once it is over. For a leadership that
+     * was created with {@link #of}, the result is always one second while it is valid.
      */
     public Duration remaining() {
         return Duration.ofNanos(remainingNanos());
@@ -116,8 +116,8 @@ public final class Lead {
     }
 
     /**
-     * Does work under this leadership's token. {@link Election#runIfLeader} uses the token of the current leadership
-     * instead.
+     * Runs {@code work} and passes it the fencing token of this particular leadership. In contrast, {@link
+     * Election#runIfLeader} passes the token of whichever leadership the node has at that moment.
      *
      * @throws NotLeaderException if this leadership is over, even if the node has a new one; the work was then not
      *     started
@@ -133,7 +133,7 @@ public final class Lead {
         return token;
     }
 
-    /** Sets a new expiry time. Returns false if the leadership is over for good. Called by one thread only. */
+    /** Sets a new expiry time. Returns false if the leadership has already ended. Called by one thread only. */
     boolean extend(long nanos) {
         Expiry known = end.get();
         boolean isMoved = known != null && end.compareAndSet(known, Expiry.fromMonotonicTime(nanos));
@@ -144,14 +144,16 @@ public final class Lead {
     }
 
     /**
-     * Returns how long the lease lasts, even if the leadership has ended earlier. After a result of 0 the leadership is
-     * over for good.
+     * Returns the time until the lease expires. The lease can outlast the leadership, for example if the leader has
+     * stepped down. Once this method has returned 0, the leadership has ended permanently.
      */
     long leaseLeftNanos() {
         return Math.max(remainingNanos(), leaseEndNanos - NanoClock.nanos());
     }
 
-    /** Ends the leadership for good. Allocates nothing. */
+    /**
+     * Ends the leadership permanently. Allocates no memory, so that it also works after an {@code OutOfMemoryError}.
+     */
     void end() {
         end.set(null);
     }

@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The interface of an election for application code. {@link Election} implements it for a real cluster. Code that takes
- * this interface can be tested with {@code FakeElection}, of the artifact {@code election-testing}, which leads and
- * follows as the test demands.
+ * Lets application code ask who the leader is, and run work only on the leader. {@link Election} implements this
+ * interface for a real cluster. Code that depends only on the interface can be tested with {@code FakeElection} from
+ * the artifact {@code election-testing}, where the test decides whether the node leads.
  *
  * <p>Thread-safe. Only {@link #awaitLeader} blocks.
  */
 public interface LeaderElection {
     /**
-     * Returns whether this node leads at this moment. The leadership may end before the next line runs: only its token
-     * protects a write.
+     * Returns whether this node leads at this moment. The leadership may end right after the call, so this check alone
+     * does not protect a write. Send the fencing token with the write for that.
      */
     boolean isLeader();
 
@@ -32,14 +32,14 @@ public interface LeaderElection {
     }
 
     /**
-     * Does work under the token of this node's leadership.
+     * Runs {@code work} if this node is the leader, and passes it the fencing token.
      *
      * @throws NotLeaderException if this node does not lead; the work was then not started
      */
     <X extends Exception> void runIfLeader(Election.LeaderWork<X> work) throws X;
 
     /**
-     * Does work under the token of this node's leadership, or nothing if this node does not lead.
+     * Runs {@code work} if this node is the leader, and passes it the fencing token. Otherwise does nothing.
      *
      * @return whether the work ran
      */

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The leader that one node knew at one moment.
+ * A snapshot of what this node knows about the current leader.
  *
  * @param leader the leader; empty if none is known
- * @param term the leader's term, which is its token; 0 if none
+ * @param term the leader's term, which is also its fencing token; 0 if no leader is known
  * @param self whether the leader is this node
  * @param hearsay whether this node knows the leader only through other nodes
  * @param since when this node learned of this leader, by the wall clock; for display only

@@ -12,11 +12,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one election on this node that survives restarts, that is, from one {@link Generation} to the next.
- * Thread-safe.
+ * Holds the parts of one election on this node that outlive a restart of the node within the process: its name,
+ * configuration and callbacks. Thread-safe.
  *
- * <p>A generation is one run of the node, from a start to the next stop or failure. It has its own kernel (the
- * election's state machine) and its own driver, which connects that kernel to the application.
+ * <p>Each run of the node, from a start to the next stop or failure, is called a generation ({@link Generation}). For
+ * each generation, this class creates a new kernel (the election's state machine) and a new driver, which connects that
+ * kernel to the application.
  */
 final class LocalElection {
     /** The name of the election; empty if it is the only election of its node. */
@@ -34,7 +35,8 @@ final class LocalElection {
         this.name = name;
         this.configured = config;
         this.attachments = attachments;
-        this.state = new ElectionState(callbacks, (lead, pause) -> driver().stepDownAfterFailedCallback(lead, pause));
+        this.state =
+                new ElectionState(callbacks, (lead, pause) -> requireDriver().stepDownAfterFailedCallback(lead, pause));
     }
 
     ElectionConfig config() {
@@ -43,10 +45,12 @@ final class LocalElection {
     }
 
     /**
-     * Creates the kernel (the protocol's state machine) for the next generation, and its driver. The configuration
-     * decides whether a lease store, a majority or nothing confirms the leader.
+     * Creates the kernel for the next generation, and returns its driver. The kind of kernel depends on what confirms
+     * the leader: a lease store, a majority of voters, or nothing at the safety level {@code classic}.
      *
-     * @param self the number of this node, which a lease store (a database or Kubernetes) assigns again at each restart
+     * @param self the number of this node. A lease store (a database or Kubernetes) assigns a new number at each
+     *     restart
+     * @param term the store that keeps the votes of this node
      */
     ElectionDriver createDriver(String kernelName, NodeId self, Store term) {
         LeaseStore store = configured.leaseStore();
@@ -72,7 +76,7 @@ final class LocalElection {
     }
 
     /** Returns the driver in the generation that was started last, which may have ended. */
-    ElectionDriver driver() {
+    ElectionDriver requireDriver() {
         ElectionDriver driver = last;
         if (driver == null) {
             throw new IllegalStateException("the election was not started: call start() first");
@@ -81,7 +85,7 @@ final class LocalElection {
     }
 
     /** Returns the advertised application addresses of this node and of the peers that have connected. */
-    Map<NodeId, Service> services() {
+    Map<NodeId, Service> collectAdvertisedServices() {
         ElectionDriver driver = last;
         Map<NodeId, Service> services = new TreeMap<>(driver == null ? Map.of() : driver.services);
         if (state.callbacks.service != null) {

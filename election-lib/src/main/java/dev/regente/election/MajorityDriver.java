@@ -8,7 +8,7 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.members.MemberService;
-import dev.regente.election.members.StoredMembers;
+import dev.regente.election.members.StoredMembersFormatter;
 import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
@@ -46,8 +46,8 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     @Override
     void onStarted() {
         super.onStarted();
-        // The previous process may have crashed after the election recorded that the data directory was restored from a
-        // copy, but before an attached kernel recorded it.
+        // If the data directory was restored from a copy, tell the attached kernels again. The previous process may
+        // have crashed after the election had recorded that fact, but before they had.
         loop().runOnLoop(() -> {
             if (kernel.termRecord().disk().returned()) {
                 attachments.forEach(Attachment::notifyRestoredFromCopy);
@@ -137,7 +137,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     }
 
     @Override
-    public String answerAdminRequest(String question, AdminRequest.Asker asker) {
+    public String answerAdminRequest(String question, AdminRequest.AdminClientIdentity asker) {
         return memberService == null ? "" : memberService.answer(question, asker);
     }
 
@@ -168,8 +168,8 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
         configuration.members().forEach(each -> peers.put(each.id(), Address.parse(each.address())));
         boolean isMember = peers.remove(self) != null;
         Roster roster = configuration.toRoster(self);
-        List<String> overrides = StoredMembers.describeOverriddenSettings(
-                config.withAddress(config.roster().member(self)), configuration.members());
+        List<String> overrides = StoredMembersFormatter.describeOverriddenSettings(
+                config.toMemberWithAddress(config.roster().member(self)), configuration.members());
         if (!overrides.equals(warnings)) {
             warnings = overrides;
             overrides.forEach(line -> LOG.warn("{}: {}", self, line));
@@ -209,7 +209,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     @Override
     public Optional<String> findReasonToWait(Roster next) {
         return attachments.stream()
-                .map(each -> each.whyNotYet(next))
+                .map(each -> each.findReasonToDelayMemberChange(next))
                 .filter(reason -> !reason.isEmpty())
                 .findFirst();
     }

@@ -7,7 +7,7 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.members.MemberAnswer;
 import dev.regente.election.members.MemberClient;
 import dev.regente.election.members.MemberRequest;
-import dev.regente.election.members.StoredMembers;
+import dev.regente.election.members.StoredMembersFormatter;
 import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.CredentialSource;
 import dev.regente.election.security.Credentials;
@@ -59,7 +59,11 @@ public final class Members {
         }
     }
 
-    /** @param node the node whose credentials are used to authenticate */
+    /**
+     * Creates a client for the cluster that {@code config} describes.
+     *
+     * @param node the node whose credentials are used to authenticate
+     */
     Members(ElectionConfig config, NodeId node) {
         Optional<CredentialSource> credentials =
                 new NetworkSettings(config).createCredentialSource().map(source -> new NodeCredentials(source, node));
@@ -111,19 +115,20 @@ public final class Members {
     }
 
     /**
-     * Reads the member list in the data directory of a node, for a backup. The node may be running, provided that it
-     * is not in this process.
-     * The result is empty if the list was never changed, in which case the configured list still applies.
+     * Reads the member list that is stored in the data directory of a node, for example to save it with a backup. The
+     * node may be running, but not in this process. The result is empty if the list was never changed, in which case
+     * the configured list still applies.
      */
     public static Optional<Stored> stored(Path data) throws IOException {
         Path file = data.resolve(ElectionDriver.TERM_STORE + ".record");
-        List<Value> records = Files.exists(file) ? RecordStore.peek(file) : List.of();
+        List<Value> records = Files.exists(file) ? RecordStore.readWithoutLocking(file) : List.of();
         return records.stream()
                 .map(TermRecord::fromValue)
                 .filter(record -> record.configuration() != null)
                 .findFirst()
                 .map(record -> new Stored(
-                        StoredMembers.formatAsPeers(record.configuration().members()),
+                        StoredMembersFormatter.formatAsPeers(
+                                record.configuration().members()),
                         record.collectRemovedMembers().stream()
                                 .map(NodeId::number)
                                 .toList()));
@@ -131,7 +136,7 @@ public final class Members {
 
     /** Returns the leader's list of members or, if there is no leader, the list of the first member that answers. */
     public List<Member> list() throws RefusedException, InterruptedException {
-        return ((MemberAnswer.Listing) throwIfRefused(client.list()))
+        return ((MemberAnswer.Listing) throwIfRefused(client.listMembers()))
                 .members().stream()
                         .map(each -> new Member(
                                 each.id().number(), Role.valueOf(each.role().name()), each.address(), each.state()))
@@ -139,12 +144,12 @@ public final class Members {
     }
 
     /**
-     * Returns a variant that forces two kinds of changes which are otherwise refused.
+     * Returns a copy of this client that also carries out two kinds of risky changes, which are otherwise refused:
      *
      * <ul>
-     *   <li>A change after which no majority of the voters would be reachable. Such a cluster has no leader, and cannot
-     *       undo the change.
-     *   <li>A change that gives a vote to a known node number whose data directory has been replaced.
+     * <li>A change after which no majority of the voters would be reachable. Such a cluster has no leader, and cannot
+     * undo the change.
+     * <li>A change that gives a vote to a known node number whose data directory has been replaced.
      * </ul>
      */
     public Members forced() {

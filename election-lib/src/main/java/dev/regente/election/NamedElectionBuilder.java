@@ -38,8 +38,8 @@ public final class NamedElectionBuilder {
     }
 
     /**
-     * Ranks the voters of the cluster by {@link Spread}, so that each is the preferred leader of its share of all
-     * elections, and the share of a node that is down is spread evenly over the others. Call it on all nodes or on
+     * Sets this node's priority so that the leaderships of many elections are spread evenly over the voters; see {@link
+     * Spread}. If a node is down, its elections are spread evenly over the others. Call this method on all nodes or on
      * none.
      *
      * <p>The {@link #preemption} policy decides whether a preferred leader takes its elections back after it was down;
@@ -71,58 +71,75 @@ public final class NamedElectionBuilder {
         return this;
     }
 
-    /** See {@link ElectionBuilder#asksBeforeHandOff}. */
+    /**
+     * Makes the leader ask the application before it transfers the leadership to a node that has requested it. See
+     * {@link ElectionBuilder#asksBeforeHandOff}.
+     */
     public NamedElectionBuilder asksBeforeHandOff() {
         asksBeforeHandOff = true;
         return this;
     }
 
     /**
-     * See {@link ElectionBuilder#eligibleWhen(EligibilityCheck)}. Called for this election only, in addition to the
-     * node's own check. Put conditions that all elections share, such as the availability of a database, into the
-     * node's check. Up to 32 checks of a node run at one time.
+     * Sets a check that decides whether this node may lead this election; see {@link
+     * ElectionBuilder#eligibleWhen(EligibilityCheck)}. It applies in addition to the node's own check. Put conditions
+     * that all elections share, such as the availability of a database, into the node's check. Up to 32 checks of a
+     * node run at one time.
      */
     public NamedElectionBuilder eligibleWhen(EligibilityCheck check) {
         return eligibleWhen(check, Callbacks.CHECK_INTERVAL, Callbacks.CHECK_TIMEOUT);
     }
 
-    /** See {@link ElectionBuilder#eligibleWhen(EligibilityCheck, Duration, Duration)}. */
+    /**
+     * Sets an eligibility check with its interval and its timeout. See {@link
+     * ElectionBuilder#eligibleWhen(EligibilityCheck, Duration, Duration)}.
+     */
     public NamedElectionBuilder eligibleWhen(EligibilityCheck check, Duration every, Duration atMost) {
         callbacks.setEligibilityCheck(check, every, atMost);
         return this;
     }
 
-    /** See {@link ElectionBuilder#onElected}. All elections of a node share one callback thread. */
+    /**
+     * Sets the callback for when this node becomes the leader; see {@link ElectionBuilder#onElected}. All elections of
+     * a node share one callback thread.
+     */
     public NamedElectionBuilder onElected(Consumer<Lead> callback) {
         callbacks.elected = Objects.requireNonNull(callback, "onElected");
         return this;
     }
 
-    /** See {@link ElectionBuilder#stepDownWhenOnElectedFails()}. */
+    /**
+     * Makes this node give up the leadership if {@code onElected} throws an exception. See {@link
+     * ElectionBuilder#stepDownWhenOnElectedFails()}.
+     */
     public NamedElectionBuilder stepDownWhenOnElectedFails() {
         callbacks.backOff = Callbacks.BackOff.DEFAULT;
         return this;
     }
 
-    /** See {@link ElectionBuilder#stepDownWhenOnElectedFails(Duration, Duration)}. */
+    /**
+     * Makes this node give up the leadership if {@code onElected} throws an exception, and sets the first and the
+     * longest pause before it is a candidate again. See {@link ElectionBuilder#stepDownWhenOnElectedFails(Duration,
+     * Duration)}.
+     */
     public NamedElectionBuilder stepDownWhenOnElectedFails(Duration first, Duration most) {
         callbacks.backOff = new Callbacks.BackOff(first, most);
         return this;
     }
 
-    /** See {@link ElectionBuilder#onRevoked}. */
+    /** Sets the callback for when this node's leadership ends. See {@link ElectionBuilder#onRevoked}. */
     public NamedElectionBuilder onRevoked(BiConsumer<Lead, RevokeReason> callback) {
         callbacks.revoked = Objects.requireNonNull(callback, "onRevoked");
         return this;
     }
 
-    /** See {@link ElectionBuilder#onLeaderChanged}. */
+    /** Sets the callback for when the known leader changes. See {@link ElectionBuilder#onLeaderChanged}. */
     public NamedElectionBuilder onLeaderChanged(Consumer<Leadership> callback) {
         callbacks.leaderChanged = Objects.requireNonNull(callback, "onLeaderChanged");
         return this;
     }
 
-    /** See {@link ElectionBuilder#listener}. */
+    /** Adds a listener for all events of this election. See {@link ElectionBuilder#listener}. */
     public NamedElectionBuilder listener(Consumer<ElectionEvent> callback) {
         callbacks.addListener(callback);
         return this;

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node with many named elections, which share one network channel and one file of votes, and are opened and closed
- * while the node runs.
+ * A node that takes part in many elections at once, each with its own name. The elections share one network channel and
+ * one file of votes. They can be opened and closed while the node runs.
  *
  * @param <E> the type of the handle that the application gets for each open election
  */
@@ -27,11 +27,11 @@ final class NamedElectionsNode<E> extends Node {
     /** The name of the shared channel and of the file of votes. */
     private static final String SHARED = "elections";
 
-    private record Open<E>(LocalElection election, E handle) {}
+    private record OpenElection<E>(LocalElection election, E handle) {}
 
     private final EligibilityWatch.@Nullable Check sharedCheck;
     /** The open elections by name. Guarded by the monitor. */
-    private final Map<String, Open<E>> open = new TreeMap<>();
+    private final Map<String, OpenElection<E>> open = new TreeMap<>();
 
     NamedElectionsNode(
             ElectionConfig config, EligibilityWatch.@Nullable Check sharedCheck, Consumer<BooleanSupplier> warmUp) {
@@ -41,15 +41,15 @@ final class NamedElectionsNode<E> extends Node {
 
     @Override
     synchronized List<LocalElection> elections() {
-        return open.values().stream().map(Open::election).toList();
+        return open.values().stream().map(OpenElection::election).toList();
     }
 
     synchronized List<E> listElectionHandles() {
-        return open.values().stream().map(Open::handle).toList();
+        return open.values().stream().map(OpenElection::handle).toList();
     }
 
-    synchronized Optional<E> find(String name) {
-        return Optional.ofNullable(open.get(name)).map(Open::handle);
+    synchronized Optional<E> findElectionHandle(String name) {
+        return Optional.ofNullable(open.get(name)).map(OpenElection::handle);
     }
 
     @Override
@@ -65,19 +65,20 @@ final class NamedElectionsNode<E> extends Node {
         next.listen(
                 network,
                 List.of(),
-                new NodeLoop.Sharing(SHARED, next.config.heartbeat().toNanos()));
+                new NodeLoop.SharedChannelSettings(
+                        SHARED, next.config.heartbeat().toNanos()));
         if (sharedCheck != null) {
             next.addSharedCheck(sharedCheck);
         }
     }
 
     @Override
-    void run(Generation next) {
-        elections().forEach(election -> run(next, election));
+    void startOnEventLoop(Generation next) {
+        elections().forEach(election -> startOnEventLoop(next, election));
         next.loop.start(() -> {});
     }
 
-    private static void run(Generation generation, LocalElection election) {
+    private static void startOnEventLoop(Generation generation, LocalElection election) {
         NodeId self = generation.config.self();
         try {
             ElectionDriver driver =
@@ -85,7 +86,7 @@ final class NamedElectionsNode<E> extends Node {
             generation.drivers.add(driver);
             String profile = new NetworkSettings(driver.config).formatProfile(null);
             NamedElectionHost host = generation.loop.createElection(driver.setup, profile);
-            generation.bind(election, driver, host, self + " in '" + election.name + "'");
+            generation.bindElection(election, driver, host, self + " in '" + election.name + "'");
             generation.loop.openElection(host, driver::startChecks);
         } catch (StorageException e) {
             throw new IllegalStateException(e.getMessage(), e);
@@ -93,8 +94,8 @@ final class NamedElectionsNode<E> extends Node {
     }
 
     /**
-     * Takes part in an election, and returns its handle. If the node is restarting after a failure, the election is
-     * opened when the restart is complete.
+     * Joins an election, and returns its handle. If the node is restarting after a failure, the election begins when
+     * the restart is complete.
      */
     synchronized E open(LocalElection election, E handle) {
         Generation last = requireGeneration();
@@ -105,8 +106,8 @@ final class NamedElectionsNode<E> extends Node {
         } else if (open.size() >= BundleWriter.MAX_ELECTIONS) {
             throw new IllegalStateException(open.size() + " elections are open on this node, which is the limit");
         }
-        run(last, election);
-        open.put(election.name, new Open<>(election, handle));
+        startOnEventLoop(last, election);
+        open.put(election.name, new OpenElection<>(election, handle));
         return handle;
     }
 
@@ -115,14 +116,14 @@ final class NamedElectionsNode<E> extends Node {
         Future<?> left;
         synchronized (this) {
             open.computeIfPresent(election.name, (name, now) -> now.election() == election ? null : now);
-            election.state.leave("closed");
-            ElectionDriver driver = election.driver();
+            election.state.leaveElection("closed");
+            ElectionDriver driver = election.requireDriver();
             List<ElectionDriver> running = requireGeneration().drivers;
             // Do this under the monitor. Otherwise the event loop could open a new election with this name before it
             // closes this one.
             left = driver.close(() -> running.remove(driver));
         }
-        await(left);
+        awaitUnlessOnLoop(left);
         awaitCallbacks();
         election.state.dropCallbacks();
     }

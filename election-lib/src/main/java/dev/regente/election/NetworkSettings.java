@@ -26,7 +26,7 @@ record NetworkSettings(ElectionConfig config) {
      * @param identity the random number that identifies this node's data directory
      * @param electionsOnly whether the connections carry only messages of elections. Such messages need no encryption,
      *     so authentication with a shared key is enough
-     * @param moreFacts settings that must be equal on all nodes, in addition to {@link #sharedSettings}
+     * @param moreFacts settings that must be equal on all nodes, in addition to {@link #collectSharedSettings}
      * @param service the address of this node's application; null if it advertises none
      */
     MeshConfig createMeshConfig(
@@ -34,7 +34,7 @@ record NetworkSettings(ElectionConfig config) {
         Map<NodeId, Address> peers = new TreeMap<>();
         config.addresses().forEach((id, address) -> peers.put(id, Address.parse(address)));
         peers.remove(config.self());
-        Map<String, String> all = sharedSettings();
+        Map<String, String> all = collectSharedSettings();
         all.putAll(moreFacts);
         return new MeshConfig(
                 config.cluster(),
@@ -58,12 +58,12 @@ record NetworkSettings(ElectionConfig config) {
      * Returns the settings that must be equal on all nodes. A peer with other values is refused, with a message that
      * names them.
      */
-    Map<String, String> sharedSettings() {
+    Map<String, String> collectSharedSettings() {
         Map<String, String> facts = new TreeMap<>();
         if (config.leaseStore() != null) {
             facts.put("register", config.leaseStore().settings().name());
         } else {
-            facts.put("voters", ElectionConfig.formatNumbers(config.roster().voters()));
+            facts.put("voters", ElectionConfig.formatNodeNumbers(config.roster().voters()));
         }
         facts.put("safety", ElectionEvent.toHyphenated(config.safety()));
         facts.put("algorithm", ElectionEvent.toHyphenated(config.algorithm()));
@@ -85,10 +85,10 @@ record NetworkSettings(ElectionConfig config) {
     }
 
     /**
-     * Returns the profile, which this node sends to each peer when it connects: its role, its priority and the address
-     * of its application.
+     * Returns this node's <em>profile</em>, the text that it sends to each peer when it connects. The profile has the
+     * node's role, its priority and the address of its application.
      *
-     * @param service null if it advertises none
+     * @param service the address of this node's application; null if the node advertises none
      */
     String formatProfile(@Nullable Service service) {
         Roster.Member own = config.roster().member(config.self());

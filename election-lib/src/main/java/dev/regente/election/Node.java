@@ -44,17 +44,17 @@ abstract class Node implements Generation.Owner {
     private static final long FIRST_RESTART_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_RESTART_DELAY_NANOS = TimeUnit.MINUTES.toNanos(1);
     /**
-     * A node counts as dead if one callback has run this long and the application has therefore missed a change of
-     * leadership.
+     * How long a single callback may run before the node reports itself as stuck. The limit applies only if the
+     * callback keeps the application from learning of a change of leadership.
      */
     private static final long STUCK_CALLBACK_MILLIS = 60_000;
 
     private enum State {
         NEW,
-        /** The caller of {@link #start} opens the storage, the lease store and the port. */
+        /** The thread that called {@link #start} is opening the storage, the lease store and the port. */
         STARTING,
         RUNNING,
-        /** The generation has failed, and its thread opens the next one. */
+        /** The generation has failed, and its thread is starting the next generation. */
         RECOVERING,
         /** The generation has ended by itself, and no new generation will be started. */
         HALTED,
@@ -70,7 +70,7 @@ abstract class Node implements Generation.Owner {
     private final String noun;
     private final Consumer<BooleanSupplier> warmUp;
     private volatile State state = State.NEW;
-    /** Whether {@link #close} was called: no start follows. */
+    /** Whether {@link #close} was called, after which the node cannot be started again. */
     private volatile boolean closed;
     /** The generation that was started last. */
     private volatile @Nullable Generation generation;
@@ -105,7 +105,7 @@ abstract class Node implements Generation.Owner {
      * Starts the elections and the event loop of a prepared generation. Must not block, because the caller holds the
      * monitor.
      */
-    abstract void run(Generation next);
+    abstract void startOnEventLoop(Generation next);
 
     /** Leaves one election, and waits until it has ended and its callbacks have run. */
     abstract void close(LocalElection election);
@@ -134,7 +134,7 @@ abstract class Node implements Generation.Owner {
      * second.
      */
     Explanation explain(Supplier<Explanation> onLoop, List<LocalElection> concerned) {
-        Optional<Explanation> answer = isRunning() ? generation.loop.query(onLoop) : Optional.empty();
+        Optional<Explanation> answer = isRunning() ? generation.loop.readOnLoop(onLoop) : Optional.empty();
         if (!isRunning()) {
             return Explanation.of(generation == null && !closed ? Explanation.NOT_STARTED : Explanation.STOPPED);
         }
@@ -165,7 +165,7 @@ abstract class Node implements Generation.Owner {
         boolean runs = false;
         try {
             configured.advice().forEach(line -> LOG.warn("{}: {}", config().self(), line));
-            runs = launch(false);
+            runs = startNextGeneration(false);
         } finally {
             if (!runs) {
                 enterIdleState(before);
@@ -201,7 +201,7 @@ abstract class Node implements Generation.Owner {
     /**
      * Opens and starts the next generation. Returns false, and leaves nothing open, if the node was stopped meanwhile.
      */
-    private boolean launch(boolean recovers) throws ElectionStartException {
+    private boolean startNextGeneration(boolean recovers) throws ElectionStartException {
         Generation next = new Generation(this, config(), callbacks);
         boolean runs = false;
         try {
@@ -223,7 +223,7 @@ abstract class Node implements Generation.Owner {
             return false;
         }
         callbacks.start(next.config.self());
-        run(next);
+        startOnEventLoop(next);
         startedNanos = NanoClock.nanos();
         generation = next;
         state = State.RUNNING;
@@ -240,7 +240,7 @@ abstract class Node implements Generation.Owner {
     public void onGenerationEnded(Generation ended, boolean hasFailed) {
         while (hasFailed && canRestart() && awaitRecovery(ended)) {
             try {
-                if (launch(true)) {
+                if (startNextGeneration(true)) {
                     LOG.info("{} has restarted after its failure", config().self());
                 }
             } catch (ElectionStartException e) {
@@ -249,15 +249,15 @@ abstract class Node implements Generation.Owner {
         }
         synchronized (this) {
             if (generation == ended) {
-                elections().forEach(each -> each.state.leave("stopped"));
+                elections().forEach(each -> each.state.leaveElection("stopped"));
                 enterIdleState(State.HALTED);
             }
         }
     }
 
     /**
-     * Waits until the next start is due: at once after a long run, later after repeated failures. Returns false if the
-     * node must not restart.
+     * Waits until the node may restart after a failure. There is no wait if the node had run for more than a minute;
+     * otherwise the wait doubles with each repeated failure. Returns false if the node must not restart.
      */
     private synchronized boolean awaitRecovery(Generation failed) {
         if (generation != failed || state == State.STOPPING) {
@@ -293,7 +293,7 @@ abstract class Node implements Generation.Owner {
 
     // --- stop and close
 
-    /** Leaves all elections, and waits for the generation and the callbacks. */
+    /** Leaves all elections, and waits until the current generation has ended and the queued callbacks have run. */
     void stop() {
         beginStop();
         awaitStopped();
@@ -312,7 +312,7 @@ abstract class Node implements Generation.Owner {
             generation.stop();
         }
         if (state != State.NEW || closed) {
-            elections().forEach(each -> each.state.leave("closed"));
+            elections().forEach(each -> each.state.leaveElection("closed"));
         }
         switch (state) {
             case STARTING, RUNNING, RECOVERING -> {
@@ -330,10 +330,10 @@ abstract class Node implements Generation.Owner {
         synchronized (this) {
             end = stopped;
         }
-        await(end);
+        awaitUnlessOnLoop(end);
     }
 
-    void await(Future<?> end) {
+    void awaitUnlessOnLoop(Future<?> end) {
         if (!isOnLoop() && !ThreadUtils.await(end, ThreadUtils.LIMIT_MILLIS)) {
             LOG.alwaysQueued().error("{} did not stop within {} ms", config().self(), ThreadUtils.LIMIT_MILLIS);
         }
@@ -346,8 +346,9 @@ abstract class Node implements Generation.Owner {
     }
 
     /**
-     * Returns whether the caller runs on the event loop, as the application's metrics, trace receivers and attached
-     * protocols do. Such a caller must not wait for the loop.
+     * Returns whether the current thread is the event loop. The application's metrics, trace receivers and attached
+     * protocols are called on that thread. A caller on the event loop must not wait for the loop, because that would
+     * deadlock.
      */
     private synchronized boolean isOnLoop() {
         Generation last = generation;

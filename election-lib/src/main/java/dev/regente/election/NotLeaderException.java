@@ -4,7 +4,7 @@ package dev.regente.election;
 public final class NotLeaderException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates the exception for a {@link LeaderElection} other than {@link Election}. */
+    /** Creates the exception. It is public so that custom implementations of {@link LeaderElection} can throw it. */
     public NotLeaderException(String message) {
         super(message);
     }

@@ -1,6 +1,6 @@
 package dev.regente.election;
 
-import static dev.regente.election.ElectionConfig.check;
+import static dev.regente.election.ElectionConfig.checkArgument;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
@@ -12,8 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The list of nodes that was given to an {@link ElectionBuilder}, in its order. Parses the text of {@link
- * ElectionBuilder#peers(String)}.
+ * Collects the cluster's nodes that were given to an {@link ElectionBuilder}, each with its address, role and priority,
+ * in the order in which they were given. It also parses the text format of {@link ElectionBuilder#peers(String)}.
  */
 final class PeerSettings {
     private static final int MAX_NODES = 64;
@@ -22,7 +22,7 @@ final class PeerSettings {
 
     private final Map<Integer, Member> members = new LinkedHashMap<>();
 
-    void parse(String list) {
+    void parseAndAddPeers(String list) {
         for (String entry : list.split(",", -1)) {
             int equals = entry.indexOf('=');
             String number = equals < 0 ? "" : entry.substring(0, equals).strip();
@@ -63,10 +63,10 @@ final class PeerSettings {
 
     void add(int id, String address, Role role, int priority) {
         Address.parse(address);
-        check(
+        checkArgument(
                 members.put(id, new Member(address, role.toRosterRole(), priority)) == null,
                 "node " + id + " is listed twice");
-        check(
+        checkArgument(
                 members.size() <= MAX_NODES,
                 "the list of peers has more than " + MAX_NODES + " nodes, which is the limit");
     }
@@ -84,8 +84,9 @@ final class PeerSettings {
      * replace the values that are listed for that node.
      */
     Roster createRoster(int self, Roster.@Nullable Role role, @Nullable Integer priority) {
-        check(!isEmpty(), "no peers are given: peers(\"1=10.0.0.1:7101,2=...\") lists all nodes, this one included");
-        check(
+        checkArgument(
+                !isEmpty(), "no peers are given: peers(\"1=10.0.0.1:7101,2=...\") lists all nodes, this one included");
+        checkArgument(
                 members.containsKey(self),
                 "node " + self + " is not among the peers " + members.keySet() + ": list this node too");
         List<Roster.Member> all = new ArrayList<>();

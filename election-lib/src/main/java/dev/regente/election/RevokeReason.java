@@ -2,7 +2,7 @@ package dev.regente.election;
 
 /** The reason why a leadership ended. */
 public enum RevokeReason {
-    /** No majority answered before the leadership ran out. */
+    /** The leader did not hear from a majority in time to extend its leadership. */
     QUORUM_LOST,
     /** The leadership was handed to another node. */
     HANDED_OFF,
@@ -21,6 +21,6 @@ public enum RevokeReason {
     CLOSED,
     /** The disk cannot be written any more. */
     STORAGE_FAILED,
-    /** The node stopped because an invariant was broken. */
+    /** The node has stopped because of an internal failure, such as a violated invariant. */
     BROKEN
 }

@@ -1,15 +1,18 @@
 package dev.regente.election;
 
-/** The guarantees of a cluster; see {@code docs/concepts/guarantees.md}. All nodes must use the same level. */
+/**
+ * The safety level of a cluster, which determines what is guaranteed about its leaders; see {@code
+ * docs/concepts/guarantees.md}. All nodes must use the same level.
+ */
 public enum Safety {
     /**
-     * The textbook algorithm: the node that it chooses leads at once. No guarantee under partition, and no fencing
-     * tokens.
+     * Runs the textbook algorithm: the node that Bully or Ring chooses leads at once, without a vote. A network
+     * partition can produce two leaders, and there are no fencing tokens.
      */
     CLASSIC,
     /**
-     * Each leader has the durable votes of a majority: a token has one holder, and tokens only grow. This guarantee
-     * does not depend on clocks.
+     * Each leader needs the durable votes of a majority. No two leaders get the same fencing token, and tokens only
+     * grow. This guarantee does not depend on clocks.
      */
     TOKENS,
     /**

@@ -13,7 +13,7 @@ public sealed interface Security {
     /** No authentication. */
     Security NONE = new None();
 
-    /** See {@link #NONE}. */
+    /** The setting for no authentication. Use the constant {@link #NONE}. */
     record None() implements Security {}
 
     /**

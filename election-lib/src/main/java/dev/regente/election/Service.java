@@ -32,7 +32,10 @@ public record Service(String address, Map<String, String> labels) {
         }
     }
 
-    /** Returns the encoded form that is sent to other nodes. Older versions ignore it. */
+    /**
+     * Returns the address and labels as the text that is sent to other nodes. Nodes with older versions of the library
+     * ignore this text.
+     */
     String encodeForPeers() {
         return encodeForPeers(address, labels);
     }

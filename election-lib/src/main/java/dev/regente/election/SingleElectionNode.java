@@ -28,8 +28,8 @@ final class SingleElectionNode extends Node {
     }
 
     /**
-     * Returns false if kernels are attached, because they cannot be recreated. The application must then build another
-     * election, or exit.
+     * Returns whether the node may restart itself after a failure. It may not if kernels are attached, because they
+     * cannot be recreated. The application must then build another election, or exit.
      */
     @Override
     public boolean canRestart() {
@@ -43,7 +43,7 @@ final class SingleElectionNode extends Node {
         next.drivers.add(driver);
         List<KernelSetup<?>> kernels = new ArrayList<>();
         for (Attachment<?> attachment : election.attachments) {
-            kernels.add(attachment.open(next.storage, election.state, driver::requestNow));
+            kernels.add(attachment.openStores(next.storage, election.state, driver::requestNow));
         }
         // Add the election last, so that the attached kernels are ready for its first event.
         kernels.add(driver.setup);
@@ -57,9 +57,9 @@ final class SingleElectionNode extends Node {
     }
 
     @Override
-    void run(Generation next) {
+    void startOnEventLoop(Generation next) {
         ElectionDriver driver = next.drivers.get(0);
-        next.bind(
+        next.bindElection(
                 election,
                 driver,
                 next.loop.findHost(driver.setup),

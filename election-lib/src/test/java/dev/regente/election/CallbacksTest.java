@@ -28,7 +28,7 @@ class CallbacksTest {
     }
 
     private void call(Callbacks callbacks) {
-        callbacks.callElected(lead, (given, pause) -> {
+        callbacks.callOnElected(lead, (given, pause) -> {
             assertThat(given).isSameAs(lead);
             pauses.add(pause);
         });

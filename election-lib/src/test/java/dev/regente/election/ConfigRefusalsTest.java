@@ -196,7 +196,7 @@ class ConfigRefusalsTest {
     void factsContainSettingsThatMustBeEqualOnAllNodes() {
         ElectionConfig config =
                 valid().lease(Duration.ofNanos(500_000_001)).build().config();
-        assertThat(new NetworkSettings(config).sharedSettings())
+        assertThat(new NetworkSettings(config).collectSharedSettings())
                 .isEqualTo(Map.of(
                         "voters",
                         "1, 2, 3",
@@ -208,7 +208,7 @@ class ConfigRefusalsTest {
                         "500000001 ns",
                         "clock drift",
                         "10000 ppm"));
-        assertThat(new NetworkSettings(valid().safety(Safety.TOKENS).build().config()).sharedSettings())
+        assertThat(new NetworkSettings(valid().safety(Safety.TOKENS).build().config()).collectSharedSettings())
                 .doesNotContainKey("lease");
     }
 }

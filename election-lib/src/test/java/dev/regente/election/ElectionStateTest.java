@@ -41,7 +41,7 @@ class ElectionStateTest {
 
     @Test
     void handOffAfterCloseReturnsReason() {
-        state.leave("closed");
+        state.leaveElection("closed");
         assertThat(state.handOff(TARGET, () -> {})).isEqualTo(new HandOffResult(false, TARGET, "closed"));
     }
 
@@ -93,7 +93,7 @@ class ElectionStateTest {
 
         told.beginOrExtendLeadership(9, far);
         told.onNotice(new ElectionNotice.Elected(9), 5);
-        told.leave("closed");
+        told.leaveElection("closed");
         assertThat(List.of(calls.take(), calls.take())).containsExactly("elected 9", "CLOSED 9 false");
         told.onNotice(new ElectionNotice.Revoked(9, ElectionNotice.Reason.CLOSED), 6);
         thread.awaitQueued();
@@ -103,7 +103,7 @@ class ElectionStateTest {
 
     @Test
     void leadThatBeginsAfterCloseIsNeverValid() {
-        state.leave("closed");
+        state.leaveElection("closed");
         state.beginOrExtendLeadership(7, NanoClock.nanos() + 600_000_000_000L);
         assertThat(state.findValidLead()).isNull();
     }
@@ -121,7 +121,7 @@ class ElectionStateTest {
     void closedFollowerReportsNoLeader() {
         state.onNotice(new ElectionNotice.LeaderChanged(TARGET, 7, false, "heard"), 1);
         assertThat(state.leadership().leader()).contains(TARGET);
-        state.leave("closed");
+        state.leaveElection("closed");
         assertThat(state.leadership().leader()).isEmpty();
     }
 

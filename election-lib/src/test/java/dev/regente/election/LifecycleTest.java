@@ -66,7 +66,7 @@ class LifecycleTest {
                 .start()) {
             assertThat(heard.take()).isEqualTo("elected 1");
             int port = election.port();
-            election.local().driver().loop().runOnLoop(Failures.NO_MEMORY::now);
+            election.local().requireDriver().loop().runOnLoop(Failures.NO_MEMORY::now);
             assertThat(heard.take()).isEqualTo("revoked BROKEN, valid false");
             assertThat(heard.take()).isEqualTo("elected 2");
             assertThat(election.port()).isEqualTo(port);
@@ -80,7 +80,7 @@ class LifecycleTest {
             Election closed = open(node, "closed", 1);
             Election kept = open(node, "kept", 1);
             closed.close();
-            kept.local().driver().loop().runOnLoop(Failures.DEFECT::now);
+            kept.local().requireDriver().loop().runOnLoop(Failures.DEFECT::now);
             assertThat(heard.take()).isEqualTo("kept elected 2");
             assertThat(node.elections()).containsExactly(kept);
             assertThat(closed.explain().key()).isEqualTo("stopped");

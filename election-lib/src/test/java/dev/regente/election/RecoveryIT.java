@@ -56,7 +56,7 @@ class RecoveryIT {
                 .start()) {
             hears("elected 1");
             int port = election.port();
-            election.local().driver().loop().runOnLoop(kind::now);
+            election.local().requireDriver().loop().runOnLoop(kind::now);
             hears("revoked 1 BROKEN false");
             hears("elected 2");
             hears("ELECTED 2");
@@ -87,7 +87,7 @@ class RecoveryIT {
                 Election failed =
                         nodes.stream().filter(Election::isLeader).findFirst().orElseThrow();
                 long token = failed.lead().orElseThrow().token();
-                failed.local().driver().loop().runOnLoop(Failures.NO_MEMORY::now);
+                failed.local().requireDriver().loop().runOnLoop(Failures.NO_MEMORY::now);
                 await(() -> failed.lead().filter(lead -> lead.token() == token).isEmpty(), () -> "the end of its lead");
                 await(
                         () -> nodes.stream()
@@ -118,7 +118,7 @@ class RecoveryIT {
             Election resting = node.election("c").open();
             resting.control().request(new ElectionRequest.Eligible(false, "cold cache"));
             resting.stepDown(Duration.ofMillis(1));
-            node.find("a").orElseThrow().local().driver().loop().runOnLoop(Failures.NO_MEMORY::now);
+            node.find("a").orElseThrow().local().requireDriver().loop().runOnLoop(Failures.NO_MEMORY::now);
             for (String duty : List.of("a", "b")) {
                 hears(duty + " revoked 1");
                 hears(duty + " elected 2");
@@ -137,7 +137,7 @@ class RecoveryIT {
                 .build()
                 .start()) {
             await(election::isLeader, () -> "a lead");
-            election.local().driver().loop().runOnLoop(Failures.NO_MEMORY::now);
+            election.local().requireDriver().loop().runOnLoop(Failures.NO_MEMORY::now);
             hears("revoked BROKEN");
             hears("HALTED");
             assertThat(Health.whyNotLive(election).orElseThrow()).contains("thrown by a test");
@@ -150,7 +150,7 @@ class RecoveryIT {
         Election election = alone().build().start();
         for (int i = 0; i < 3; i++) {
             await(() -> election.explain().key().equals("leads"), () -> "a lead: " + election.explain());
-            election.local().driver().loop().runOnLoop(Failures.NO_MEMORY::now);
+            election.local().requireDriver().loop().runOnLoop(Failures.NO_MEMORY::now);
             await(() -> !election.explain().key().equals("leads"), () -> "its end");
         }
         election.close();

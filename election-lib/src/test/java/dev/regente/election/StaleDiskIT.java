@@ -152,7 +152,7 @@ class StaleDiskIT {
     }
 
     private int earlierDisksOf(int id) throws IOException {
-        return RecordStore.peek(directory.resolve("n" + id).resolve("election-term.record")).stream()
+        return RecordStore.readWithoutLocking(directory.resolve("n" + id).resolve("election-term.record")).stream()
                 .mapToInt(stored ->
                         TermRecord.fromValue(stored).conflicts().earlierDisks().size())
                 .max()

@@ -14,7 +14,7 @@ class WarmUpIT {
     @ParameterizedTest
     @EnumSource
     void electsOneLeaderAfterTheOther(Algorithm algorithm) throws Exception {
-        await(() -> new WarmUp(Duration.ofMillis(150), () -> true).run(algorithm) >= 3);
+        await(() -> new JvmWarmUp(Duration.ofMillis(150), () -> true).runPracticeFailovers(algorithm) >= 3);
     }
 
     @Test
@@ -32,7 +32,7 @@ class WarmUpIT {
 
     @Test
     void warmUpThatIsNoLongerWantedEndsQuietly() {
-        assertThat(new WarmUp(Duration.ofMillis(1), () -> false).run(Algorithm.BULLY))
+        assertThat(new JvmWarmUp(Duration.ofMillis(1), () -> false).runPracticeFailovers(Algorithm.BULLY))
                 .isZero();
     }
 }

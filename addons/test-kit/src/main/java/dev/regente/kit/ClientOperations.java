@@ -26,9 +26,9 @@ record ClientOperations(List<TimedOperation> all) {
      *
      * @param intervalNanos the mean time between two operations, or 0 to generate none
      */
-    record Source(long intervalNanos, Function<Random, Ask> next) {
+    record Generator(long intervalNanos, Function<Random, Ask> next) {
 
-        static final Source NONE = new Source(0, random -> null);
+        static final Generator NONE = new Generator(0, random -> null);
 
         /**
          * Generates the operations of a scenario. A shorter scenario with the same seed gets a prefix of the same list.
@@ -44,8 +44,9 @@ record ClientOperations(List<TimedOperation> all) {
     }
 
     /**
-     * Schedules each operation. The node that receives an operation is chosen at random, and the simulator records that
-     * choice. Choosing 0 skips the operation, so that shrinking a failed run can remove operations.
+     * Schedules each operation in the simulation. At its time, a random choice decides whether it goes to the leader,
+     * goes to some other given node, or is skipped. The simulator records that choice. The value 0 means skipping, so
+     * that the shrinker, which simplifies a failed run, can remove operations.
      */
     void schedule(Simulation simulation, SystemRun election) {
         List<NodeId> nodes = simulation.nodes();

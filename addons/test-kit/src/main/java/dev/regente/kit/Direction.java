@@ -9,8 +9,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * One direction of a {@link FaultProxy}. Its faults apply to the bytes that travel this way on all connections. They
- * can be changed at any time from any thread, and take effect immediately for bytes that have not been forwarded yet.
+ * One direction of the traffic through a {@link FaultProxy}, with the network faults that apply to it. The faults
+ * affect the bytes that travel this way on all connections. They can be changed at any time from any thread, and take
+ * effect immediately for bytes that have not been forwarded yet.
  */
 public final class Direction {
     private final SplittableRandom random;
@@ -207,7 +208,7 @@ public final class Direction {
             if (blackHole) {
                 // The pipe is marked while the lock is held, so that the next call of heal() is sure to reset its
                 // connection.
-                pipe.markLost();
+                pipe.markBytesLost();
                 return new Decision(Action.DROP, offered, 0);
             }
             int bytes = offered;

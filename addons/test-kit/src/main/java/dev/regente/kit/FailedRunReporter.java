@@ -3,11 +3,11 @@ package dev.regente.kit;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.jvm.HandlerWatchdog;
 import dev.regente.sim.replay.FailureMessage;
-import dev.regente.sim.replay.LauncherCommand;
 import dev.regente.sim.replay.Replay;
+import dev.regente.sim.replay.ShellCommandFormatter;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
-import dev.regente.sim.view.ViewFiles;
+import dev.regente.sim.view.RunOutputWriter;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +20,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Saves a failed simulation run and describes it in the test's error, and replays a saved run on request. */
+/**
+ * Reports failed simulation runs to a test. It saves a failed run to a file, and builds the error message with the
+ * commands that replay it. It also replays a saved run when {@code -Dregente.replay} asks for that.
+ */
 final class FailedRunReporter {
     private static final Set<String> TEST_ANNOTATIONS =
             Set.of("Property", "Example", "Test", "ParameterizedTest", "RepeatedTest");
@@ -41,14 +44,15 @@ final class FailedRunReporter {
             String place,
             String test,
             Function<Path, List<String>> commands) {
-        FailureMessage text = new FailureMessage(run, outcome).withPage(FailedRunReporter::writePage);
-        return (run.system() instanceof ServerSystem ? text.withDetailsInFile() : text)
+        FailureMessage text = new FailureMessage(run, outcome).withPage(FailedRunReporter::writeViewerPage);
+        return (run.system() instanceof ElectionWithServerSystem ? text.withDetailsInFile() : text)
                 .saveRunsAndBuildMessage(place, file -> {
                     List<String> all = new ArrayList<>(commands.apply(file));
                     String selection = test.isEmpty()
                             ? ""
-                            : (test.contains("$") ? LauncherCommand.quote("-Dtest=" + test) : "-Dtest=" + test) + " ";
-                    all.add("mvn test " + selection + LauncherCommand.quote("-Dregente.replay=" + file));
+                            : (test.contains("$") ? ShellCommandFormatter.quote("-Dtest=" + test) : "-Dtest=" + test)
+                                    + " ";
+                    all.add("mvn test " + selection + ShellCommandFormatter.quote("-Dregente.replay=" + file));
                     return all;
                 });
     }
@@ -56,8 +60,8 @@ final class FailedRunReporter {
     /** Saves a failed run, and returns the error that the calling test should throw. */
     static AssertionError saveAndCreateError(ScenarioRun run, ScenarioRun.Outcome outcome, String place) {
         String test = findCallingTest();
-        return new AssertionError(
-                HandlerWatchdog.callUnchecked(() -> saveAndDescribe(run, outcome, place, test, file -> List.of())));
+        return new AssertionError(HandlerWatchdog.callUncheckedWithTimeLimit(
+                () -> saveAndDescribe(run, outcome, place, test, file -> List.of())));
     }
 
     /**
@@ -80,15 +84,15 @@ final class FailedRunReporter {
                         TEST_ANNOTATIONS.contains(annotation.annotationType().getSimpleName()));
     }
 
-    private static void writePage(ScenarioRun run, RunFile recorded, Path file) throws IOException {
-        try (ViewFiles page = new ViewFiles(recorded.scenario(), file, null)) {
-            page.finish(Replay.of(run, recorded, page.checkers()).outcome());
+    private static void writeViewerPage(ScenarioRun run, RunFile recorded, Path file) throws IOException {
+        try (RunOutputWriter page = new RunOutputWriter(recorded.scenario(), file, null)) {
+            page.finish(Replay.replayAndCompare(run, recorded, page.checkers()).outcome());
         }
     }
 
     /**
-     * Repeats a saved run like {@link #replay}, unless that run has already passed in an earlier try of the same jqwik
-     * property.
+     * Repeats a saved run like {@link #replay}, unless the current test has already replayed it successfully. jqwik
+     * calls a property test many times, and one replay is enough.
      */
     static void replayOnce(ScenarioRun run, RunFile file) {
         String key = findCallingTest() + " " + file.fingerprint();
@@ -113,12 +117,12 @@ final class FailedRunReporter {
         } catch (URISyntaxException e) {
             place = System.getProperty("java.class.path").split(File.pathSeparator)[0];
         }
-        return LauncherCommand.of(place, "sim", "replay", file.toString());
+        return ShellCommandFormatter.formatRegenteCommand(place, "sim", "replay", file.toString());
     }
 
     /** Repeats a saved run, prints its trace, and throws an AssertionError if the run fails again. */
     static void replay(ScenarioRun run, RunFile file) {
-        Replay.Result again = Replay.of(run, file, System.out::println);
+        Replay.Result again = Replay.replayAndCompare(run, file, System.out::println);
         again.differences().forEach(System.out::println);
         if (!again.outcome().held()) {
             throw new AssertionError(again.outcome().firstFailure());

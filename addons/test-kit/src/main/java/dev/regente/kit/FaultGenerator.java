@@ -39,7 +39,11 @@ final class FaultGenerator {
         return nodes.get(draw.choose(nodes.size()));
     }
 
-    /** Generates a fault of the given kind that involves {@code node} and ends by {@code endNanos}. */
+    /**
+     * Generates a fault of the given kind that begins at the time {@code at} and ends by {@code endNanos}. It usually
+     * affects {@code node}. The result is a list, because some kinds consist of several steps, such as a crash and the
+     * loss of a disk.
+     */
     List<Fault> generate(FaultKind kind, NodeId node, long at, long endNanos) {
         long lasting = Math.min(endNanos - at, randomDuration());
         long downtime = draw.choose(2) == 0 ? Math.min(lasting, randomWholeMillis(MS, 60 * MS)) : lasting;
@@ -151,8 +155,8 @@ final class FaultGenerator {
     }
 
     /**
-     * Returns network cuts that last until {@code endNanos}, so that the cluster must elect and keep a leader despite
-     * them.
+     * Returns network cuts that last until {@code endNanos}. They are not healed early, so that the run shows whether
+     * the cluster can elect and keep a leader while the cuts are in place.
      */
     List<Fault> generateLongCut(List<FaultKind> kinds, NodeId leader, long at, long endNanos) {
         long lasting = endNanos - at;

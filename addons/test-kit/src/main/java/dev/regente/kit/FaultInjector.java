@@ -65,7 +65,9 @@ final class FaultInjector implements Checker {
     /** The triggers that the next fault waits for. The list is empty between incidents. */
     private List<Trigger> awaited = List.of();
 
+    /** How many matching events are let pass before the next fault is injected. */
     private int skips;
+
     private int faultsLeft;
 
     FaultInjector(Plan plan, Scenario scenario, LiveFaultInjector run) {
@@ -148,8 +150,9 @@ final class FaultInjector implements Checker {
     }
 
     /**
-     * Chooses two random triggers for the next fault, because a system may never produce one of them. If neither occurs
-     * within the duration of a failover, a new incident begins.
+     * Chooses the events that will trigger the next fault. It draws two kinds of event, because the system under test
+     * may never produce a particular kind. If no fault is triggered within the duration of a failover, a new incident
+     * begins.
      */
     private void chooseNextTrigger() {
         Trigger[] all = Trigger.values();

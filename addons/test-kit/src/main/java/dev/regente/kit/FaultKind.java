@@ -21,7 +21,10 @@ public enum FaultKind {
     SLOW_DISK,
     /** During the whole run, the clocks drift almost as much as the library tolerates. */
     CLOCK_DRIFT,
-    /** An operator asks the library to transfer the leadership, to step down, or to skip terms. */
+    /**
+     * An operator asks the library to transfer the leadership, to make the leader step down, or to jump to a higher
+     * term.
+     */
     LEADERSHIP_TRANSFER,
     /** The writes of a node fail until it restarts. Not injected by default. */
     FAILING_DISK,

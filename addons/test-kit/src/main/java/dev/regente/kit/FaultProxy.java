@@ -80,7 +80,7 @@ public final class FaultProxy implements AutoCloseable {
         return toCaller;
     }
 
-    /** Cuts both directions. */
+    /** Blocks all data in both directions until {@link #heal} is called. */
     public void cut() {
         toTarget.cut();
         toCaller.cut();
@@ -93,7 +93,7 @@ public final class FaultProxy implements AutoCloseable {
         toCaller.heal();
     }
 
-    /** Resets all connections. */
+    /** Aborts all open connections with a TCP reset. */
     public void reset() {
         List<Connection> all;
         synchronized (this) {
@@ -126,7 +126,7 @@ public final class FaultProxy implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
-        closeQuietly(server);
+        closeUnchecked(server);
         try {
             // The socket keeps accepting connections until its thread has returned from accept().
             if (!acceptEnded.await(CONNECT_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -147,7 +147,7 @@ public final class FaultProxy implements AutoCloseable {
                 Socket caller = server.accept();
                 Connection connection = new Connection(caller);
                 if (tryAddConnection(connection)) {
-                    startDaemon("to-target", connection::run);
+                    startDaemon("to-target", connection::connectAndForward);
                 } else {
                     connection.reset();
                 }
@@ -189,7 +189,7 @@ public final class FaultProxy implements AutoCloseable {
         thread.start();
     }
 
-    private static void closeQuietly(AutoCloseable socket) {
+    private static void closeUnchecked(AutoCloseable socket) {
         try {
             socket.close();
         } catch (Exception e) {
@@ -207,7 +207,7 @@ public final class FaultProxy implements AutoCloseable {
             this.caller = caller;
         }
 
-        void run() throws InterruptedException {
+        void connectAndForward() throws InterruptedException {
             try {
                 // No connection can be established while either direction is cut.
                 if (!toTarget.awaitUncut() || !toCaller.awaitUncut()) {
@@ -224,11 +224,11 @@ public final class FaultProxy implements AutoCloseable {
             ProxyPipe backward = new ProxyPipe(toCaller, targetSocket, caller, this::reset);
             startDaemon("read-there", forward::readUntilEnd);
             startDaemon("read-back", backward::readUntilEnd);
-            startDaemon("write-back", () -> write(backward));
-            write(forward);
+            startDaemon("write-back", () -> forwardUntilEnd(backward));
+            forwardUntilEnd(forward);
         }
 
-        private void write(ProxyPipe pipe) throws InterruptedException {
+        private void forwardUntilEnd(ProxyPipe pipe) throws InterruptedException {
             pipe.writeUntilEnd();
             boolean last;
             synchronized (this) {
@@ -236,8 +236,8 @@ public final class FaultProxy implements AutoCloseable {
             }
             if (last) {
                 remove(this);
-                closeQuietly(caller);
-                closeQuietly(targetSocket);
+                closeUnchecked(caller);
+                closeUnchecked(targetSocket);
             }
         }
 
@@ -254,7 +254,7 @@ public final class FaultProxy implements AutoCloseable {
                 // The socket is already closed.
                 return;
             }
-            closeQuietly(socket);
+            closeUnchecked(socket);
         }
     }
 }

@@ -23,15 +23,17 @@ public final class FaultScenario {
 
     private final Scenario scenario;
     private final FaultInjector.Plan plan;
-    private final ClientOperations.Source operations;
+    private final ClientOperations.Generator operations;
 
-    FaultScenario(Scenario scenario, FaultInjector.Plan plan, ClientOperations.Source operations) {
+    FaultScenario(Scenario scenario, FaultInjector.Plan plan, ClientOperations.Generator operations) {
         this.scenario = scenario;
         this.plan = plan;
         this.operations = operations;
     }
 
-    /** Returns the seed from which {@link FaultScenarios#draw} regenerates this scenario. */
+    /**
+     * Returns the seed of this scenario. Pass it to {@link FaultScenarios#draw} to generate the same scenario again.
+     */
     public long seed() {
         return scenario.seed();
     }
@@ -51,7 +53,10 @@ public final class FaultScenario {
         return check(SystemUnderTest.named(scenario.system()));
     }
 
-    /** Runs and checks a system that you have written for the simulator's engine. */
+    /**
+     * Runs a custom system under this scenario's faults, and checks it like {@link #check()}. Use it for a protocol
+     * that you have written directly for the simulator.
+     */
     public Observations check(SystemUnderTest system) {
         if (operations.intervalNanos() > 0) {
             throw new IllegalStateException(
@@ -61,8 +66,8 @@ public final class FaultScenario {
     }
 
     /**
-     * Runs and checks the system that {@code withOperations} creates. If {@code -Dregente.replay} names a recorded run,
-     * replays that run instead.
+     * Runs and checks the system that {@code withOperations} creates from the scenario's client requests. If {@code
+     * -Dregente.replay} names a recorded run, replays that run instead.
      */
     Observations check(Function<ClientOperations, SystemUnderTest> withOperations) {
         RunFile recorded = FailedRunReporter.loadRequestedReplay();
@@ -74,7 +79,7 @@ public final class FaultScenario {
             return Observations.OF_REPLAY;
         }
         SystemUnderTest system = withOperations.apply(operations.generate(scenario));
-        Result result = HandlerWatchdog.callUnchecked(() -> run(system));
+        Result result = HandlerWatchdog.callUncheckedWithTimeLimit(() -> run(system));
         if (!result.outcome().held()) {
             throw createFailureError(system, result);
         }
@@ -93,8 +98,8 @@ public final class FaultScenario {
         List<FaultInjector> injectors = new ArrayList<>();
         ObservationCollector observer =
                 new ObservationCollector(scenario.cluster().timeoutNanos());
-        ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).runLive(run -> {
-            observer.start(run);
+        ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).runWithFaultInjector(run -> {
+            observer.startObserving(run);
             injectors.add(new FaultInjector(plan, scenario, run));
             injectors.get(0).start();
         });
@@ -105,8 +110,8 @@ public final class FaultScenario {
     }
 
     /**
-     * Returns the scenario with an explicit list of the injected faults, so that it can be recorded, shrunk and
-     * replayed like any other.
+     * Returns a copy of the scenario that lists the faults that were injected during the run. With that list, the run
+     * can be recorded, shrunk and replayed like that of a handwritten scenario.
      */
     Scenario withExplicitFaults(SystemUnderTest system, Result result) {
         return ScenarioSimplifier.withSettings(
@@ -115,7 +120,7 @@ public final class FaultScenario {
 
     private AssertionError createFailureError(SystemUnderTest system, Result result) {
         ScenarioRun run = new ScenarioRun(system, withExplicitFaults(system, result));
-        ScenarioRun.Outcome again = HandlerWatchdog.callUnchecked(run::run);
+        ScenarioRun.Outcome again = HandlerWatchdog.callUncheckedWithTimeLimit(run::run);
         if (again.held()) {
             return new AssertionError(
                     result.outcome().firstFailure() + "\nNOT DETERMINISTIC: a second run of seed " + seed()

@@ -35,7 +35,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     private final Set<FaultKind> kinds;
     private final Duration duration;
     private final List<ScenarioSetting> settings;
-    private final ClientOperations.Source operations;
+    private final ClientOperations.Generator operations;
 
     private FaultScenarios(
             List<Integer> sizes,
@@ -44,7 +44,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
             Set<FaultKind> kinds,
             Duration duration,
             List<ScenarioSetting> settings,
-            ClientOperations.Source operations) {
+            ClientOperations.Generator operations) {
         this.sizes = sizes;
         this.algorithms = algorithms;
         this.levels = levels;
@@ -55,8 +55,9 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     }
 
     /**
-     * Returns a generator of clusters that have one of the given sizes. By default they run Bully at the safety level
-     * {@code leased}, and suffer the default kinds of fault for ten seconds.
+     * Returns a generator of scenarios whose number of nodes is one of the given counts. By default the nodes run Bully
+     * at the safety level {@code leased}, and faults occur during the first ten seconds. The default kinds of fault are
+     * those that {@link FaultKind} lists from {@code CRASH} to {@code LEADERSHIP_TRANSFER}.
      */
     public static FaultScenarios ofNodes(int count, int... otherCounts) {
         List<Integer> sizes = IntStream.concat(IntStream.of(count), IntStream.of(otherCounts))
@@ -73,7 +74,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
                 usual,
                 Duration.ofSeconds(10),
                 List.of(),
-                ClientOperations.Source.NONE);
+                ClientOperations.Generator.NONE);
     }
 
     /**
@@ -112,7 +113,10 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
                 sizes, algorithms, levels, EnumSet.copyOf(List.of(only)), duration, settings, operations);
     }
 
-    /** Sets the virtual time within which faults begin and end, from a second to an hour. */
+    /**
+     * Sets the length of the period in which faults are injected. The period is measured in virtual time from the start
+     * of the run, and must be from one second to one hour.
+     */
     public FaultScenarios lasting(Duration time) {
         if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
             throw new IllegalArgumentException(
@@ -133,16 +137,17 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     }
 
     /**
-     * Requires that these properties hold after every event. They are written as in scenario files, such as {@code not
-     * two-self-styled-leaders}.
+     * Requires that the given conditions hold after every simulated event. A condition is written as in scenario files.
+     * For example, {@code not two-self-styled-leaders} means that two nodes never consider themselves the leader at the
+     * same time.
      */
     public FaultScenarios always(String property, String... others) {
         return set("expect.always=" + listOf(property, others));
     }
 
     /**
-     * Requires that a property holds within the given time after the last fault. It is written as in scenario files,
-     * such as {@code agreed-leader}.
+     * Requires that the given condition holds within the given time after the last fault. A condition is written as in
+     * scenario files. For example, {@code agreed-leader} means that the nodes agree on who leads.
      */
     public FaultScenarios eventually(String property, Duration within) {
         return set("expect.eventually={ " + property + ": " + within.toNanos() + "ns }");
@@ -159,10 +164,11 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     }
 
     /**
-     * Adds clients that send these operations to the servers of a {@link SimulatedCluster}, until the run ends. Half of
-     * the operations go to the leader, and the others to a random node. Shrinking removes the operations that a failure
-     * does not need.
+     * Adds clients that send operations to the servers of a {@link SimulatedCluster} until the run ends. Half of the
+     * operations go to the leader, and the others to a random node. When a run fails, the simulator shrinks the run by
+     * removing the operations that are not needed to reproduce the failure.
      *
+     * @param operation the generator of the operations; an {@code Ask} is a request to your server's kernel
      * @param interval the mean time between two operations, at least a millisecond
      */
     public FaultScenarios operations(Arbitrary<? extends Ask> operation, Duration interval) {
@@ -170,7 +176,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
             throw new IllegalArgumentException(
                     "the interval between operations must be at least one millisecond, not " + interval);
         }
-        ClientOperations.Source source = new ClientOperations.Source(
+        ClientOperations.Generator source = new ClientOperations.Generator(
                 interval.toNanos(),
                 random -> operation.generator(OPERATION_SIZE).next(random).value());
         return new FaultScenarios(sizes, algorithms, levels, kinds, duration, settings, source);

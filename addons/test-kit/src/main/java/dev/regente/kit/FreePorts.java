@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Finds free ports for nodes that all run on one machine, in a test or a demonstration. No process listens on these
- * ports, and the operating system does not use them for outgoing connections. The last 200 ports that this process has
- * found are not given to tests that run in parallel, even in other processes of the same user. Unrelated programs may
- * still take them, so start the nodes immediately. Thread-safe.
+ * Finds free ports for nodes that all run on one machine, in a test or a demonstration. No process listens on the
+ * returned ports, and the operating system does not use them for outgoing connections.
+ *
+ * <p>The last 200 ports that this process has found stay reserved: this class does not return them to other tests that
+ * run in parallel, even if those tests run in other processes of the same user. Unrelated programs may still take the
+ * ports, so start the nodes immediately. Thread-safe.
  */
 public final class FreePorts {
     private FreePorts() {}

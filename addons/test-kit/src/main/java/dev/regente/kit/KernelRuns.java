@@ -19,9 +19,9 @@ import java.util.function.Consumer;
  */
 public final class KernelRuns {
     /**
-     * The proportion of events, in parts per million, that the determinism check delivers a second time, to a kernel
-     * restored from saved state. The value is high because a field that {@code save()} omits may matter in only a few
-     * states.
+     * The determinism check restores a kernel from its saved state and delivers an event to it a second time. This
+     * constant is the share of events, in parts per million, that are checked in this way. The value is high because a
+     * field that {@code save()} omits may matter in only a few states.
      */
     private static final int HANDLED_TWICE_PPM = 500_000;
 
@@ -35,9 +35,10 @@ public final class KernelRuns {
     private boolean replayed;
 
     /**
-     * Prepares the runs that an annotation describes.
+     * Prepares the runs that the given annotation describes, without starting them.
      *
-     * @param test the name by which Surefire selects the test, or an empty string if it has none
+     * @param test the name by which Maven Surefire selects the test ({@code Class#method}), or an empty string if the
+     *     test has no such name
      */
     KernelRuns(KernelTest annotation, String test) throws IOException {
         List<ScenarioSetting> settings = new ArrayList<>();
@@ -47,7 +48,7 @@ public final class KernelRuns {
             settings.add(ScenarioSetting.parse(text));
         }
         this.kernel = annotation.kernel();
-        this.scenario = ScenarioSource.find(annotation.scenario()).scenario(settings);
+        this.scenario = ScenarioSource.find(annotation.scenario()).parseScenario(settings);
         this.firstSeed = annotation.firstSeed();
         this.runs = annotation.runs();
         this.test = test;
@@ -59,8 +60,9 @@ public final class KernelRuns {
     }
 
     /**
-     * Replays the run that {@code -Dregente.replay=FILE} names, if it is a run of this kernel. Returns whether that
-     * system property is set.
+     * Replays the recorded run in the file that {@code -Dregente.replay=FILE} names, if that run belongs to the kernel
+     * under test. Returns true whenever the system property is set, even for another kernel's run; the caller then
+     * skips the normal runs.
      */
     private boolean replayIfRequested() {
         RunFile file = FailedRunReporter.loadRequestedReplay();
@@ -84,7 +86,7 @@ public final class KernelRuns {
      * gives the same result.
      *
      * @throws AssertionError at the first violation; the message says how to replay the failing run
-     * @throws HandlerWatchdog.NoReturn if the kernel does not return from an event
+     * @throws HandlerWatchdog.HandlerTimeoutException if the kernel does not return from an event
      */
     public void check() {
         if (replayIfRequested()) {
@@ -97,7 +99,7 @@ public final class KernelRuns {
                     + String.join("\n  ", impure.stream().map(Object::toString).toList()));
         }
         forEach(outcome -> {});
-        HandlerWatchdog.callUnchecked(() -> {
+        HandlerWatchdog.callUncheckedWithTimeLimit(() -> {
             requireNoProblems(new DeterminismChecks(scenario.withSeed(firstSeed)).compareTwoRuns());
             int step = Math.max(1, runs / MAX_RUNS_HANDLED_TWICE);
             for (long seed = firstSeed; seed < firstSeed + runs; seed += step) {
@@ -126,15 +128,16 @@ public final class KernelRuns {
         }
         for (long seed = firstSeed; seed < firstSeed + runs; seed++) {
             ScenarioRun run = new ScenarioRun(scenario.withSeed(seed));
-            ScenarioRun.Outcome outcome = HandlerWatchdog.callUnchecked(run::run);
+            ScenarioRun.Outcome outcome = HandlerWatchdog.callUncheckedWithTimeLimit(run::run);
             if (!outcome.held()) {
                 String place = "run " + (seed - firstSeed + 1) + " of " + runs + ", seed " + seed;
-                throw new AssertionError(HandlerWatchdog.callUnchecked(() -> FailedRunReporter.saveAndDescribe(
-                        run,
-                        outcome,
-                        place,
-                        test,
-                        file -> List.of(FailedRunReporter.formatReplayCommand(kernel, file)))));
+                throw new AssertionError(
+                        HandlerWatchdog.callUncheckedWithTimeLimit(() -> FailedRunReporter.saveAndDescribe(
+                                run,
+                                outcome,
+                                place,
+                                test,
+                                file -> List.of(FailedRunReporter.formatReplayCommand(kernel, file)))));
             }
             each.accept(outcome);
         }

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(KernelTestExtension.class)
 public @interface KernelTest {
 
-    /** The class under test: public, with a public constructor that takes a {@code Setting} and nothing else. */
+    /**
+     * The kernel class under test. It must be public, and have a public constructor whose only parameter is a {@code
+     * Setting}.
+     */
     @SuppressWarnings("rawtypes")
     Class<? extends Kernel> kernel();
 

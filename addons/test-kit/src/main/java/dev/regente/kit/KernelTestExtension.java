@@ -8,7 +8,9 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Passes {@link KernelRuns} to the test methods of {@link KernelTest}. */
+/**
+ * The JUnit extension that creates the {@link KernelRuns} argument of a test method annotated with {@link KernelTest}.
+ */
 final class KernelTestExtension implements ParameterResolver {
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext test) {
@@ -16,8 +18,8 @@ final class KernelTestExtension implements ParameterResolver {
     }
 
     /**
-     * Returns the name that selects the test in Surefire. Returns an empty string for a nested class, because shells
-     * would expand the $ in its name.
+     * Returns the name that selects the test in Maven Surefire, in the form {@code Class#method}. Returns an empty
+     * string for a test in a nested class, because a shell would expand the $ in the class name.
      */
     private static String formatSurefireSelector(ExtensionContext test) {
         Class<?> type = test.getRequiredTestClass();

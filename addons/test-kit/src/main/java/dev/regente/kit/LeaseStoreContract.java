@@ -73,7 +73,7 @@ public abstract class LeaseStoreContract {
         return new LeaseRecord(before.token() + 1, holder, LeaseRecord.newIdentity(lease), before.version() + 1);
     }
 
-    private static LeaseRecord acquire(Session session, String election, Duration lease) throws IOException {
+    private static LeaseRecord acquireLease(Session session, String election, Duration lease) throws IOException {
         LeaseRecord before = session.read(election);
         LeaseRecord held = createNextRecord(before, 1, lease);
         assertEquals(held, session.compareAndSet(election, before, held));
@@ -105,6 +105,7 @@ public abstract class LeaseStoreContract {
         assertEquals(Collections.nCopies(CONTENDERS, openSession().read(ELECTION)), seen);
     }
 
+    /** Checks that another client sees a write immediately, and that the store keeps very large numbers exactly. */
     @Test
     void writeIsSeenAtOnceByAllWithEveryBit() throws Exception {
         Session writer = openSession();
@@ -123,7 +124,7 @@ public abstract class LeaseStoreContract {
     @Test
     void writeThatExpectsAnyOtherValueChangesNothing() throws Exception {
         Session session = openSession();
-        LeaseRecord held = acquire(session, ELECTION, LEASE);
+        LeaseRecord held = acquireLease(session, ELECTION, LEASE);
         for (LeaseRecord other : List.of(
                 new LeaseRecord(held.token() + 1, 1, held.identity(), held.version()),
                 new LeaseRecord(held.token(), 1, LeaseRecord.newIdentity(LEASE), held.version()),
@@ -137,8 +138,8 @@ public abstract class LeaseStoreContract {
     @Test
     void formerHolderCannotRenew() throws Exception {
         Session former = openSession();
-        LeaseRecord old = acquire(former, ELECTION, LEASE);
-        LeaseRecord present = acquire(openSession(), ELECTION, LEASE);
+        LeaseRecord old = acquireLease(former, ELECTION, LEASE);
+        LeaseRecord present = acquireLease(openSession(), ELECTION, LEASE);
         LeaseRecord renewal = new LeaseRecord(old.token(), old.holder(), old.identity(), old.version() + 1);
         assertEquals(present, former.compareAndSet(ELECTION, old, renewal));
     }
@@ -160,6 +161,7 @@ public abstract class LeaseStoreContract {
         }
     }
 
+    /** Checks that elections with different names, and clusters with different names, do not share records. */
     @Test
     void electionsAndClustersAreApart() throws Exception {
         Session session = openSession();
@@ -167,7 +169,7 @@ public abstract class LeaseStoreContract {
         List<LeaseRecord> held = new ArrayList<>();
         for (String name : names) {
             assertEquals(0, session.read(name).holder(), name);
-            held.add(acquire(session, name, LEASE));
+            held.add(acquireLease(session, name, LEASE));
         }
         assertTrue(session.join(createCandidate(1)));
         for (int i = 0; i < names.size(); i++) {
@@ -183,7 +185,7 @@ public abstract class LeaseStoreContract {
         Session holder = openSession();
         Session earlier = openSession();
         earlier.read(ELECTION);
-        LeaseRecord held = acquire(holder, ELECTION, Duration.ofMinutes(7));
+        LeaseRecord held = acquireLease(holder, ELECTION, Duration.ofMinutes(7));
         assumeTrue(delete(cluster, ELECTION), "skipped, because this lease store never deletes records");
         LeaseRecord unknown = earlier.read(ELECTION);
         assertEquals(0, unknown.holder());
@@ -234,6 +236,10 @@ public abstract class LeaseStoreContract {
         assertEquals(List.of(two), session.candidates());
     }
 
+    /**
+     * Checks concurrent joins: when all clients ask for the same candidate number, exactly one client gets it, and no
+     * successful join is lost.
+     */
     @Test
     void oneOfManyCandidatesGetsANumberAndNoneIsLost() throws Exception {
         List<Boolean> joined = runConcurrently(contender -> {

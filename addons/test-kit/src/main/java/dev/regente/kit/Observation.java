@@ -15,9 +15,10 @@ public enum Observation {
     /** A fault began while there was no leader. */
     FAULT_DURING_ELECTION,
     /**
-     * Your kernel (the state machine under test) published a notice: an output event, such as the answer to a client.
+     * Your kernel (the state machine under test) published an output event, such as the answer to a client. The API
+     * calls such an event a notice.
      */
     RESULT,
-    /** Your kernel published a notice after the leadership had moved to another node. */
+    /** Your kernel published an output event after the leadership had moved to another node. */
     RESULT_AFTER_FAILOVER
 }

@@ -35,7 +35,8 @@ final class ObservationCollector implements Checker {
         this.timeoutNanos = timeoutNanos;
     }
 
-    void start(LiveFaultInjector run) {
+    /** Starts to observe the simulation that the given fault injector acts on. */
+    void startObserving(LiveFaultInjector run) {
         leaders = run.leader();
         run.simulation().watch(this);
     }
@@ -44,7 +45,7 @@ final class ObservationCollector implements Checker {
         return new Observations(seen, true);
     }
 
-    /** Called after each simulated event. */
+    /** Records the situations that one simulated event shows. The simulator calls this method after each event. */
     @Override
     public void after(Occurrence occurrence, World world) {
         switch (occurrence.kind()) {

@@ -4,12 +4,15 @@ import java.util.Set;
 import net.jqwik.api.statistics.Statistics;
 
 /**
- * The situations that occurred in a simulation run, such as a leader crash. A jqwik property can use this class to
- * verify that its tries cover the situations that the property is meant to test. Immutable.
+ * The situations that occurred in one simulation run, such as a leader crash. jqwik executes a property many times, and
+ * calls each execution a try. With {@link #cover}, a property can verify that enough of its tries reached the
+ * situations that the property is meant to test. Immutable.
  */
 public final class Observations {
 
-    /** The result of a try that only replayed a recorded run. It is left out of the statistics. */
+    /**
+     * The empty observations of a try that only replayed a recorded run. Such a try is left out of jqwik's statistics.
+     */
     static final Observations OF_REPLAY = new Observations(Set.of(), false);
 
     private final Set<Observation> seen;
@@ -34,8 +37,9 @@ public final class Observations {
     }
 
     /**
-     * Adds the run to jqwik's statistics, and makes the property fail after its last try unless {@code observation}
-     * occurred in at least {@code percent} percent of the tries. Call this method in every try of a {@code @Property}.
+     * Requires that {@code observation} occurs in at least {@code percent} percent of the tries of the current jqwik
+     * property. Each call adds this run to jqwik's statistics, and jqwik fails the property after the last try if the
+     * percentage was not reached. Call this method in every try of a {@code @Property}.
      */
     public Observations cover(Observation observation, double percent) {
         if (!(percent >= 0 && percent <= 100)) {

@@ -75,10 +75,12 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /**
-     * Returns the command line that runs a Java program in a JVM with a small heap. That JVM uses the same JDK, class
-     * path and options as the current JVM, so that both can use the same class data sharing archive.
+     * Returns the command line that runs a Java program in a new JVM with a small heap. The new JVM uses the same JDK,
+     * class path and options as the current JVM, so that both can use the same class data sharing archive (a cache of
+     * loaded classes that shortens the startup).
      *
-     * @param options options for the JVM, such as another class path; they override all others
+     * @param options additional options for the new JVM, such as another class path; they override the inherited
+     *     options
      */
     public static List<String> java(List<String> options, String mainClass, List<String> arguments) {
         List<String> words = new ArrayList<>();
@@ -97,8 +99,9 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /**
-     * Makes the calling process exit as soon as its parent process has exited for any reason. Call it in a node's main
-     * method.
+     * Makes the calling process exit as soon as its parent process has exited for any reason. Call this method in a
+     * node's main method. It starts a thread that reads and discards standard input, and halts the JVM when that input
+     * ends.
      */
     public static void endWithParent() {
         Thread watch = new Thread(
@@ -119,8 +122,8 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /**
-     * Sets a consumer that receives the node's id and each line that the node prints. It is called from a separate
-     * thread for each node.
+     * Sets a consumer that is called with a node's id and a line of text, for each line that any node prints. Each
+     * node's lines are delivered on a separate thread.
      */
     public ProcessCluster listener(BiConsumer<Integer, String> lines) {
         listener = lines;
@@ -246,7 +249,7 @@ public final class ProcessCluster implements AutoCloseable {
                     String text = Files.readString(stat, StandardCharsets.ISO_8859_1);
                     return text.charAt(text.lastIndexOf(')') + 2) != 'T';
                 } catch (IOException e) {
-                    // That thread has exited in the meantime.
+                    // The thread has exited since the directory was listed.
                     return false;
                 }
             });

@@ -9,8 +9,9 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Forwards one direction of a proxied connection. One thread reads into a bounded queue, and another writes each chunk
- * after its delay.
+ * Forwards the bytes of one direction of a TCP connection through a fault-injecting proxy. One thread reads chunks from
+ * the source socket into a bounded queue. Another thread waits until each chunk is due, and writes it to the
+ * destination socket. The {@code Direction} object decides which faults apply, such as a delay or the loss of bytes.
  */
 final class ProxyPipe {
     private static final int CHUNK_BYTES = 8 * 1024;
@@ -46,7 +47,8 @@ final class ProxyPipe {
         return lost;
     }
 
-    void markLost() {
+    /** Records that bytes of this stream were discarded. */
+    void markBytesLost() {
         lost = true;
     }
 
@@ -90,7 +92,7 @@ final class ProxyPipe {
                     reset();
                     return;
                 }
-            } while (piece.bytes.length > 0 && forward(piece.bytes));
+            } while (piece.bytes.length > 0 && forwardChunk(piece.bytes));
             if (piece.bytes.length == 0) {
                 to.shutdownOutput();
             }
@@ -101,7 +103,11 @@ final class ProxyPipe {
         }
     }
 
-    private boolean forward(byte[] bytes) throws IOException, InterruptedException {
+    /**
+     * Writes a chunk to the destination socket, applying the current faults. Returns false if this pipe must stop
+     * forwarding, for example because a fault has reset the connection.
+     */
+    private boolean forwardChunk(byte[] bytes) throws IOException, InterruptedException {
         OutputStream out = to.getOutputStream();
         int at = 0;
         while (at < bytes.length) {

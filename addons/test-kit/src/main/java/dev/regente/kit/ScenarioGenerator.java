@@ -30,12 +30,17 @@ final class ScenarioGenerator {
     /** The clock drift in parts per billion. It is just below the 1 % that the library tolerates by default. */
     private static final long DRIFT_PPB = 9_900_000;
 
+    /**
+     * The kinds of fault that apply throughout a run as part of its setup, rather than being injected at chosen
+     * moments.
+     */
     private static final Set<FaultKind> CONDITIONS =
             EnumSet.of(FaultKind.UNRELIABLE_NETWORK, FaultKind.CLOCK_DRIFT, FaultKind.LEADERSHIP_TRANSFER);
 
     /**
-     * Faults that are left out of liveness tests, because they disable some of the simulator's checks or keep the
-     * cluster from settling.
+     * The kinds of fault that are left out of a liveness test. A liveness test is a scenario that ends with a long
+     * network cut, to check that a leader is still elected. These faults would disable some of the simulator's checks,
+     * or keep the cluster from settling on a leader.
      */
     private static final Set<FaultKind> EXCLUDED_FROM_LIVENESS_TESTS = EnumSet.of(
             FaultKind.SLOW_LINK,
@@ -93,13 +98,14 @@ final class ScenarioGenerator {
             String algorithm,
             String safety,
             List<ScenarioSetting> settings,
-            ClientOperations.Source operations) {
+            ClientOperations.Generator operations) {
         Scenario scenario = Scenario.of("generated", "election")
                 .withSeed(seed)
                 .with(generateCluster(nodes, algorithm, safety))
                 .with(generateNetwork(), generateClocks(), generateStorage());
         if (!settings.isEmpty()) {
-            scenario = new ScenarioSource("the generated scenario", ScenarioYaml.write(scenario)).scenario(settings);
+            scenario =
+                    new ScenarioSource("the generated scenario", ScenarioYaml.write(scenario)).parseScenario(settings);
         }
         Scenario.Cluster cluster = scenario.cluster();
         boolean isLibrary = !cluster.safety().equals("classic")
@@ -131,7 +137,8 @@ final class ScenarioGenerator {
     }
 
     /**
-     * Returns the fault-free time at the end of the run, in which the cluster must recover and meet the expectations.
+     * Returns the length of the fault-free period at the end of the run. In this period the cluster must recover and
+     * meet the scenario's expectations.
      */
     private static long computeRecoveryNanos(Scenario scenario) {
         long expected = scenario.expect().at(scenario.cluster().safety()).eventually().stream()
@@ -154,8 +161,9 @@ final class ScenarioGenerator {
     }
 
     private Scenario.Cluster generateCluster(int nodes, String algorithm, String safety) {
-        // A network cut tests liveness only if it lasts longer than the time within which the library guarantees to
-        // elect a leader. Short timeouts keep that time short.
+        // A scenario that ends with a long network cut checks that a leader is still elected. That works only if the
+        // cut lasts longer than the time within which the library guarantees an election. Short timeouts keep that time
+        // short.
         long timeout = 100 * MS * draw.between(2, endsInLastingCut ? 3 : 5);
         long lease = 500 * MS + (endsInLastingCut ? 0 : 100 * MS * draw.choose(2) * draw.between(1, 20));
         Scenario.Cluster cluster = Scenario.Cluster.DEFAULT

@@ -70,8 +70,8 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Creates the cluster of a generated scenario, which decides its nodes, its election, its faults and its
-     * operations.
+     * Creates a cluster for a generated scenario. The scenario determines the nodes, the election's settings, the
+     * faults and the client operations.
      */
     public static SimulatedCluster of(FaultScenario scenario) {
         return new SimulatedCluster(scenario.nodes().size(), Optional.of(scenario));
@@ -125,8 +125,9 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Like {@link #server}, but the factory also receives the ids of the other nodes. This allows a failing run to be
-     * shrunk to fewer nodes.
+     * Sets the factory of your kernel, like {@link #server}, but this factory also receives the ids of the other nodes.
+     * Because the kernel then need not assume a fixed cluster size, the simulator can shrink a failing run to fewer
+     * nodes.
      */
     public SimulatedCluster serverWithPeers(BiFunction<NodeId, List<NodeId>, ? extends Kernel<?>> kernel) {
         server = kernel;
@@ -170,8 +171,9 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Adds an invariant over the notices of the given type that all servers have published so far, oldest first. It is
-     * checked after each such notice.
+     * Adds an invariant: a condition that must hold throughout every run. Each time a server publishes a notice of the
+     * given type, {@code holds} is called with all notices of that type that the servers have published so far, oldest
+     * first. The run fails if {@code holds} returns false.
      */
     public <N extends Notice> SimulatedCluster invariant(String name, Class<N> type, Predicate<List<N>> holds) {
         invariants.add(name);
@@ -205,8 +207,9 @@ public final class SimulatedCluster {
     }
 
     /**
-     * The name that identifies your kernel on a simulated node, as in {@code world.kernel(node, SERVER, ...)} and
-     * {@code simulation.ask(node, SERVER, ...)}, and on the node's disk.
+     * The name of your kernel on a simulated node, where it runs beside the election's kernel. Pass this name to
+     * methods such as {@code world.kernel(node, SERVER, ...)} and {@code simulation.ask(node, SERVER, ...)}. The name
+     * also identifies your kernel's data on the node's disk.
      */
     public static final String SERVER = "server";
 
@@ -249,11 +252,11 @@ public final class SimulatedCluster {
         return observations;
     }
 
-    private ServerSystem createSystem(ClientOperations operations) {
+    private ElectionWithServerSystem createSystem(ClientOperations operations) {
         if (server == null) {
             throw new IllegalStateException("no server is set: call server(MyKernel::new) before running the cluster");
         }
-        return new ServerSystem(
+        return new ElectionWithServerSystem(
                 server,
                 fromElection,
                 toElection,
@@ -265,7 +268,7 @@ public final class SimulatedCluster {
     }
 
     private void runSeeds(LongStream seeds, LongFunction<String> place) {
-        ServerSystem system = createSystem(ClientOperations.NONE);
+        ElectionWithServerSystem system = createSystem(ClientOperations.NONE);
         RunFile recorded = FailedRunReporter.loadRequestedReplay();
         if (recorded != null) {
             if (recorded.scenario().system().equals(system.name())) {
@@ -281,7 +284,7 @@ public final class SimulatedCluster {
         seeds.forEach(seed -> {
             Scenario drawn = FaultSchedules.draw(base.withSeed(seed), faults, RECOVERY_NANOS, Choices.seeded(seed));
             ScenarioRun run = new ScenarioRun(system, drawn);
-            ScenarioRun.Outcome outcome = HandlerWatchdog.callUnchecked(run::run);
+            ScenarioRun.Outcome outcome = HandlerWatchdog.callUncheckedWithTimeLimit(run::run);
             if (!outcome.held()) {
                 throw FailedRunReporter.saveAndCreateError(run, outcome, place.apply(seed));
             }

@@ -263,7 +263,7 @@ class KernelRunsTest {
         System.setProperty("regente.handler", "1s");
         try {
             assertThatThrownBy(() -> runs.forEach(outcome -> {}))
-                    .isInstanceOf(HandlerWatchdog.NoReturn.class)
+                    .isInstanceOf(HandlerWatchdog.HandlerTimeoutException.class)
                     .hasMessageContaining("did not return within 1 s")
                     .hasMessageContaining(Endless.class.getName() + " on n1, event 0 at 0.0 s: Started[")
                     .hasMessageContaining("seed 3)");

@@ -12,29 +12,30 @@ import org.apache.curator.retry.RetryForever;
 import org.apache.curator.utils.CloseableUtils;
 
 /**
- * A benchmark node that takes part in Apache Curator's {@code LeaderLatch}, with the configured timeout as its
- * ZooKeeper session timeout. A latch tells a participant only whether that participant is the leader. To learn who
- * leads, the other participants watch the latch's nodes in ZooKeeper and ask again after each change.
+ * A benchmark node that takes part in Apache Curator's leader election, {@code LeaderLatch}. The configured timeout is
+ * used as the ZooKeeper session timeout. The latch tells a participant only whether that participant itself is the
+ * leader. To learn who leads, each participant watches the latch's entries in ZooKeeper, and queries the leader again
+ * after each change.
  *
- * <p>The program takes the arguments of {@link Peer}, followed by the addresses of {@link ZooKeeperServers}.
+ * <p>The program takes the arguments of {@link BenchmarkNode}, followed by the addresses of {@link ZooKeeperServers}.
  */
 public final class CuratorParticipant {
     private static final String PATH = "/leader";
 
-    private final Peer self;
+    private final BenchmarkNode self;
     private final LeaderLatch latch;
     private int reported;
 
-    private CuratorParticipant(Peer self, CuratorFramework client) {
+    private CuratorParticipant(BenchmarkNode self, CuratorFramework client) {
         this.self = self;
         this.latch = new LeaderLatch(client, PATH, Integer.toString(self.id()));
     }
 
     /**
-     * Runs the participant. It takes the arguments of {@link Peer}, followed by the addresses of the ZooKeeper servers.
+     * Runs the participant. It takes the arguments of {@link BenchmarkNode}, followed by the addresses of the ZooKeeper servers.
      */
     public static void main(String[] args) throws Exception {
-        Peer self = Peer.of(args);
+        BenchmarkNode self = BenchmarkNode.of(args);
         CuratorFramework client = CuratorFrameworkFactory.builder()
                 .connectString(args[5])
                 .sessionTimeoutMs(self.timeoutMillis())
@@ -44,10 +45,10 @@ public final class CuratorParticipant {
         client.start();
         client.blockUntilConnected();
         client.createContainers(PATH);
-        new CuratorParticipant(self, client).run(client);
+        new CuratorParticipant(self, client).participateUntilExit(client);
     }
 
-    private void run(CuratorFramework client) throws Exception {
+    private void participateUntilExit(CuratorFramework client) throws Exception {
         ExecutorService queries = Executors.newSingleThreadExecutor();
         latch.addListener(new LeaderLatchListener() {
             @Override
@@ -63,14 +64,14 @@ public final class CuratorParticipant {
         CuratorCache nodes = CuratorCache.build(client, PATH);
         nodes.listenable()
                 .addListener(CuratorCacheListener.builder()
-                        .forAll((type, before, after) -> queries.execute(this::queryLeader))
+                        .forAll((type, before, after) -> queries.execute(this::queryAndReportLeader))
                         .build());
         nodes.start();
         latch.start();
-        Peer.run(() -> CloseableUtils.closeQuietly(latch));
+        BenchmarkNode.blockUntilExit(() -> CloseableUtils.closeQuietly(latch));
     }
 
-    private void queryLeader() {
+    private void queryAndReportLeader() {
         try {
             String leader = latch.getLeader().getId();
             // The latch's listener reports this participant's own leadership, so report only other leaders here.

@@ -10,18 +10,18 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A candidate in fabric8's leader election. The lease duration, renew deadline and retry period have Kubernetes'
- * default ratio, 15:10:2.
+ * A benchmark node that takes part in the leader election of fabric8, a Java client for Kubernetes. The lease duration,
+ * the renew deadline and the retry period are in the ratio 15:10:2, as in Kubernetes' default settings.
  */
 public final class Fabric8Elector {
     private Fabric8Elector() {}
 
     /**
-     * Runs the candidate. It takes the arguments of {@link Peer}, followed by {@code kubernetes:NAME} and the lease in
+     * Runs the candidate. It takes the arguments of {@link BenchmarkNode}, followed by {@code kubernetes:NAME} and the lease in
      * milliseconds.
      */
     public static void main(String[] args) throws Exception {
-        Peer self = Peer.of(args);
+        BenchmarkNode self = BenchmarkNode.of(args);
         String name = args[5].substring(args[5].indexOf(':') + 1) + "-fabric8";
         Duration lease = Duration.ofMillis(Long.parseLong(args[6]));
         KubernetesClient client = new KubernetesClientBuilder().build();
@@ -42,6 +42,6 @@ public final class Fabric8Elector {
                 .build()
                 .start();
         self.reportJoined();
-        Peer.run(() -> running.cancel(true));
+        BenchmarkNode.blockUntilExit(() -> running.cancel(true));
     }
 }

@@ -14,16 +14,17 @@ import org.jgroups.util.UUID;
 /**
  * A benchmark node that joins a JGroups cluster. It uses the TCP stack that JGroups ships, with the same timeouts as
  * the other libraries in the comparison. The first member of the view (JGroups' member list) is the coordinator, which
- * counts as the leader. A suspected member has one heartbeat interval to respond before it is expelled.
+ * counts as the leader. A member that is suspected of having failed has one heartbeat interval to respond before
+ * JGroups removes it from the view.
  */
 public final class JGroupsMember {
     private static final int JOIN_MILLIS = 500;
 
     private JGroupsMember() {}
 
-    /** Runs the member. It takes the arguments described in {@link Peer}. */
+    /** Runs the member. It takes the arguments described in {@link BenchmarkNode}. */
     public static void main(String[] args) throws Exception {
-        Peer self = Peer.of(args);
+        BenchmarkNode self = BenchmarkNode.of(args);
         System.setProperty("jgroups.bind_addr", "127.0.0.1");
         System.setProperty(
                 "jgroups.tcpping.initial_hosts",
@@ -55,6 +56,6 @@ public final class JGroupsMember {
             }
         });
         channel.connect("comparison");
-        Peer.run(channel::close);
+        BenchmarkNode.blockUntilExit(channel::close);
     }
 }

@@ -9,15 +9,17 @@ import java.time.Duration;
 
 /**
  * The database for libraries that elect a leader with a database lock. The benchmark programs for these libraries take
- * the arguments of {@link Peer}, then the JDBC URL and the lease in milliseconds. The holder of the lock renews it
+ * the arguments of {@link BenchmarkNode}, then the JDBC URL and the lease in milliseconds. The holder of the lock renews it
  * three times per lease period, as Regente does.
  */
 record LockDatabase(HikariDataSource source, Duration lease) {
     private static final int CONNECTIONS = 2;
 
     /**
-     * Connects to the database and creates the lock table; {@code table} is its name followed by its column
-     * definitions.
+     * Connects to the database, and creates the lock table if it does not exist.
+     *
+     * @param args the command-line arguments of the program
+     * @param table the name of the lock table, followed by its column definitions in SQL
      */
     static LockDatabase open(String[] args, String table) throws SQLException {
         HikariConfig config = new HikariConfig();
@@ -35,7 +37,8 @@ record LockDatabase(HikariDataSource source, Duration lease) {
         return database;
     }
 
-    Duration thirdOfLease() {
+    /** Returns the time between two renewals of the lock, which is a third of the lease. */
+    Duration renewalInterval() {
         return lease.dividedBy(3);
     }
 }

@@ -10,20 +10,20 @@ import net.javacrumbs.shedlock.provider.jdbc.JdbcLockProvider;
 
 /**
  * A benchmark node that uses ShedLock. ShedLock has no leader election, so an instance counts as the leader while it
- * holds a lock. Three times per lease period, the instance extends the lock or tries to acquire it as a scheduled job
- * would.
+ * holds a lock. Three times per lease period, the instance extends the lock if it holds the lock, and otherwise tries
+ * to acquire the lock, as a scheduled job would.
  */
 public final class ShedLockInstance {
     private static final String TABLE =
             "shedlock (name VARCHAR(64) NOT NULL PRIMARY KEY, lock_until TIMESTAMP NOT NULL,"
                     + " locked_at TIMESTAMP NOT NULL, locked_by VARCHAR(255) NOT NULL)";
 
-    private final Peer self;
+    private final BenchmarkNode self;
     private final LockDatabase database;
     private final JdbcLockProvider locks;
     private Optional<SimpleLock> held = Optional.empty();
 
-    private ShedLockInstance(Peer self, LockDatabase database) {
+    private ShedLockInstance(BenchmarkNode self, LockDatabase database) {
         this.self = self;
         this.database = database;
         this.locks = new JdbcLockProvider(database.source());
@@ -31,19 +31,19 @@ public final class ShedLockInstance {
 
     /** Runs the instance. It takes the arguments described in {@link LockDatabase}. */
     public static void main(String[] args) throws Exception {
-        ShedLockInstance instance = new ShedLockInstance(Peer.of(args), LockDatabase.open(args, TABLE));
-        Thread tries = new Thread(instance::run, "tries");
+        ShedLockInstance instance = new ShedLockInstance(BenchmarkNode.of(args), LockDatabase.open(args, TABLE));
+        Thread tries = new Thread(instance::lockOrExtendPeriodically, "tries");
         tries.setDaemon(true);
         tries.start();
         instance.self.reportJoined();
-        Peer.run(instance::leave);
+        BenchmarkNode.blockUntilExit(instance::releaseLock);
     }
 
-    private void run() {
+    private void lockOrExtendPeriodically() {
         while (true) {
             lockOrExtend();
             try {
-                TimeUnit.NANOSECONDS.sleep(database.thirdOfLease().toNanos());
+                TimeUnit.NANOSECONDS.sleep(database.renewalInterval().toNanos());
             } catch (InterruptedException e) {
                 return;
             }
@@ -60,7 +60,7 @@ public final class ShedLockInstance {
         }
     }
 
-    private synchronized void leave() {
+    private synchronized void releaseLock() {
         held.ifPresent(SimpleLock::unlock);
     }
 }

@@ -12,7 +12,10 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A SOFAJRaft node that appends no entries and reports the leader of the group. Its log and its vote are on disk. */
+/**
+ * A benchmark node that runs SOFAJRaft, a Raft library, and reports which node is the leader of the Raft group. The
+ * node appends no entries of its own to the Raft log. It stores the log and its vote on disk.
+ */
 public final class SofaJRaftNode {
     /** The maximum random delay that SOFAJRaft adds to the election timeout. SOFAJRaft's default is one second. */
     private static final int MAX_ELECTION_DELAY_MILLIS = 300;
@@ -20,9 +23,9 @@ public final class SofaJRaftNode {
     private SofaJRaftNode() {}
 
     private static final class LeaderReporter extends StateMachineAdapter {
-        private final Peer self;
+        private final BenchmarkNode self;
 
-        LeaderReporter(Peer self) {
+        LeaderReporter(BenchmarkNode self) {
             this.self = self;
         }
 
@@ -56,9 +59,9 @@ public final class SofaJRaftNode {
         }
     }
 
-    /** Runs the node. It takes the arguments described in {@link Peer}. */
+    /** Runs the node. It takes the arguments described in {@link BenchmarkNode}. */
     public static void main(String[] args) throws Exception {
-        Peer self = Peer.of(args);
+        BenchmarkNode self = BenchmarkNode.of(args);
         Path directory = Files.createDirectories(Path.of(self.directory()));
         Configuration group = new Configuration();
         group.parse(String.join(",", self.addresses()));
@@ -75,6 +78,6 @@ public final class SofaJRaftNode {
         options.setFsm(new LeaderReporter(self));
         RaftGroupService service = new RaftGroupService("comparison", PeerId.parsePeer(self.address()), options);
         service.start();
-        Peer.run(service::shutdown);
+        BenchmarkNode.blockUntilExit(service::shutdown);
     }
 }

@@ -7,7 +7,10 @@ import org.springframework.integration.leader.DefaultCandidate;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
-/** A candidate of Spring Integration's leader election, with its lock registry in a database. */
+/**
+ * A benchmark node that takes part in Spring Integration's leader election. The leader is the instance that holds a
+ * lock in a database table.
+ */
 public final class SpringIntegrationInstance {
     private static final String TABLE = "int_lock (lock_key CHAR(36) NOT NULL, region VARCHAR(100) NOT NULL,"
             + " client_id CHAR(36), created_date TIMESTAMP NOT NULL, PRIMARY KEY (lock_key, region))";
@@ -16,7 +19,7 @@ public final class SpringIntegrationInstance {
 
     /** Runs the candidate. It takes the arguments described in {@link LockDatabase}. */
     public static void main(String[] args) throws Exception {
-        Peer self = Peer.of(args);
+        BenchmarkNode self = BenchmarkNode.of(args);
         LockDatabase database = LockDatabase.open(args, TABLE);
         DefaultLockRepository repository = new DefaultLockRepository(database.source());
         repository.setTimeToLive((int) database.lease().toMillis());
@@ -33,9 +36,9 @@ public final class SpringIntegrationInstance {
         };
         LockRegistryLeaderInitiator initiator =
                 new LockRegistryLeaderInitiator(new JdbcLockRegistry(repository), candidate);
-        initiator.setHeartBeatMillis(database.thirdOfLease().toMillis());
+        initiator.setHeartBeatMillis(database.renewalInterval().toMillis());
         initiator.start();
         self.reportJoined();
-        Peer.run(initiator::stop);
+        BenchmarkNode.blockUntilExit(initiator::stop);
     }
 }

@@ -7,8 +7,8 @@ import org.apache.curator.test.TestingCluster;
 
 /**
  * Runs three ZooKeeper servers in one process for {@link CuratorParticipant}, and prints their addresses. One process
- * is enough, because the benchmark kills only participants. The only argument is ZooKeeper's {@code tickTime} in
- * milliseconds.
+ * is enough, because the benchmark kills only Curator's participants, never a ZooKeeper server. The only argument is
+ * ZooKeeper's {@code tickTime} in milliseconds.
  */
 public final class ZooKeeperServers {
     private static final int SERVERS = 3;
@@ -25,6 +25,6 @@ public final class ZooKeeperServers {
         TestingCluster cluster = new TestingCluster(servers);
         cluster.start();
         System.out.println(cluster.getConnectString());
-        Peer.awaitEndOfInput();
+        BenchmarkNode.exitAtEndOfInput();
     }
 }

@@ -70,8 +70,8 @@ public final class BaselineNode {
     private Step step = Step.IDLE;
 
     /**
-     * The sequence number of this node's last request as a successor. {@link #answers} counts the nodes that have
-     * answered it, including this node.
+     * The sequence number of the last request that this node has broadcast in order to become the leader. {@link
+     * #answers} counts the nodes that have answered that request, including this node.
      */
     private int request;
 
@@ -95,10 +95,10 @@ public final class BaselineNode {
         Path file = Path.of(args[2]);
         boolean first = Files.notExists(file);
         BaselineNode node = new BaselineNode(Integer.parseInt(args[0]), ports, file, Long.parseLong(args[3]));
-        node.connect(first);
+        node.connectToPeers(first);
         Runtime.getRuntime().addShutdownHook(new Thread(node::transferBeforeExit));
         ThreadUtils.runInBackground("console", node::readConsole);
-        node.run();
+        node.runEventLoop();
     }
 
     private void readConsole() {
@@ -132,7 +132,7 @@ public final class BaselineNode {
      * Connects to the other nodes. At its first start, a node connects only to nodes with lower ids; after a restart,
      * it connects to all nodes.
      */
-    private void connect(boolean first) throws IOException {
+    private void connectToPeers(boolean first) throws IOException {
         ServerSocketChannel server = ServerSocketChannel.open();
         server.bind(addressOf(self));
         server.configureBlocking(false);
@@ -140,7 +140,7 @@ public final class BaselineNode {
         for (int peer = 1; peer < ports.length; peer++) {
             if (peer < self || (peer > self && !first)) {
                 peers.put(peer, connectTo(peer));
-                register(peers.get(peer));
+                registerForReading(peers.get(peer));
                 send(peers.get(peer), HELLO, 0);
             }
         }
@@ -163,13 +163,13 @@ public final class BaselineNode {
         }
     }
 
-    private void register(SocketChannel channel) throws IOException {
+    private void registerForReading(SocketChannel channel) throws IOException {
         channel.configureBlocking(false);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.register(selector, SelectionKey.OP_READ, ByteBuffer.allocateDirect(MESSAGE_BYTES));
     }
 
-    private void run() throws IOException {
+    private void runEventLoop() throws IOException {
         long next = System.nanoTime();
         while (true) {
             selector.select(this::handleReadyKey, heartbeatMillis);
@@ -180,7 +180,7 @@ public final class BaselineNode {
             if (transferRequested) {
                 transferRequested = false;
                 if (leader == self) {
-                    send(peers.get(successorOf(self)), TAKE_OVER, 0);
+                    send(peers.get(chooseSuccessor(self)), TAKE_OVER, 0);
                 }
                 transferSent.countDown();
             }
@@ -190,24 +190,24 @@ public final class BaselineNode {
     private void handleReadyKey(SelectionKey key) {
         try {
             if (key.isAcceptable()) {
-                register(((ServerSocketChannel) key.channel()).accept());
+                registerForReading(((ServerSocketChannel) key.channel()).accept());
                 return;
             }
             SocketChannel channel = (SocketChannel) key.channel();
             ByteBuffer message = (ByteBuffer) key.attachment();
-            int read = read(channel, message);
+            int read = readFromPeer(channel, message);
             while (read > 0) {
                 if (!message.hasRemaining()) {
                     handleMessage(message.get(0), message.get(1), message.getInt(2), channel);
                     message.clear();
                 }
-                read = read(channel, message);
+                read = readFromPeer(channel, message);
             }
             if (read < 0) {
                 channel.close();
                 boolean leaderExited = channel.equals(peers.get(leader));
                 peers.values().remove(channel);
-                if (leaderExited && self == successorOf(leader)) {
+                if (leaderExited && self == chooseSuccessor(leader)) {
                     beginStep(Step.PRE_VOTE);
                 }
             }
@@ -216,7 +216,7 @@ public final class BaselineNode {
         }
     }
 
-    private static int read(SocketChannel channel, ByteBuffer message) {
+    private static int readFromPeer(SocketChannel channel, ByteBuffer message) {
         try {
             return channel.read(message);
         } catch (IOException e) {
@@ -224,7 +224,7 @@ public final class BaselineNode {
         }
     }
 
-    private int successorOf(int old) {
+    private int chooseSuccessor(int old) {
         return old == ports.length - 1 ? old - 1 : ports.length - 1;
     }
 
@@ -236,7 +236,7 @@ public final class BaselineNode {
                     send(channel, LEADER, 0);
                 }
             }
-            case LEADER -> reportLeader(from);
+            case LEADER -> setAndReportLeader(from);
             case TAKE_OVER -> beginStep(Step.VOTE);
             case PING -> send(channel, REPLY, number);
             case WRITE_AND_REPLY -> {
@@ -273,10 +273,10 @@ public final class BaselineNode {
 
     private void becomeLeader() throws IOException {
         broadcast(LEADER, 0);
-        reportLeader(self);
+        setAndReportLeader(self);
     }
 
-    private void reportLeader(int id) {
+    private void setAndReportLeader(int id) {
         leader = id;
         System.out.println("{\"event\":\"leader\",\"leader\":" + id + ",\"nanos\":" + System.nanoTime() + "}");
     }
@@ -298,6 +298,7 @@ public final class BaselineNode {
         }
     }
 
+    /** Writes one block and forces it to disk, which simulates the cost of storing a vote. */
     private void writeBlock() throws IOException {
         disk.write(ByteBuffer.allocateDirect(BLOCK_BYTES), 0);
         disk.force(false);

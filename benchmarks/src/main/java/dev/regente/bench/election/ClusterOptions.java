@@ -43,8 +43,8 @@ final class ClusterOptions {
     }
 
     /**
-     * Returns the number of nodes. Throws if the user gave several cluster sizes or algorithms. Benchmarks that measure
-     * only one configuration call this method.
+     * Returns the number of nodes, for a benchmark that measures only one configuration. Throws if the options are
+     * invalid, or if the user gave several cluster sizes or algorithms.
      */
     int requireSingleSize() {
         validate();

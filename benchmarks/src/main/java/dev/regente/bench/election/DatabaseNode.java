@@ -26,9 +26,10 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One of the processes that {@link DatabaseBench} starts. The processes share only a database. Each process polls
- * whether it is the leader, and prints a line {@code lead TOKEN FROM UNTIL} with its fencing token for each interval in
- * which it was the leader. As the leader it writes its token to a table that rejects stale fencing tokens.
+ * An application instance that {@link DatabaseChaosBench} starts as a process, to test an election with a database as its
+ * lease store. The instances share only that database. Each instance polls whether it is the leader. For each interval
+ * in which it was the leader, it prints a line {@code lead TOKEN FROM UNTIL} with its fencing token. While it leads, it
+ * keeps writing its token to a table that rejects stale fencing tokens.
  *
  * <p>Arguments: the JDBC URL of the database, the safety level (which guarantees the election gives), and the lease in
  * milliseconds.
@@ -156,7 +157,7 @@ public final class DatabaseNode {
                 switch (line) {
                     case CUT -> election.control().isolate(true);
                     case JOIN -> election.control().isolate(false);
-                    case BUSY -> useAllConnections(database);
+                    case BUSY -> exhaustConnectionPool(database);
                     default -> throw new IOException("unknown command: " + line);
                 }
             }
@@ -166,7 +167,7 @@ public final class DatabaseNode {
         Runtime.getRuntime().halt(1);
     }
 
-    private static void useAllConnections(HikariDataSource database) throws InterruptedException, SQLException {
+    private static void exhaustConnectionPool(HikariDataSource database) throws InterruptedException, SQLException {
         List<Connection> taken = new ArrayList<>();
         try {
             for (int i = 0; i < CONNECTIONS; i++) {

@@ -34,8 +34,9 @@ public final class EmbeddedNode {
     static final int ONE_ELECTION = 0;
 
     /**
-     * The URL prefix that selects Kubernetes Leases, in the cluster that {@code KUBECONFIG} names, as the lease store.
-     * The path of a file with the nodes' shared secret key may follow the prefix.
+     * The URL prefix that selects Kubernetes Lease objects as the lease store. The Leases are kept in the Kubernetes
+     * cluster that {@code KUBECONFIG} names. The prefix may be followed by the path of a file with the nodes' shared
+     * secret key.
      */
     static final String KUBERNETES = "kubernetes:";
 

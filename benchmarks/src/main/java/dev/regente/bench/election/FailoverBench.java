@@ -13,8 +13,9 @@ import picocli.CommandLine.Option;
 
 /**
  * {@code regente bench failover}: measures how long a cluster takes to replace its leader. A trial is one measured
- * failover. The "bare" or "floor" programs are baselines that only send the same messages and make the same disk
- * writes.
+ * failover. For comparison, the command can also measure baseline programs ({@link BaselineNode}), which only send the
+ * same messages and make the same disk writes as real nodes. The report calls them "bare programs", and the options
+ * call their result the "floor".
  */
 @Command(
         name = "failover",
@@ -127,8 +128,9 @@ public final class FailoverBench extends AbstractBenchmark {
     }
 
     /**
-     * Returns the paragraph above the first table of the report. If other libraries are compared, the paragraph
-     * mentions leadership transfers and the baseline programs ({@link BaselineNode}) only if these are measured.
+     * Returns the explanatory paragraph above the first table of the report. Normally the paragraph also explains
+     * leadership transfers and the baseline programs ({@link BaselineNode}). In a comparison with other libraries, it
+     * explains each of these only if it is measured.
      */
     private String buildExplanation() {
         boolean handOffs = libraries.isEmpty() || modes.contains("hand-off");
@@ -226,7 +228,10 @@ public final class FailoverBench extends AbstractBenchmark {
                 kind, seed, () -> new NodeCluster(kind.nodes(), createTemporaryDirectory(), command), this::warn);
     }
 
-    /** Alternates the trials of a group, so that a temporary slowdown of the machine affects all of them alike. */
+    /**
+     * Runs all trials of a group, and adds one row to the report for each program in the group. The programs take
+     * turns, one trial at a time, so that a temporary slowdown of the machine affects all of them alike.
+     */
     private void runGroup(MarkdownReport report, List<FailoverTrials> group) throws IOException, InterruptedException {
         try {
             for (int i = 0; i < trials; i++) {

@@ -12,8 +12,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Runs repeated failovers of one kind on a cluster, and collects their durations. A trial is one failover. A probe
- * result is the first result of {@code isLeader()} in a paused leader after it was resumed.
+ * Causes repeated failovers of one kind on a cluster, and collects their durations. A trial is one failover.
+ *
+ * <p>When a trial pauses the leader, this class also checks what {@code isLeader()} first returns in that node after
+ * the node is resumed. That return value is called the probe result.
  */
 final class FailoverTrials implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -22,10 +24,11 @@ final class FailoverTrials implements AutoCloseable {
     private static final Duration IDLE_WINDOW = Duration.ofSeconds(20);
 
     /**
-     * The kind of a failover.
+     * Describes which failover is measured: the program, the cluster, and the failure of the leader.
      *
      * @param program the program that the nodes run
      * @param level the safety level (classic, tokens or leased); {@code -} for programs that have none
+     * @param nodes the number of nodes in the cluster
      * @param failure how the leader is removed: kill, pause, stop or hand-off (a leadership transfer)
      */
     record Kind(String program, String level, int nodes, String failure) {
@@ -60,7 +63,7 @@ final class FailoverTrials implements AutoCloseable {
     /** The times until a paused leader, after it was resumed, reported that it no longer leads. */
     final Timings stepDownTimes = new Timings();
 
-    /** The number of trials after which a node reported yet another leader within half a second. */
+    /** The number of trials in which the leader changed a second time, within half a second after the failover. */
     int changedAgain;
 
     /** The number of trials in which no new leader was elected within the time limit. */
@@ -107,8 +110,8 @@ final class FailoverTrials implements AutoCloseable {
     }
 
     /**
-     * Starts the cluster and measures how much a counter grows per minute while nothing fails. Call this method before
-     * the first trial.
+     * Starts the cluster, and returns how much the given counter (such as the number of database requests) grows per
+     * minute while nothing fails. Call this method before the first trial.
      */
     double measureIdleRatePerMinute(LongSupplier counter) throws IOException, InterruptedException {
         cluster = clusterFactory.create();
@@ -120,8 +123,8 @@ final class FailoverTrials implements AutoCloseable {
     }
 
     /**
-     * Returns whether {@code trials} trials succeeded and none failed. At the safety level "leased", no resumed leader
-     * may have claimed that it still leads.
+     * Returns whether {@code trials} trials succeeded and none failed. At the safety level "leased", it also requires
+     * that {@code isLeader()} never wrongly returned true in a former leader after a pause.
      */
     boolean hasPassed(int trials) {
         return failed == 0
@@ -137,7 +140,10 @@ final class FailoverTrials implements AutoCloseable {
         }
     }
 
-    /** Runs one failover. Returns whether the cluster can be used for another one. */
+    /**
+     * Causes and measures one failover. Returns false if the trial failed; the cluster must then not be used for
+     * another trial.
+     */
     private boolean runTrial() throws IOException, InterruptedException {
         ProcessCluster nodes = cluster.processes();
         if (!cluster.awaitLeaders(1, nodes.ids(), 0, TIMEOUT)) {
@@ -189,12 +195,12 @@ final class FailoverTrials implements AutoCloseable {
     private boolean resumeAndMeasureStepDown(int old) throws IOException, InterruptedException {
         long before = System.nanoTime();
         cluster.processes().resume(old);
-        if (!cluster.await(() -> nanosUntilStepDown(old, before) >= 0, Duration.ofSeconds(20))) {
+        if (!cluster.awaitCondition(() -> computeNanosUntilStepDown(old, before) >= 0, Duration.ofSeconds(20))) {
             return false;
         }
-        stepDownTimes.addNanos(nanosUntilStepDown(old, before));
+        stepDownTimes.addNanos(computeNanosUntilStepDown(old, before));
         // The node prints the result of isLeader() on another thread, so the result may arrive later.
-        cluster.await(() -> findFirstProbeResult(old, before).isPresent(), Duration.ofSeconds(2));
+        cluster.awaitCondition(() -> findFirstProbeResult(old, before).isPresent(), Duration.ofSeconds(2));
         findFirstProbeResult(old, before).ifPresent(answer -> {
             probeResults++;
             wrongProbeResults += answer.leader() == old ? 1 : 0;
@@ -206,7 +212,7 @@ final class FailoverTrials implements AutoCloseable {
      * Returns how long after {@code since} the old leader reported that it no longer leads, or -1 if it has not
      * reported that yet.
      */
-    private long nanosUntilStepDown(int old, long since) {
+    private long computeNanosUntilStepDown(int old, long since) {
         return cluster.findFirstReport(0, old, since, report -> report.leader() != old)
                 .map(report -> report.nanos() - since)
                 .orElse(-1L);

@@ -21,8 +21,8 @@ final class KubernetesFailoverBench {
     private KubernetesFailoverBench() {}
 
     /**
-     * Measures Regente and the selected other libraries one after the other, each on newly named Leases. Returns
-     * whether all trials of Regente passed.
+     * Measures Regente and the selected other libraries one after the other. Each of them uses Lease objects with new
+     * names. Returns whether all trials (measured failovers) of Regente passed.
      */
     static boolean measure(LeaseStoreFailoverBench failover, MarkdownReport report, Path directory)
             throws IOException, InterruptedException {

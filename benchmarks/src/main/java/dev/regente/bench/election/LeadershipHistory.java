@@ -14,7 +14,8 @@ final class LeadershipHistory {
     /**
      * An interval during which a process was certainly the leader.
      *
-     * @param process identifies the node and its start, such as {@code 2.1} for the first start of node 2
+     * @param process the id of the node and how often it has been started, such as {@code 2.1} for the first start of
+     *     node 2
      */
     record Lead(String process, long token, long fromNanos, long untilNanos) {}
 

@@ -15,9 +15,11 @@ import java.util.function.LongSupplier;
  * and counts their requests to that store. An instance reports only its own leadership, because the libraries with
  * which Regente is compared do not tell a follower who leads.
  *
- * @param libraries the other libraries to measure
- * @param count the number of trials (measured failovers) of each kind
- * @param trials creates the trials of one kind
+ * @param programs builds the command lines of the instances
+ * @param modes the ways in which the leader is removed; only {@code kill} and {@code stop} are kept
+ * @param libraries the names of the other libraries to measure
+ * @param count the number of trials (measured failovers) for each row of the report
+ * @param trials creates the object that runs the trials of one row
  */
 record LeaseStoreFailoverBench(
         NodeCommandFactory programs,
@@ -86,7 +88,7 @@ record LeaseStoreFailoverBench(
                 + " | changed again within 0.5 s | failed | " + counted);
         boolean passed = true;
         for (FailoverTrials each : createTrials(variants, others)) {
-            passed &= run(report, each, counter) || libraries.contains(each.kind.program());
+            passed &= runTrialsAndReport(report, each, counter) || libraries.contains(each.kind.program());
         }
         return passed;
     }
@@ -115,7 +117,7 @@ record LeaseStoreFailoverBench(
         return all;
     }
 
-    private boolean run(MarkdownReport report, FailoverTrials each, LongSupplier statements)
+    private boolean runTrialsAndReport(MarkdownReport report, FailoverTrials each, LongSupplier statements)
             throws IOException, InterruptedException {
         try (each) {
             double perMinute = each.measureIdleRatePerMinute(statements);

@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
  */
 final class NodeCluster implements AutoCloseable {
     /**
-     * A reserved key in {@link #reports}, which is otherwise keyed by election number. It holds the first result of
-     * {@code isLeader()} that each node reports after it was paused.
+     * A pseudo election number under which {@link #reports} stores probe results; real elections are numbered from 0. A
+     * probe result is the first value of {@code isLeader()} that a node reports after it has been paused and resumed.
      */
     static final int FIRST_PROBE = -1;
 
@@ -57,9 +57,15 @@ final class NodeCluster implements AutoCloseable {
     private final Deque<JsonNode> latestEvents = new ArrayDeque<>();
     private long lastStart;
 
-    /** For programs that report only their own leadership: the node that most recently reported that it leads, or 0. */
+    /**
+     * The node that most recently reported that it leads, or 0. It is used only for programs whose nodes report their
+     * own leadership but never another leader.
+     */
     private int selfReportedLeader;
-    /** For programs that report only their own leadership: the nodes that have joined the election. */
+    /**
+     * The nodes that have joined the election. The set is used only for programs whose nodes report their own
+     * leadership but never another leader.
+     */
     private final Set<Integer> joined = new TreeSet<>();
 
     /** Starts all nodes, with their data below {@code directory}. */
@@ -67,7 +73,7 @@ final class NodeCluster implements AutoCloseable {
         String peers = FreePorts.peers(size);
         processes = new ProcessCluster(
                         directory, size, id -> command.buildCommandLine(id, peers, directory.resolve("data-" + id)))
-                .listener(this::addReport);
+                .listener(this::recordOutputLine);
         for (int id : processes.ids()) {
             lastStart = System.nanoTime();
             processes.start(id);
@@ -78,7 +84,7 @@ final class NodeCluster implements AutoCloseable {
         return processes;
     }
 
-    /** Returns the time just before the last node was started for the first time. */
+    /** Returns the time, from {@code System.nanoTime()}, just before the constructor started the last node. */
     long lastStartNanos() {
         return lastStart;
     }
@@ -87,7 +93,7 @@ final class NodeCluster implements AutoCloseable {
         return processes.ids().stream().filter(id -> id != node).toList();
     }
 
-    private synchronized void addReport(int node, String line) {
+    private synchronized void recordOutputLine(int node, String line) {
         JsonNode event;
         try {
             event = JSON.readTree(line);
@@ -105,7 +111,8 @@ final class NodeCluster implements AutoCloseable {
             election = FIRST_PROBE;
             leader = event.path("isLeader").asBoolean() ? node : 0;
         } else if (event.path("event").asText().equals("leads")) {
-            // The followers of such a program report nothing, so the leader's report counts for all of them.
+            // A program that prints "leads" reports nothing on its followers, so the leader's report counts for every
+            // running node that has joined.
             selfReportedLeader = node;
             leader = node;
             joined.add(node);
@@ -159,13 +166,15 @@ final class NodeCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until the given nodes agree, in each election, on a leader among them.
+     * Waits until the given nodes agree on the leader of every election, and each leader is one of those nodes.
      *
-     * @param except a node that does not count as a leader, or 0
+     * @param elections the number of elections
+     * @param except a node that is not accepted as a leader, such as the former leader; 0 accepts any node
      * @return false if the nodes did not agree within {@code atMost}, or if one of them exited first
      */
     boolean awaitLeaders(int elections, List<Integer> nodes, int except, Duration atMost) throws InterruptedException {
-        await(() -> allAgree(elections, nodes, except) || !nodes.stream().allMatch(processes::runs), atMost);
+        awaitCondition(
+                () -> allAgree(elections, nodes, except) || !nodes.stream().allMatch(processes::runs), atMost);
         return allAgree(elections, nodes, except);
     }
 
@@ -186,7 +195,7 @@ final class NodeCluster implements AutoCloseable {
      * Waits until the condition holds, checking it whenever a node reports a leader. Returns false if it does not hold
      * within {@code atMost}.
      */
-    synchronized boolean await(BooleanSupplier condition, Duration atMost) throws InterruptedException {
+    synchronized boolean awaitCondition(BooleanSupplier condition, Duration atMost) throws InterruptedException {
         long end = System.nanoTime() + atMost.toNanos();
         while (!condition.getAsBoolean()) {
             long left = (end - System.nanoTime()) / 1_000_000;
@@ -212,8 +221,8 @@ final class NodeCluster implements AutoCloseable {
     }
 
     /**
-     * Returns the first time, not before {@code since}, at which the latest reports of {@code required} nodes named
-     * {@code leader}.
+     * Returns the earliest time, not before {@code since}, at which {@code required} nodes agreed that {@code leader}
+     * leads. A node agrees as long as its most recent report names that leader.
      */
     static OptionalLong findFirstAgreement(List<Report> reports, int required, int leader, long since) {
         Map<Integer, Integer> latest = new HashMap<>();

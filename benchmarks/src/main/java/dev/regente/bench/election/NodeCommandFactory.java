@@ -15,12 +15,16 @@ import java.util.regex.Pattern;
  * Builds the command lines of the nodes to be measured. A command either runs the launcher (the {@code regente}
  * script), or starts the JVM directly with the options and class path that the launcher would use.
  *
- * @param jvm the command line that the launcher would use, up to the class path
+ * @param jvm the start of the command line that the launcher would use: the java executable, the JVM options and the
+ *     class path
  */
 record NodeCommandFactory(ClusterOptions options, Path launcher, List<String> jvm) {
     private static final String MAIN = "dev.regente.cli.Main";
 
-    /** Asks the launcher that started this program for the command line of a node. */
+    /**
+     * Creates a factory. To learn the JVM options and class path of a node, it runs the launcher in a mode that only
+     * prints the command line.
+     */
     static NodeCommandFactory of(ClusterOptions options) throws IOException {
         String launcher = System.getProperty("regente.launcher");
         if (launcher == null) {
@@ -109,7 +113,10 @@ record NodeCommandFactory(ClusterOptions options, Path launcher, List<String> jv
         return (id, peers, data) -> CommandLineArguments.of(jvm, BaselineNode.class.getName(), id, peers, data, millis);
     }
 
-    /** Returns the user's command, in which <code>{id}</code>, <code>{peers}</code> and <code>{data}</code> are replaced for each node. */
+    /**
+     * Returns a command that runs the user's own program. The placeholders <code>{id}</code>, <code>{peers}</code> and
+     * <code>{data}</code> in the given command line are replaced for each node.
+     */
     static NodeCluster.Command createUserCommand(String command) {
         List<String> words = Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\S+")
                 .matcher(command)
@@ -122,7 +129,7 @@ record NodeCommandFactory(ClusterOptions options, Path launcher, List<String> jv
                 .toList();
     }
 
-    /** Returns the command that runs any other class with a main method. */
+    /** Returns the command that runs the main method of the given class, without arguments. */
     NodeCluster.Command createMainClassCommand(Class<?> main) {
         return (id, peers, data) -> CommandLineArguments.of(jvm, main.getName());
     }

@@ -10,9 +10,11 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Records the events of failovers that took much longer than others of their kind. A trial is one measured failover.
- * The usual cause is a stall of a busy or virtual machine, so a background thread sleeps for 2 ms at a time and
- * measures how late each sleep ends.
+ * Keeps the slowest trials (measured failovers) of one kind, with the events that the nodes reported during them, so
+ * that the report can explain outliers.
+ *
+ * <p>The usual cause of an outlier is that the whole machine stalled, because it is busy or virtual. To detect such
+ * stalls, a background thread sleeps for 2 ms at a time and measures how late it wakes up.
  */
 final class SlowTrialRecorder {
     private static final int MAX_TRIALS_KEPT = 20;

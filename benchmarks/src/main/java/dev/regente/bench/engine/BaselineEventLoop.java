@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * A minimal event loop, the baseline for {@link EngineBench}. It simulates nodes that send a heartbeat to node 0 every
+ * A minimal event loop, the baseline for {@link SimulatorBench}. It simulates nodes that send a heartbeat to node 0 every
  * 100 ms, using only a priority queue of events and a rolling hash over them. It has no node logic, faults, property
  * checks or random choices.
  */
@@ -32,7 +32,7 @@ final class BaselineEventLoop {
     }
 
     /** Handles the given number of events and returns the hash of all events so far. */
-    long run(long events) {
+    long processEvents(long events) {
         for (long i = 0; i < events; i++) {
             Item item = queue.remove();
             addToHash(item.time());

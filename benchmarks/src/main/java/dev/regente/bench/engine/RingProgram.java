@@ -9,7 +9,7 @@ import dev.regente.sim.core.Program;
 import java.util.List;
 
 /**
- * A workload for {@link EngineBench}: a ring in which every node sends its id to the next node, and forwards ids larger
+ * A workload for {@link SimulatorBench}: a ring in which every node sends its id to the next node, and forwards ids larger
  * than its own. The ids grow in the direction of travel, so only the largest goes all the way around, and n nodes send
  * 2n - 1 messages.
  */

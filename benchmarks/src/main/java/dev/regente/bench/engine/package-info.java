@@ -1,2 +1,5 @@
-/** Measures the event loop of the simulator, compared with a bare event loop in the same process. */
+/**
+ * Measures the speed of the simulator's event loop, and compares it with a minimal baseline event loop in the same
+ * process.
+ */
 package dev.regente.bench.engine;

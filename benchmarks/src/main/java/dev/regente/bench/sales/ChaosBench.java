@@ -10,7 +10,10 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code regente bench chaos}: injects faults into sales servers and checks that no sale is lost. */
+/**
+ * {@code regente bench chaos}: injects random faults into running sales servers, and checks that no sale is lost or
+ * recorded twice.
+ */
 @Command(
         name = "chaos",
         header = "Checks that no sale is lost or doubled under faults.",
@@ -76,7 +79,10 @@ public final class ChaosBench extends AbstractBenchmark {
                 throw new IllegalArgumentException(
                         "--history records a single run, but --nodes " + sizes + " asks for several");
             }
-            Files.write(historyFile, new byte[0]); // fails now rather than after the run
+            Files.write(
+                    historyFile,
+                    new byte[0]); // Create the file at once, so that an unwritable path fails before the run rather
+            // than after it.
         }
         report.begin("Chaos", """
                 Proxies between the servers, and between clients and servers, inject faults. Every few seconds, one node or a minority
@@ -90,7 +96,8 @@ public final class ChaosBench extends AbstractBenchmark {
             Path directory = createTemporaryDirectory();
             try (PostgresServer database = postgres ? new PostgresServer(directory.resolve("postgres")) : null;
                     ChaosCluster cluster = new ChaosCluster(directory, size, replaces, seed, database)) {
-                held &= new ChaosRun(cluster, clients, seed, (long) (minutes * 60e9), historyFile).run(report);
+                held &= new ChaosTestRunner(cluster, clients, seed, (long) (minutes * 60e9), historyFile)
+                        .runAndReport(report);
             }
         }
         return held;

@@ -14,8 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A client of the chaos benchmark. It records, reads and counts sales on any node that responds, and adds each request
- * and response to a history that is later checked for linearizability.
+ * A client of the chaos benchmark, which injects random faults into sales servers. The client records, reads and counts
+ * sales on any node that responds, and adds each request and response to a history. The benchmark later checks that
+ * this history is linearizable, which means that a single server could have given the same responses.
  */
 final class ChaosClient implements Runnable {
     private static final int TRIES = 2_000;
@@ -75,7 +76,7 @@ final class ChaosClient implements Runnable {
                                     startNanos,
                                     System.nanoTime())));
                 } else if (action < 5) {
-                    readSale(sale);
+                    tryReadSale(sale);
                 } else {
                     recordSale(sale);
                 }
@@ -89,16 +90,16 @@ final class ChaosClient implements Runnable {
     }
 
     /**
-     * Returns how many attempts to record a sale certainly failed. They are left out of the history, so the
-     * linearizability check reports a violation if one of them took effect.
+     * Returns how many attempts to record a sale certainly failed. These attempts are left out of the history, so the
+     * linearizability check reports a violation if such an attempt recorded a sale after all.
      */
     long rejectedSaleCount() {
         return notDone;
     }
 
     /**
-     * Returns how many requests were refused because the session had ended. A session lasts longer than a benchmark
-     * run, so the count must be 0.
+     * Returns how many requests were refused because the client's login session had expired. A session lasts longer
+     * than a benchmark run, so any count above 0 shows a bug.
      */
     long expiredSessionCount() {
         return sessionsEnded;
@@ -117,7 +118,11 @@ final class ChaosClient implements Runnable {
         history.add(SaleCall.ofRecord("client " + number, sale, SalesLoadClients.CENTS, saw, startNanos, endNanos));
     }
 
-    private boolean readSale(String sale) throws InterruptedException {
+    /**
+     * Reads a sale and adds the result to the history. Returns false, and adds nothing, if the node did not say whether
+     * the sale exists.
+     */
+    private boolean tryReadSale(String sale) throws InterruptedException {
         long startNanos = System.nanoTime();
         HttpConnection.Answer answer = send("/api/sales/" + sale, tokens.seller(), null);
         long endNanos = System.nanoTime();
@@ -136,6 +141,8 @@ final class ChaosClient implements Runnable {
     /**
      * Returns the number of sales in a node's local database, or empty if the node does not answer.
      *
+     * @param port the HTTP port of the node
+     * @param manager the session token of a manager
      * @param period extra query parameters, such as {@code &from=2026-01-01}, or an empty string
      */
     static OptionalLong fetchCountOnNode(int port, String manager, String period) {
@@ -154,7 +161,7 @@ final class ChaosClient implements Runnable {
     /** Retries reading a sale until a node responds. Returns false if no node responds in {@link #TRIES} attempts. */
     boolean readSaleWithRetries(String sale) throws InterruptedException {
         for (int i = 0; i < TRIES; i++) {
-            if (readSale(sale)) {
+            if (tryReadSale(sale)) {
                 return true;
             }
             Sleeper.sleepMillis(20);
@@ -172,7 +179,11 @@ final class ChaosClient implements Runnable {
         return count;
     }
 
-    /** Sends a request. Returns null if its answer was lost. After a failure the next request goes to the next node. */
+    /**
+     * Sends a request to the current node, follows at most one redirect, and returns the response. Returns {@link
+     * #NOT_SENT} if no connection could be opened, and null if the request may have arrived but its response was lost.
+     * After a failure, the client switches to the next node for its next request.
+     */
     private HttpConnection.Answer send(String path, String token, String body) throws InterruptedException {
         boolean sent = false;
         try {
@@ -184,8 +195,8 @@ final class ChaosClient implements Runnable {
             sent = true;
             HttpConnection.Answer answer = sendOnce(path, token, body);
             if (answer.status() == 307) {
-                // The node only redirected the request, and the coordinator (the cluster's leader) has not received it
-                // yet.
+                // The node only redirected the request to the coordinator (the cluster's leader). Until the request is
+                // sent again, it cannot have had any effect.
                 sent = false;
                 disconnect();
                 connection = new HttpConnection(URI.create(answer.location()).getPort(), TIMEOUT_MILLIS);

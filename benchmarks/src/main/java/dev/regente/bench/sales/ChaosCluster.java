@@ -40,14 +40,17 @@ final class ChaosCluster implements AutoCloseable {
     private volatile List<Integer> members;
     private final Set<Integer> killed = new TreeSet<>();
     /**
-     * The killed nodes whose data directory was deleted. They need {@code regente node replace} before they can start
-     * again.
+     * The killed nodes whose data directory was deleted. The command {@code regente node replace} must be run for each
+     * of them before it can start again.
      */
     private final Set<Integer> lost = new TreeSet<>();
 
     private final Set<Integer> paused = new TreeSet<>();
     private final Set<Integer> heapFilled = new TreeSet<>();
-    /** The nodes whose heap was filled since the cluster was last healthy. These may exit with an OutOfMemoryError. */
+    /**
+     * The nodes whose heap was filled since the cluster was last healthy. If such a node exits, that is not reported as
+     * a problem, because an OutOfMemoryError is expected.
+     */
     private final Set<Integer> mayExit = new TreeSet<>();
 
     private final List<MisbehavingClients> misbehaving = new ArrayList<>();
@@ -56,11 +59,12 @@ final class ChaosCluster implements AutoCloseable {
     private final Optional<FakeClocks> clocks;
 
     /**
-     * Creates a cluster that does not run yet.
+     * Creates a cluster without starting its nodes.
      *
-     * @param replacesMachines whether nodes join and leave. The nodes then connect directly, without proxies, because a
-     *     member must have the same address for all of its peers
-     * @param database the shared database, or null if each node has its own log
+     * @param replacesMachines whether nodes will join and leave during the run. If so, the nodes connect to each other
+     *     directly, without proxies, because a member must have the same address for all of its peers
+     * @param database the database that all nodes share, or null if each node keeps its own copy of the replicated
+     *     sales log
      */
     ChaosCluster(Path directory, int size, boolean replacesMachines, long seed, PostgresServer database)
             throws IOException {
@@ -136,7 +140,9 @@ final class ChaosCluster implements AutoCloseable {
         return proxy(id).port();
     }
 
-    /** Returns the database that all nodes share, or null if each node has its own log. */
+    /**
+     * Returns the database that all nodes share, or null if each node keeps its own copy of the replicated sales log.
+     */
     PostgresServer database() {
         return database;
     }
@@ -163,7 +169,7 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     void fillHeap(int id) throws IOException {
-        servers.processes().tell(id, ChaosNode.FILL);
+        servers.processes().tell(id, MemoryLeakingNode.FILL);
         heapFilled.add(id);
         mayExit.add(id);
     }
@@ -172,7 +178,7 @@ final class ChaosCluster implements AutoCloseable {
     private void freeHeap(int id) throws IOException {
         if (servers.processes().runs(id)) {
             try {
-                servers.processes().tell(id, ChaosNode.FREE);
+                servers.processes().tell(id, MemoryLeakingNode.FREE);
                 return;
             } catch (IOException e) {
                 servers.processes().awaitEnd(id); // the process was already exiting
@@ -185,15 +191,16 @@ final class ChaosCluster implements AutoCloseable {
     void backUpData(int id) throws IOException {
         servers.processes().pause(id);
         try {
-            copies.save(id);
+            copies.saveBackup(id);
         } finally {
             servers.processes().resume(id);
         }
     }
 
     /**
-     * Kills a node and restores the last copy of its data. If {@code disk} is true, the files are overwritten in place,
-     * like a disk snapshot. Otherwise the directory is recreated, like a file backup.
+     * Kills a node and restores the last backup of its data directory. If {@code disk} is true, the files are
+     * overwritten in place, as when a disk snapshot is reverted. Otherwise the directory is recreated, as when files
+     * are restored from a backup.
      */
     void killAndRestoreData(int id, boolean disk) throws IOException {
         kill(id);
@@ -207,7 +214,7 @@ final class ChaosCluster implements AutoCloseable {
     /** Kills a node, and deletes its directory. */
     void killAndDeleteData(int id) throws IOException {
         kill(id);
-        copies.delete(id);
+        copies.deleteDataDirectory(id);
         lost.add(id);
     }
 
@@ -236,8 +243,8 @@ final class ChaosCluster implements AutoCloseable {
         heapFilled.clear();
         for (int id : lost) {
             servers.replaceDisk(id);
-            // Take a new copy, because the other nodes now reject any copy of the deleted data directory.
-            copies.save(id);
+            // Take a new backup, because the other nodes now reject any backup of the deleted data directory.
+            copies.saveBackup(id);
         }
         lost.clear();
         for (int id : killed) {

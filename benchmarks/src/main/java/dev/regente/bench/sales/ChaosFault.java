@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** A fault of one node, or of the database that all nodes share. {@link ChaosCluster#undoFaults} undoes it. */
+/**
+ * A fault that the chaos benchmark can inject into one sales server (a node), or into the database that all nodes
+ * share. {@link ChaosCluster#undoFaults} undoes the injected faults.
+ */
 enum ChaosFault {
     KILL("killed (SIGKILL) and restarted", (cluster, node, random) -> cluster.kill(node)),
     PAUSE("paused (SIGSTOP)", (cluster, node, random) -> cluster.pause(node)),
@@ -62,7 +65,7 @@ enum ChaosFault {
     DATABASE_REFUSES("the database has no connections left (53300)", (cluster, node, random) -> cluster.database()
             .refuseConnections()),
     DATABASE_FULL("the disk of the database is full (53100)", (cluster, node, random) -> cluster.database()
-            .fillDisk()),
+            .simulateFullDisk()),
     DATABASE_READ_ONLY("the database is read-only (25006)", (cluster, node, random) -> cluster.database()
             .forbidWrites());
 
@@ -79,6 +82,7 @@ enum ChaosFault {
     /** The faults of the links between nodes. */
     static final List<ChaosFault> OF_LINKS = List.of(ISOLATED, DEAF, MUTE, SWALLOWED, PAIR, RESET);
 
+    /** The code that injects one kind of fault into a node of a cluster. */
     interface Action {
         void apply(ChaosCluster cluster, int node, Random random) throws IOException, SQLException;
     }

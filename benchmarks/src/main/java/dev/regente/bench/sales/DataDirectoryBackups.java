@@ -15,40 +15,42 @@ import java.util.List;
  */
 record DataDirectoryBackups(Path directory) {
 
-    private Path dataDirectory(int node) {
+    private Path resolveDataDirectory(int node) {
         return directory.resolve("node-" + node);
     }
 
-    private Path copyDirectory(int node) {
+    private Path resolveBackupDirectory(int node) {
         return directory.resolve("copy-of-node-" + node);
     }
 
     /** Copies a node's data directory, replacing any earlier copy. */
-    void save(int node) throws IOException {
-        Directories.delete(copyDirectory(node));
-        copyRecursively(dataDirectory(node), copyDirectory(node));
+    void saveBackup(int node) throws IOException {
+        Directories.delete(resolveBackupDirectory(node));
+        copyRecursively(resolveDataDirectory(node), resolveBackupDirectory(node));
     }
 
     /** Deletes a node's data directory. */
-    void delete(int node) throws IOException {
-        Directories.delete(dataDirectory(node));
+    void deleteDataDirectory(int node) throws IOException {
+        Directories.delete(resolveDataDirectory(node));
     }
 
     /** Restores the copy by recreating the directory and its files, as restoring a file backup does. */
     void restoreAsNewFiles(int node) throws IOException {
-        Directories.delete(dataDirectory(node));
-        copyRecursively(copyDirectory(node), dataDirectory(node));
+        Directories.delete(resolveDataDirectory(node));
+        copyRecursively(resolveBackupDirectory(node), resolveDataDirectory(node));
     }
 
     /** Restores the copy by overwriting the existing files in place, as reverting a virtual machine snapshot does. */
     void restoreInPlace(int node) throws IOException {
-        for (Path file : Directories.listBottomUp(dataDirectory(node))) {
-            if (!Files.exists(copyDirectory(node).resolve(dataDirectory(node).relativize(file)))) {
+        for (Path file : Directories.listBottomUp(resolveDataDirectory(node))) {
+            if (!Files.exists(resolveBackupDirectory(node)
+                    .resolve(resolveDataDirectory(node).relativize(file)))) {
                 Files.delete(file);
             }
         }
-        for (Path file : Directories.listBottomUp(copyDirectory(node))) {
-            Path target = dataDirectory(node).resolve(copyDirectory(node).relativize(file));
+        for (Path file : Directories.listBottomUp(resolveBackupDirectory(node))) {
+            Path target = resolveDataDirectory(node)
+                    .resolve(resolveBackupDirectory(node).relativize(file));
             if (Files.isDirectory(file)) {
                 Files.createDirectories(target);
             } else {

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A three-node etcd cluster on this machine, as a baseline for the throughput of the sales servers. Like them, it
- * receives writes over HTTP.
+ * Runs a three-node cluster of etcd, a replicated key-value store, on this machine. Its throughput is a baseline for
+ * the throughput of the sales servers. Like the sales servers, etcd receives its writes over HTTP.
  */
 final class EtcdCluster implements AutoCloseable {
     private static final int SERVERS = 3;
@@ -30,7 +30,7 @@ final class EtcdCluster implements AutoCloseable {
         processes = new ProcessCluster(directory, SERVERS, id -> buildCommand(program, directory, id));
         processes.startAll();
         long end = System.nanoTime() + 20_000_000_000L;
-        while (!acceptsWrites()) {
+        while (!tryWrite()) {
             if (System.nanoTime() > end) {
                 close();
                 throw new IOException("etcd did not accept writes within 20 s: " + processes.lastLines(1));
@@ -39,7 +39,7 @@ final class EtcdCluster implements AutoCloseable {
         }
     }
 
-    private boolean acceptsWrites() {
+    private boolean tryWrite() {
         try (LoadGenerator.Client client = createClient(1, 0)) {
             client.runOperation();
             return true;
@@ -79,9 +79,10 @@ final class EtcdCluster implements AutoCloseable {
     }
 
     /**
-     * Returns a factory for clients of the current leader. The clients of one factory never write the same key twice.
+     * Returns a factory for clients that write to etcd's current leader. The clients of one factory never write the
+     * same key twice.
      */
-    LoadGenerator.Clients createClients() throws IOException {
+    LoadGenerator.ClientFactory createClientFactory() throws IOException {
         int leader = findLeader();
         AtomicInteger made = new AtomicInteger(1);
         return number -> createClient(leader, made.getAndIncrement());

@@ -9,14 +9,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Sets the wall clocks of single processes with libfaketime, from Debian's package {@code faketime}. The clock of the
- * machine and the monotonic clocks stay as they are.
+ * Gives individual processes a wrong wall clock, by loading the library libfaketime (from Debian's package {@code
+ * faketime}) into them. The machine's own clock and the monotonic clocks are not changed.
+ *
+ * @param library the path of libfaketime
+ * @param directory the directory for the files that hold the clock offset of each node
  */
 record FakeClocks(Path library, Path directory) {
     private static final Path LIBRARIES = Path.of("/usr/lib");
     /**
-     * The single-threaded variant of the library. The locks of the multi-threaded variant make each clock read take 40
-     * microseconds.
+     * The relative path of the single-threaded variant of libfaketime. The multi-threaded variant is avoided, because
+     * its locks make each reading of the clock take 40 microseconds.
      */
     private static final String LIBRARY = "faketime/libfaketime.so.1";
 
@@ -46,7 +49,7 @@ record FakeClocks(Path library, Path directory) {
                 "FAKETIME_TIMESTAMP_FILE=" + offsetFile(node),
                 "FAKETIME_CACHE_DURATION=1",
                 "DONT_FAKE_MONOTONIC=1",
-                "FAKETIME_FORCE_MONOTONIC_FIX=0", // otherwise the JVM's timed waits spin
+                "FAKETIME_FORCE_MONOTONIC_FIX=0", // without this setting, the JVM's timed waits become busy loops
                 "NO_FAKE_STAT=1");
     }
 

@@ -18,13 +18,16 @@ final class HttpConnection implements AutoCloseable {
 
     private final Socket socket = new Socket();
     private final InputStream in;
-    /** The unread bytes lie between {@code position} and {@code limit}. */
+    /** The receive buffer. Its unread bytes lie between {@code position} and {@code limit}. */
     private final byte[] buffer = new byte[4096];
 
     private int position;
     private int limit;
 
-    /** An HTTP response; {@code location} is empty if it has no such header. */
+    /**
+     * An HTTP response. {@code location} is the value of the Location header, or an empty string if there is no such
+     * header.
+     */
     record Answer(int status, String body, String location) {}
 
     HttpConnection(int port) throws IOException {
@@ -32,9 +35,10 @@ final class HttpConnection implements AutoCloseable {
     }
 
     /**
-     * Connects to a port on loopback.
+     * Connects to a port on the loopback interface.
      *
-     * @param timeoutMillis the time limit for connecting and reading, or 0 for no limit, which needs fewer system calls
+     * @param timeoutMillis the time limit for connecting and for each read, or 0 for no limit. A connection without a
+     *     limit needs fewer system calls
      */
     HttpConnection(int port, int timeoutMillis) throws IOException {
         socket.setTcpNoDelay(true);

@@ -52,7 +52,7 @@ public final class ImportBench extends AbstractBenchmark {
 
     private Path directory;
 
-    /** The costs of all runs, by the name of the program. */
+    /** The CPU time and peak memory of each measured run, grouped by the name of the program. */
     private final Map<String, List<Cost>> costs = new LinkedHashMap<>();
 
     private record Cost(double seconds, double mebibytes) {}
@@ -84,7 +84,7 @@ public final class ImportBench extends AbstractBenchmark {
             int files = 0;
             for (int round = 0; round < rounds; round++) {
                 for (Map.Entry<String, String> build : builds.entrySet()) {
-                    measureRound(writeFile(files++).toString(), build.getKey(), build.getValue());
+                    measureRound(writeSalesFile(files++).toString(), build.getKey(), build.getValue());
                 }
             }
         }
@@ -98,8 +98,11 @@ public final class ImportBench extends AbstractBenchmark {
     }
 
     /**
-     * Runs the FastCSV baseline, a dry run and a real import on one file. The two imports use the class path
-     * {@code jars}.
+     * Measures three programs on one CSV file: the FastCSV parser alone as a baseline, a dry run of the import, and a
+     * real import.
+     *
+     * @param build the suffix that identifies the measured release in the report; empty for the current release
+     * @param jars the class path for the dry run and the real import
      */
     private void measureRound(String file, String build, String jars) throws IOException, InterruptedException {
         recordCost(
@@ -123,10 +126,10 @@ public final class ImportBench extends AbstractBenchmark {
     }
 
     /**
-     * Writes a CSV file of generated sales. Each {@code number} gives the same sales on different dates, so that the
-     * server does not treat them as duplicates.
+     * Writes a CSV file of generated sales. Every call generates the same sales, but {@code number} shifts their dates,
+     * so that the server does not treat them as duplicates of an earlier file.
      */
-    private Path writeFile(int number) throws IOException {
+    private Path writeSalesFile(int number) throws IOException {
         Path file = directory.resolve("sales.csv");
         Random random = new Random(1);
         DateTimeFormatter days = DateTimeFormatter.ofPattern("dd/MM/uuuu");

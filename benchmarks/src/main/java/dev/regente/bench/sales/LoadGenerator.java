@@ -21,7 +21,7 @@ final class LoadGenerator {
     }
 
     /** Creates the clients of a run, which are numbered from 0. */
-    interface Clients {
+    interface ClientFactory {
         Client create(int number) throws IOException;
     }
 
@@ -41,7 +41,7 @@ final class LoadGenerator {
      *
      * @throws IOException if a client fails or does not finish in time
      */
-    static Result run(int count, Clients clients, double warmSeconds, double seconds)
+    static Result runAndMeasure(int count, ClientFactory clients, double warmSeconds, double seconds)
             throws IOException, InterruptedException {
         long begin = System.nanoTime() + (long) (warmSeconds * 1e9);
         long end = begin + (long) (seconds * 1e9);

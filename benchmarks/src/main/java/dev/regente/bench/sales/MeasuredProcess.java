@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * The main class of the processes that {@link ImportBench} measures. It runs another main class, and writes the CPU
- * time and peak memory to a file on exit.
+ * The main class of the processes that the import benchmark ({@link ImportBench}) measures. It calls the main method of
+ * another class, and writes the CPU time and peak memory of this process to a file when the process exits.
  */
 public final class MeasuredProcess {
     private MeasuredProcess() {}

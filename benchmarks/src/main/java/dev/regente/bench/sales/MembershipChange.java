@@ -17,8 +17,8 @@ import java.util.concurrent.TimeoutException;
  */
 record MembershipChange(boolean joins, int node) {
     /**
-     * The sequence of changes that replaces every node: the cluster grows from three nodes to five and shrinks back to
-     * three.
+     * The sequence of changes that replaces every node of a three-node cluster: nodes 4, 5 and 6 take the place of
+     * nodes 1, 2 and 3. In between, the cluster has up to five nodes.
      */
     static final List<MembershipChange> ALL = List.of(
             new MembershipChange(true, 4),
@@ -56,7 +56,10 @@ record MembershipChange(boolean joins, int node) {
         });
     }
 
-    /** Waits until the change is done, and ends the process of a node that has left. */
+    /**
+     * Waits until the change is done, and updates the cluster's member list. If a node has left, its process is
+     * stopped.
+     */
     void awaitCompletion(ChaosCluster cluster, CompletableFuture<Void> change)
             throws IOException, InterruptedException {
         try {

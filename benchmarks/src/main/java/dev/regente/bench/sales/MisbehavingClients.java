@@ -10,8 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Simulates slow, idle or pipelining HTTP clients that stay connected to a server until {@link #disconnect} is called.
- * One thread drives them all. A client that loses its connection reconnects.
+ * Simulates HTTP clients that burden a server: they are slow, stay idle, or send many requests without waiting for the
+ * responses (pipelining). The clients stay connected until {@link #disconnect} is called, and reconnect if they lose
+ * their connection. One thread drives them all.
  */
 final class MisbehavingClients {
     private static final long PACE_NANOS = 100_000_000;
@@ -62,7 +63,7 @@ final class MisbehavingClients {
     private final SocketChannel[] clients;
     private final ByteBuffer[] unsent;
     private final ByteBuffer answers = ByteBuffer.allocate(64 * 1024);
-    private final Thread thread = new Thread(this::run, "misbehaving-clients");
+    private final Thread thread = new Thread(this::driveClientsUntilClosed, "misbehaving-clients");
     private volatile boolean closed;
 
     /** Starts a background thread that connects the clients to a server on this machine. */
@@ -75,19 +76,19 @@ final class MisbehavingClients {
         thread.start();
     }
 
-    private void run() {
+    private void driveClientsUntilClosed() {
         while (!closed) {
             for (int i = 0; i < clients.length && !closed; i++) {
                 try {
                     sendAndReceive(i);
                 } catch (IOException e) {
-                    close(i); // the server closed the connection
+                    closeConnection(i); // the server closed the connection
                 }
             }
             LockSupport.parkNanos(PACE_NANOS);
         }
         for (int i = 0; i < clients.length; i++) {
-            close(i);
+            closeConnection(i);
         }
     }
 
@@ -111,7 +112,7 @@ final class MisbehavingClients {
         }
     }
 
-    private void close(int i) {
+    private void closeConnection(int i) {
         try {
             if (clients[i] != null) {
                 clients[i].close();

@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code regente bench sales}: measures durable replicated sales per second, compared with etcd. */
+/**
+ * {@code regente bench sales}: measures how many sales per second a cluster can replicate and store on disk. It
+ * compares the result with etcd, a replicated key-value store.
+ */
 @Command(
         name = "sales",
         header = "Measures replicated sales per second.",
@@ -92,14 +95,14 @@ public final class SalesBench extends AbstractBenchmark {
     private boolean noEtcd;
 
     /**
-     * The results of one round.
+     * The results of one round, in which the disk, the sales servers and etcd are each measured once.
      *
      * @param fsyncRate the records per second that the disk allows; see {@link FsyncBaseline}
      * @param sales the result of the sales servers
      * @param etcd the result of etcd, or null if etcd is not measured
      */
     private record Round(double fsyncRate, LoadGenerator.Result sales, LoadGenerator.Result etcd) {
-        double ratio() {
+        double computeRatioToEtcd() {
             return sales.perSecond() / etcd.perSecond();
         }
     }
@@ -124,11 +127,11 @@ public final class SalesBench extends AbstractBenchmark {
         try (SalesCluster cluster = new SalesCluster(directory.resolve("sales"), 3).withJvmOptions(id -> options)) {
             cluster.processes().startAll();
             cluster.awaitPreferredLeader();
-            LoadGenerator.run(maxClients(), SalesLoadClients.createSellers(cluster, "warm-up"), warmUp, 1);
+            LoadGenerator.runAndMeasure(maxClients(), SalesLoadClients.createSellers(cluster, "warm-up"), warmUp, 1);
             if (program.isPresent()) {
                 try (EtcdCluster etcd = new EtcdCluster(program.get(), directory.resolve("etcd"))) {
-                    LoadGenerator.run(maxClients(), etcd.createClients(), warmUp, 1);
-                    measureRounds(report, directory, cluster, etcd.createClients());
+                    LoadGenerator.runAndMeasure(maxClients(), etcd.createClientFactory(), warmUp, 1);
+                    measureRounds(report, directory, cluster, etcd.createClientFactory());
                 }
             } else {
                 measureRounds(report, directory, cluster, null);
@@ -138,7 +141,7 @@ public final class SalesBench extends AbstractBenchmark {
             }
         }
         if (!noReplica) {
-            measureReplica(report, directory.resolve("replica"));
+            measureReplicatedLog(report, directory.resolve("replica"));
         }
         return true;
     }
@@ -147,7 +150,7 @@ public final class SalesBench extends AbstractBenchmark {
         return clients.stream().mapToInt(Integer::intValue).max().orElse(1);
     }
 
-    private void measureRounds(MarkdownReport report, Path disk, SalesCluster cluster, LoadGenerator.Clients etcd)
+    private void measureRounds(MarkdownReport report, Path disk, SalesCluster cluster, LoadGenerator.ClientFactory etcd)
             throws IOException, InterruptedException {
         report.beginTable(
                 "clients | disk limit (writes/s) | sales/s over HTTP | median ms | p99 ms | etcd puts/s over HTTP |"
@@ -157,11 +160,11 @@ public final class SalesBench extends AbstractBenchmark {
         for (int count : clients) {
             List<Round> turns = new ArrayList<>();
             for (int i = 0; i < rounds; i++) {
-                LoadGenerator.Clients sellers = SalesLoadClients.createSellers(cluster, "run-" + count + "-" + i);
+                LoadGenerator.ClientFactory sellers = SalesLoadClients.createSellers(cluster, "run-" + count + "-" + i);
                 turns.add(new Round(
                         FsyncBaseline.measureRecordsPerSecond(disk, count, 1),
-                        LoadGenerator.run(count, sellers, warm, seconds),
-                        etcd == null ? null : LoadGenerator.run(count, etcd, warm, seconds)));
+                        LoadGenerator.runAndMeasure(count, sellers, warm, seconds),
+                        etcd == null ? null : LoadGenerator.runAndMeasure(count, etcd, warm, seconds)));
             }
             double fsyncRate = selectMedian(turns, Round::fsyncRate).fsyncRate();
             LoadGenerator.Result sales =
@@ -174,17 +177,18 @@ public final class SalesBench extends AbstractBenchmark {
     }
 
     private static String formatEtcdCells(List<Round> turns) {
-        double[] ratios = turns.stream().mapToDouble(Round::ratio).sorted().toArray();
+        double[] ratios =
+                turns.stream().mapToDouble(Round::computeRatioToEtcd).sorted().toArray();
         String puts =
                 selectMedian(turns, turn -> turn.etcd().perSecond()).etcd().formatCells();
-        double median = selectMedian(turns, Round::ratio).ratio();
+        double median = selectMedian(turns, Round::computeRatioToEtcd).computeRatioToEtcd();
         return String.format(
                 Locale.ROOT, "%s | %.2f | %.2f to %.2f", puts, median, ratios[0], ratios[ratios.length - 1]);
     }
 
     private void measureImports(MarkdownReport report, SalesCluster cluster) throws IOException, InterruptedException {
-        LoadGenerator.Clients clients = SalesLoadClients.createImporters(cluster, "import", batch);
-        LoadGenerator.Result result = LoadGenerator.run(importers, clients, warmUp, importSeconds);
+        LoadGenerator.ClientFactory clients = SalesLoadClients.createImporters(cluster, "import", batch);
+        LoadGenerator.Result result = LoadGenerator.runAndMeasure(importers, clients, warmUp, importSeconds);
         long behind = fetchReplicationLag(cluster);
         long began = System.nanoTime();
         while (fetchReplicationLag(cluster) > 0 && System.nanoTime() - began < 60_000_000_000L) {
@@ -215,16 +219,16 @@ public final class SalesBench extends AbstractBenchmark {
         }
     }
 
-    private void measureReplica(MarkdownReport report, Path directory) throws IOException, InterruptedException {
+    private void measureReplicatedLog(MarkdownReport report, Path directory) throws IOException, InterruptedException {
         report.beginTable(
                 "clients | entries/s of the replicated log, without HTTP or database | median ms | p99 ms | relative to"
                         + " the disk limit");
-        try (StandaloneReplica replica = new StandaloneReplica(directory)) {
-            LoadGenerator.run(maxClients(), number -> replica.createClient(), warmUp, 1);
+        try (ReplicatedLogCluster replica = new ReplicatedLogCluster(directory)) {
+            LoadGenerator.runAndMeasure(maxClients(), number -> replica.createClient(), warmUp, 1);
             for (int count : clients) {
                 double fsyncRate = FsyncBaseline.measureRecordsPerSecond(directory, count, 1);
                 LoadGenerator.Result result =
-                        LoadGenerator.run(count, number -> replica.createClient(), warm, 2 * seconds);
+                        LoadGenerator.runAndMeasure(count, number -> replica.createClient(), warm, 2 * seconds);
                 report.addRow("%d | %s | %.3f", count, result.formatCells(), result.perSecond() / fsyncRate);
             }
         }

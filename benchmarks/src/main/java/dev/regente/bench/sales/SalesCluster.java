@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Runs a cluster of sales servers with demo data, each in its own process on this machine. The node with the highest id
- * is called the principal: it is the cluster's leader (coordinator) whenever it is healthy.
+ * Runs a cluster of sales servers with demo data, each in its own process on this machine. The initial node with the
+ * highest id is the preferred leader: it is the cluster's leader whenever it is healthy.
  */
 public final class SalesCluster implements AutoCloseable {
     private static final String SELLER = "45678901234";
@@ -89,17 +89,19 @@ public final class SalesCluster implements AutoCloseable {
     }
 
     /**
-     * Runs the nodes as {@link ChaosNode}s, whose heap can be filled on request. {@code wordsBefore} returns the words
-     * to put before a node's command line.
+     * Runs the nodes as {@link MemoryLeakingNode}s, whose heap can be filled on request.
+     *
+     * @param wordsBefore given a node id, returns a prefix for that node's command line, such as {@code env NAME=VALUE}
      */
     SalesCluster withChaosNodes(IntFunction<List<String>> wordsBefore) {
-        mainClass = ChaosNode.class.getName();
+        mainClass = MemoryLeakingNode.class.getName();
         prefix = wordsBefore;
         return this;
     }
 
     private List<String> buildCommand(int id) {
-        boolean endsWithParent = !mainClass.equals(ChaosNode.class.getName()); // ChaosNode does that itself
+        boolean endsWithParent =
+                !mainClass.equals(MemoryLeakingNode.class.getName()); // MemoryLeakingNode does that itself
         List<String> options = CommandLineArguments.of("-Dregente.endWithParent=" + endsWithParent, jvm.apply(id));
         return CommandLineArguments.of(
                 prefix.apply(id), ProcessCluster.java(options, mainClass, buildServerArguments(directory, id)));
@@ -151,25 +153,28 @@ public final class SalesCluster implements AutoCloseable {
         return httpPorts.get(id - 1);
     }
 
-    /** Returns the id of the principal, which is the highest id among the initial nodes. */
+    /** Returns the id of the preferred leader, which is the highest id among the initial nodes. */
     public int preferredLeaderId() {
         return size;
     }
 
-    /** Opens a connection to the principal. */
+    /** Opens an HTTP connection to the preferred leader. */
     HttpConnection connect() throws IOException {
         return new HttpConnection(httpPort(preferredLeaderId()));
     }
 
-    /** Opens a connection to the principal without timeouts, for {@link LoadGenerator}, which applies its own time limit. */
+    /**
+     * Opens an HTTP connection without timeouts to the preferred leader. It is meant for {@link LoadGenerator}, which
+     * applies its own time limit.
+     */
     HttpConnection connectWithoutTimeouts() throws IOException {
         return new HttpConnection(httpPort(preferredLeaderId()), 0);
     }
 
     /**
-     * Waits until the principal is the leader and has loaded the demo data.
+     * Waits until the preferred leader leads and has loaded the demo data.
      *
-     * @throws IOException after three minutes, with the last output of the principal
+     * @throws IOException if that takes more than three minutes; the message contains the node's last output
      */
     void awaitPreferredLeader() throws IOException, InterruptedException {
         long end = System.nanoTime() + READY_NANOS;

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.function.LongFunction;
 
-/** Load-test clients that record or import generated sales on the preferred leader of a {@link SalesCluster}. */
+/**
+ * Creates load-test clients that record or import generated sales on the preferred leader of a {@link SalesCluster}.
+ */
 final class SalesLoadClients {
     /** The amount in cents of each sale built by {@link #buildSaleJson}. */
     static final long CENTS = 1_990;
@@ -17,14 +19,18 @@ final class SalesLoadClients {
 
     private SalesLoadClients() {}
 
-    /** Returns a sale as the body of a request. */
+    /** Returns the JSON body of a request that records one sale with the given id. */
     static String buildSaleJson(String id) {
         return "{\"id\":\"" + id + "\",\"store\":\"martins-1\",\"amount\":\"19,90\"}";
     }
 
     /**
-     * Returns several sales as the body of a request. The date advances by one day after every three batches, so that
-     * dates ascend as they do in a real sales file.
+     * Returns the JSON body of a request that imports a batch of generated sales. The date advances by one day after
+     * every three batches, so that dates ascend as they do in a real sales file.
+     *
+     * @param id the id of the batch
+     * @param number the sequence number of the batch, which determines its date
+     * @param sales the number of sales in the batch
      */
     static String buildBatchJson(String id, long number, int sales) {
         LocalDate date = FIRST.plusDays(number / 3 % 4_000);
@@ -39,22 +45,29 @@ final class SalesLoadClients {
         return text.append("]}").toString();
     }
 
-    /** Returns clients that record one sale after the other, under ids that begin with {@code run}. */
-    static LoadGenerator.Clients createSellers(SalesCluster cluster, String run) throws IOException {
+    /**
+     * Returns a factory of clients that record one sale after another. The ids of the sales begin with the prefix
+     * {@code run}.
+     */
+    static LoadGenerator.ClientFactory createSellers(SalesCluster cluster, String run) throws IOException {
         String token = cluster.logInAsSeller();
         return number -> createPostingClient(
                 cluster, token, "/api/sales", next -> buildSaleJson(run + "-" + number + "-" + next));
     }
 
-    /** Returns clients that import one batch after the other. */
-    static LoadGenerator.Clients createImporters(SalesCluster cluster, String run, int batch) throws IOException {
+    /**
+     * Returns a factory of clients that import one batch of sales after another. Each batch has {@code batch} sales,
+     * and its id begins with the prefix {@code run}.
+     */
+    static LoadGenerator.ClientFactory createImporters(SalesCluster cluster, String run, int batch) throws IOException {
         String token = cluster.logInAsManager();
         return number -> createPostingClient(
                 cluster, token, "/api/batches", next -> buildBatchJson(run + "-" + number + "-" + next, next, batch));
     }
 
     /**
-     * Returns a client that posts one body after the other on its own connection. The client throws unless the server
+     * Returns a client with its own connection, whose operation is to send one POST request to {@code path}. {@code
+     * bodies} returns the body for the request with the given sequence number. The operation throws unless the server
      * answers with status 201.
      */
     private static LoadGenerator.Client createPostingClient(

@@ -28,7 +28,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
-/** {@code regente bench volume}: measures the database of a sales server with many sales. */
+/**
+ * {@code regente bench volume}: fills the database of one sales server with millions of sales, and measures how long it
+ * takes to open the database, to query it and to write a snapshot.
+ */
 @picocli.CommandLine.Command(
         name = "volume",
         header = "Measures a node that holds many sales.",
@@ -82,7 +85,7 @@ public final class VolumeBench extends AbstractBenchmark {
     private void insertSales(SalesDatabase database) {
         long index = 1;
         database.apply(List.of(new SalesDatabase.CommittedEntry(
-                index, CommandCodec.encode(DemoData.createFixedDateSeed("no login")))));
+                index, CommandCodec.encode(DemoData.createLoadCommandWithFixedDates("no login")))));
         List<SalesDatabase.CommittedEntry> entries = new ArrayList<>();
         for (long done = 0; done < sales; done += BATCH) {
             entries.add(new SalesDatabase.CommittedEntry(++index, encodeBatch(done)));
@@ -136,8 +139,8 @@ public final class VolumeBench extends AbstractBenchmark {
     }
 
     /**
-     * Alternates between applying a sale and running a query while a snapshot is written, and reports the longest
-     * delays.
+     * Writes a snapshot of the database in the background, and meanwhile alternates between recording a sale and
+     * running a query. Reports the duration of the snapshot, of the slowest sale and of the slowest query.
      */
     private static void measureSnapshot(MarkdownReport report, SalesDatabase database, Path copy) {
         long began = System.nanoTime();

@@ -1,2 +1,5 @@
-/** Measures real sales servers, also under faults: sales per second, large volumes, misbehaving clients, and chaos. */
+/**
+ * Benchmarks of real sales servers. They measure the sales per second, and the behaviour with large databases, with
+ * misbehaving clients and under randomly injected faults.
+ */
 package dev.regente.bench.sales;

@@ -15,7 +15,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The base class of benchmark commands. They exit with 0 on success, 1 after a failure, and 2 for invalid options. */
+/**
+ * The base class of the benchmark commands. It provides the report, the temporary directories and the common options. A
+ * benchmark exits with 0 on success, 1 after a failure, and 2 for invalid options.
+ */
 @Command(mixinStandardHelpOptions = true)
 public abstract class AbstractBenchmark implements Callable<Integer> {
     @Spec
@@ -80,7 +83,10 @@ public abstract class AbstractBenchmark implements Callable<Integer> {
         return value == Math.rint(value) ? Long.toString((long) value) : Double.toString(value);
     }
 
-    /** Returns the result whose {@code figure} is the median. For an even number of results, returns the upper median. */
+    /**
+     * Returns the median element of {@code results}, when they are ordered by the number that {@code figure} extracts.
+     * For an even number of results, returns the higher of the two middle elements.
+     */
     protected static <T> T selectMedian(List<T> results, ToDoubleFunction<T> figure) {
         return results.stream()
                 .sorted(Comparator.comparingDouble(figure))

@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 public final class CommandLineArguments {
     private CommandLineArguments() {}
 
-    /** Converts the parts to strings. A part that is a list is replaced by its elements. */
+    /**
+     * Builds a list of command-line arguments by converting each part to a string. A part that is itself a list
+     * contributes one argument for each of its elements.
+     */
     public static List<String> of(Object... parts) {
         return Stream.of(parts)
                 .flatMap(part -> part instanceof List<?> words ? words.stream() : Stream.of(part))

@@ -30,7 +30,11 @@ public final class MarkdownReport {
         this.data = data;
     }
 
-    /** Creates an empty page that shows the command line as the user typed it. */
+    /**
+     * Creates an empty page, which will show the current command line as the user typed it.
+     *
+     * @param data the directory in which the measured programs write, or null if they write nothing
+     */
     public static MarkdownReport of(CommandSpec spec, Path data) {
         String words = spec.root().commandLine().getParseResult().originalArgs().stream()
                 .map(word -> word.matches("[\\w@%+=:,./-]+") ? word : "'" + word + "'")
@@ -54,7 +58,11 @@ public final class MarkdownReport {
         begin(title, "", explanation);
     }
 
-    /** Begins the page, with {@code preparation} as a paragraph above the command unless it is empty. */
+    /**
+     * Begins the page like {@link #begin(String, String)}, and adds {@code preparation} as a paragraph above the
+     * command line. That paragraph tells readers what to do before they run the command, and is left out if it is
+     * empty.
+     */
     public void begin(String title, String preparation, String explanation) throws IOException {
         addLine("# " + title + "\n");
         if (!preparation.isEmpty()) {
@@ -72,14 +80,17 @@ public final class MarkdownReport {
         addLine("\n| " + names + " |\n|" + "---|".repeat(names.split("\\|").length));
     }
 
-    /** Adds a row to the table, with a format of {@link String#format} that separates the cells by {@code " | "}. */
+    /**
+     * Adds a row to the current table. {@code format} is a format string for {@link String#format}, in which {@code " |
+     * "} separates the cells.
+     */
     public void addRow(String format, Object... values) {
         addLine("| " + String.format(Locale.ROOT, format, values) + " |");
     }
 
     /**
-     * Prints the system load average, which is not part of the page, and saves the page to {@code file} unless that is
-     * null.
+     * Ends the report. Prints the system load average, which is not part of the saved page. Then saves the page to
+     * {@code file}, unless {@code file} is null.
      */
     public void finish(Path file) throws IOException {
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();

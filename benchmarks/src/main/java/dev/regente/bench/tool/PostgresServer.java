@@ -17,8 +17,9 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /**
- * Runs the installed PostgreSQL on the loopback interface, and injects faults into it. The "nodes" are the processes
- * under test, which use this database.
+ * Runs a PostgreSQL server on the loopback interface, using the programs that are installed on this machine, and
+ * injects faults into that server. In this class, the "nodes" are the processes under test, which connect to the
+ * database.
  */
 public final class PostgresServer implements AutoCloseable {
     private static final int CONNECT_ATTEMPTS = 100;
@@ -26,8 +27,8 @@ public final class PostgresServer implements AutoCloseable {
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'sales'";
 
     /**
-     * Matches a statement in the server's log. Excludes transaction control, statements about settings, and the empty
-     * statement with which a pool checks a connection.
+     * Matches a line of the server's log that records an SQL statement. It does not match BEGIN, COMMIT, ROLLBACK, SET
+     * and SHOW, nor the empty statement with which a connection pool checks a connection.
      */
     private static final Pattern STATEMENT =
             Pattern.compile("LOG:  (execute [^:]+|statement): (?!BEGIN|COMMIT|ROLLBACK|SET |SHOW )\\w");
@@ -124,7 +125,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /** Makes every write fail with SQLSTATE 53100 (disk full). */
-    public void fillDisk() throws SQLException {
+    public void simulateFullDisk() throws SQLException {
         List<String> tables = new ArrayList<>();
         try (Statement statement = administrator.createStatement();
                 ResultSet names = statement.executeQuery(

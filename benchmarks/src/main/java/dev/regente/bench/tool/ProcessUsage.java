@@ -12,15 +12,21 @@ import java.util.stream.IntStream;
  * The resources that a process has used so far. Memory, threads and bytes are 0 unless the operating system reports
  * them, as Linux does.
  *
- * @param cpu processor time; Linux counts it in steps of 10 ms
- * @param residentKib memory in RAM
- * @param writtenBytes bytes written to sockets, files and pipes
+ * @param atNanos the time of the measurement, from {@code System.nanoTime()}
+ * @param cpu the processor time; Linux counts it in steps of 10 ms
+ * @param residentKib the memory that is in RAM, in KiB
+ * @param threads the number of threads
+ * @param writtenBytes the bytes written to sockets, files and pipes
  */
 public record ProcessUsage(long atNanos, Duration cpu, long residentKib, long threads, long writtenBytes) {
 
     /**
-     * The mean usage of several processes. CPU time and bytes are rates per second; memory and threads are the values
-     * at the end of the measurement.
+     * The mean usage of several processes during a measurement.
+     *
+     * @param cpuMillis milliseconds of processor time per second
+     * @param bytes bytes written per second
+     * @param residentMib the memory in RAM at the end of the measurement, in MiB
+     * @param threads the number of threads at the end of the measurement
      */
     public record Mean(double cpuMillis, double bytes, double residentMib, double threads) {}
 
@@ -59,7 +65,10 @@ public record ProcessUsage(long atNanos, Duration cpu, long residentKib, long th
                 .orElse(0);
     }
 
-    /** Returns the number after a name in a file below {@code /proc}, or 0 if the file or the name is missing. */
+    /**
+     * Returns the number on the line that starts with {@code name} (such as {@code VmRSS:}) in a file below {@code
+     * /proc}. Returns 0 if the file or the line is missing.
+     */
     public static long readProcField(Path file, String name) {
         try {
             return Files.readAllLines(file).stream()

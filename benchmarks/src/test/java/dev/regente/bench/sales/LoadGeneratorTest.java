@@ -32,7 +32,7 @@ class LoadGeneratorTest {
     void allClientsRunAndAreClosed() throws Exception {
         AtomicInteger done = new AtomicInteger();
         AtomicInteger closed = new AtomicInteger();
-        LoadGenerator.Result result = LoadGenerator.run(3, number -> new Counting(done, closed, 0), 0, 0.2);
+        LoadGenerator.Result result = LoadGenerator.runAndMeasure(3, number -> new Counting(done, closed, 0), 0, 0.2);
         assertThat(closed).hasValue(3);
         assertThat(result.perSecond() * 0.2).isBetween(1.0, (double) done.get());
         assertThat(result.times().quantile(0.99))
@@ -42,7 +42,8 @@ class LoadGeneratorTest {
     @Test
     void clientFailureEndsRun() {
         AtomicInteger closed = new AtomicInteger();
-        assertThatThrownBy(() -> LoadGenerator.run(2, number -> new Counting(new AtomicInteger(), closed, 2), 0, 0.2))
+        assertThatThrownBy(() ->
+                        LoadGenerator.runAndMeasure(2, number -> new Counting(new AtomicInteger(), closed, 2), 0, 0.2))
                 .isInstanceOf(IOException.class)
                 .hasMessage("refused");
         assertThat(closed).hasValue(2);

@@ -22,14 +22,14 @@ import java.util.function.Consumer;
 final class AutoDemo {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final Demo.Settings settings;
+    private final DemoLauncher.Settings settings;
     private final DemoCluster nodes;
     private final KillScript.Pace pace;
     private final Consumer<String> progress;
     private final SaleLedger ledger = new SaleLedger();
 
     /** Creates a demonstration that reports each step as a line to {@code progress}. */
-    AutoDemo(Demo.Settings settings, DemoCluster nodes, KillScript.Pace pace, Consumer<String> progress) {
+    AutoDemo(DemoLauncher.Settings settings, DemoCluster nodes, KillScript.Pace pace, Consumer<String> progress) {
         this.settings = settings;
         this.nodes = nodes;
         this.pace = pace;
@@ -37,14 +37,14 @@ final class AutoDemo {
     }
 
     /**
-     * Runs the demonstration on started nodes.
+     * Runs the demonstration and returns its report. The caller must have started the nodes.
      *
      * @throws IOException if the cluster does not start, with a message for the user
      */
     DemoReport run() throws IOException, InterruptedException, SalesException {
         ClusterStatusPoller watch = new ClusterStatusPoller(nodes);
         int principal = nodes.principal();
-        watch.await(seen -> seen.areAllNodesInSyncWith(principal) || !nodes.areAllRunning(), TIMEOUT);
+        watch.pollUntil(seen -> seen.areAllNodesInSyncWith(principal) || !nodes.areAllRunning(), TIMEOUT);
         if (!watch.areAllNodesInSyncWith(principal)) {
             throw new IOException(
                     nodes.areAllRunning()
@@ -52,8 +52,8 @@ final class AutoDemo {
                                     + TIMEOUT.toSeconds() + " s: " + watch.views()
                             : "a node exited while the cluster was starting");
         }
-        progress.accept("all " + nodes.ids().size() + " nodes are up; node " + principal + ", the principal (preferred"
-                + " coordinator), coordinates");
+        progress.accept("all " + nodes.nodeIds().size() + " nodes are up; node " + principal
+                + ", the principal (preferred" + " coordinator), coordinates");
 
         SalesClient manager = SampleUsers.logInManager(nodes, watch);
         ReplicaReader copies = new ReplicaReader(manager, nodes);
@@ -72,19 +72,20 @@ final class AutoDemo {
         sellWhileScriptRuns(script, manager.fetchStores(), problems);
 
         // If the KillScript was aborted, a node may still be down. Restart it, because every node is checked.
-        for (int id : nodes.ids()) {
+        for (int id : nodes.nodeIds()) {
             if (!nodes.isRunning(id)) {
                 nodes.start(id);
             }
         }
-        if (!watch.await(seen -> seen.areAllNodesInSyncWith(principal), TIMEOUT)) {
+        if (!watch.pollUntil(seen -> seen.areAllNodesInSyncWith(principal), TIMEOUT)) {
             problems.add("at the end, the nodes did not all catch up with the principal (the preferred coordinator): "
                     + watch.views());
         }
         progress.accept("checking " + ledger.acknowledged().size() + " acknowledged sales on every node");
-        // Wait for the next heartbeat, which tells the followers that the last entries are committed.
-        watch.await(seen -> areReplicasEqual(copies), pace.catchUpTimeout());
-        SalesCheckResult verdict = SalesCheckResult.of(ledger, before, nodes.ids(), copies);
+        // Wait until all nodes report the same totals. The followers learn only from the next heartbeat that the last
+        // sales are committed.
+        watch.pollUntil(seen -> areReplicasEqual(copies), pace.catchUpTimeout());
+        SalesCheckResult verdict = SalesCheckResult.checkAllNodes(ledger, before, nodes.nodeIds(), copies);
         return DemoReport.of(
                 settings, start, script.kills, script.returns, watch.observedLeaders(), ledger, verdict, problems);
     }
@@ -107,7 +108,7 @@ final class AutoDemo {
         progress.accept(settings.clients() + " clients have logged in and are recording sales");
         threads.forEach(Thread::start);
         try {
-            script.run(Duration.ofSeconds(settings.seconds()));
+            script.runRounds(Duration.ofSeconds(settings.seconds()));
         } catch (KillScript.StateNotReached e) {
             problems.add(e.getMessage());
         } finally {
@@ -122,7 +123,7 @@ final class AutoDemo {
         try {
             for (String cpf : SampleUsers.SELLERS) {
                 ReplicaReader.Totals first = copies.fetchTotals(nodes.principal(), cpf);
-                for (int node : nodes.ids()) {
+                for (int node : nodes.nodeIds()) {
                     if (!copies.fetchTotals(node, cpf).equals(first)) {
                         return false;
                     }

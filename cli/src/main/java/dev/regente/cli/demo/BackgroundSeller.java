@@ -33,19 +33,22 @@ final class BackgroundSeller implements AutoCloseable {
     /**
      * The statistics that the cluster's status page shows for this client.
      *
-     * @param acknowledged the number of acknowledged sales
-     * @param count the result of the last check; null before the first one
      * @param sells whether the client is selling now
-     * @param waits how long the first answer of each new coordinator took, the oldest first
+     * @param acknowledged the number of acknowledged sales
+     * @param count the result of the most recent check for lost and duplicated sales; null before the first check
+     * @param waits for each recent failover, how long this client waited for the new coordinator's first answer; the
+     *     oldest failover comes first
      */
     record Statistics(boolean sells, long acknowledged, CheckResult count, List<FailoverWait> waits) {}
 
     /**
-     * The result of comparing the coordinator's sales with the acknowledged ones.
+     * The result of comparing the sales that the coordinator has stored with the sales that were acknowledged to this
+     * client.
      *
-     * @param of the number of acknowledged sales
-     * @param lost how many of them are missing
-     * @param doubled how many sales the coordinator has beyond the acknowledged ones
+     * @param atMillis the wall-clock time of the check
+     * @param of the number of acknowledged sales that were checked, as in "0 of 500 lost"
+     * @param lost how many of the acknowledged sales are missing
+     * @param doubled how many more sales the coordinator has than were acknowledged
      */
     record CheckResult(long atMillis, long of, long lost, long doubled) {}
 
@@ -53,7 +56,7 @@ final class BackgroundSeller implements AutoCloseable {
     record FailoverWait(long atMillis, long millis) {}
 
     private final DemoCluster nodes;
-    private final Thread thread = ThreadUtils.createDaemon("steady-client", this::run);
+    private final Thread thread = ThreadUtils.createDaemon("steady-client", this::sellAndVerifyUntilClosed);
     private final Deque<FailoverWait> waits = new ArrayDeque<>();
     private boolean selling;
     private long acknowledged;
@@ -85,8 +88,9 @@ final class BackgroundSeller implements AutoCloseable {
     }
 
     /**
-     * Blocks until selling is enabled for the first time, and returns whether it is enabled now. After the first sale
-     * this method no longer blocks, so that the checks continue.
+     * Blocks while this client has nothing to do, and returns whether selling is enabled. There is nothing to do while
+     * selling is disabled and no sale has been acknowledged yet. After the first sale this method never blocks, because
+     * the checks continue even while selling is disabled.
      */
     private synchronized boolean awaitWork() throws InterruptedException {
         while (!selling && acknowledged == 0) {
@@ -95,7 +99,7 @@ final class BackgroundSeller implements AutoCloseable {
         return selling;
     }
 
-    private void run() {
+    private void sellAndVerifyUntilClosed() {
         try {
             while (true) {
                 boolean sells = awaitWork();
@@ -114,7 +118,7 @@ final class BackgroundSeller implements AutoCloseable {
             if (seller == null) {
                 logIn();
             }
-            boolean changed = (sells || pending != null) && sellOne();
+            boolean changed = (sells || pending != null) && recordNextSale();
             if (changed || System.nanoTime() - checkedNanos > CHECK_NANOS) {
                 verifyTotals();
                 checkedNanos = System.nanoTime();
@@ -141,11 +145,11 @@ final class BackgroundSeller implements AutoCloseable {
     }
 
     /**
-     * Records the pending sale, or a new one.
+     * Sends a new sale to the cluster or, if the previous sale is still unacknowledged, sends that sale again.
      *
-     * @return whether a different node answered than last time
+     * @return whether the node that answered differs from the node that answered the previous sale
      */
-    private boolean sellOne() throws SalesException {
+    private boolean recordNextSale() throws SalesException {
         if (pending == null) {
             ThreadLocalRandom random = ThreadLocalRandom.current();
             String amount = BigDecimal.valueOf(random.nextLong(1, 100_00), 2).toPlainString();

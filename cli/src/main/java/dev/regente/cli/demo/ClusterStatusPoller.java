@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 /**
  * Tracks which node of the demo's sales cluster is the coordinator (the leader) by polling all running nodes, and keeps
- * their latest answers. It polls only while a caller waits in {@link #await}. Not thread-safe.
+ * their latest answers. It polls only while a caller waits in {@link #pollUntil}. Not thread-safe.
  */
 final class ClusterStatusPoller {
     private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(500);
@@ -26,7 +26,13 @@ final class ClusterStatusPoller {
      */
     private static final long PERIOD_MILLIS = 100;
 
-    /** The state that a node reported last. {@code leader} is 0 if the node knows no leader. */
+    /**
+     * The state that a node reported in the last poll.
+     *
+     * @param leader the id of the leader that the node knows; 0 if it knows none
+     * @param serving whether the node reports that requests are being served
+     * @param lastIndex the index of the last entry in the node's sales log; -1 if it was not reported
+     */
     record View(int leader, long term, boolean serving, long lastIndex, boolean mayVote) {}
 
     /** The first time that a node was seen to coordinate in a term. */
@@ -42,8 +48,8 @@ final class ClusterStatusPoller {
         this.client = SampleUsers.newClient(nodes);
     }
 
-    private void poll() throws InterruptedException {
-        for (int id : nodes.ids()) {
+    private void pollAllNodes() throws InterruptedException {
+        for (int id : nodes.nodeIds()) {
             views.remove(id);
             if (nodes.isRunning(id)) {
                 pollNode(id);
@@ -98,11 +104,11 @@ final class ClusterStatusPoller {
     }
 
     /**
-     * Returns whether all nodes answer and may vote. A node with a new disk may not vote at first, and until all nodes
-     * may, a new cluster does not survive the loss of its leader.
+     * Returns whether all nodes answer and may vote. A node with a new disk is not allowed to vote at first. Until all
+     * nodes may vote, a new cluster does not survive the loss of its leader.
      */
     boolean canAllNodesVote() {
-        return views.size() == nodes.ids().size() && views.values().stream().allMatch(View::mayVote);
+        return views.size() == nodes.nodeIds().size() && views.values().stream().allMatch(View::mayVote);
     }
 
     /** Returns whether the given leader is serving requests, and all nodes answer, may vote and follow it. */
@@ -119,10 +125,10 @@ final class ClusterStatusPoller {
     }
 
     /** Polls until the condition holds. Returns false if it does not hold within {@code limit}. */
-    boolean await(Predicate<ClusterStatusPoller> condition, Duration limit) throws InterruptedException {
+    boolean pollUntil(Predicate<ClusterStatusPoller> condition, Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
-            poll();
+            pollAllNodes();
             if (condition.test(this)) {
                 return true;
             }
@@ -136,6 +142,6 @@ final class ClusterStatusPoller {
 
     /** Keeps polling for the given time. */
     void pollFor(Duration time) throws InterruptedException {
-        await(watch -> false, time);
+        pollUntil(watch -> false, time);
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 
 /** The server processes of a demonstration, which can be started and killed by id. */
 interface DemoCluster {
-    /** Returns all ids in ascending order. */
-    List<Integer> ids();
+    /** Returns the ids of all nodes in ascending order. */
+    List<Integer> nodeIds();
 
     /** Returns the HTTP address of a node, running or not. */
     NodeAddress address(int id);
@@ -24,11 +24,11 @@ interface DemoCluster {
     void kill(int id);
 
     default boolean areAllRunning() {
-        return ids().stream().allMatch(this::isRunning);
+        return nodeIds().stream().allMatch(this::isRunning);
     }
 
     /** Returns the principal: the node with the highest id, which is the elected leader when all nodes are healthy. */
     default int principal() {
-        return ids().get(ids().size() - 1);
+        return nodeIds().get(nodeIds().size() - 1);
     }
 }

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
  * elected leader. A gap is a period in which no client received an acknowledgement of a sale.
  *
  * @param held whether all checks passed
- * @param calmGapMillis the typical gap in normal operation: the median of the longest gaps of all two-second periods
- *     without failures
+ * @param returns the events in which the preferred leader became the coordinator again
+ * @param calmGapMillis the typical gap in normal operation. The time without failures is divided into periods of two
+ *     seconds, and the longest gap of each period is measured; this value is the median of those gaps
  * @param coordinators all coordinators that were observed, in order
  * @param failures all reasons why the demonstration failed
  */
@@ -25,32 +26,45 @@ record DemoReport(
         int nodes,
         int seconds,
         List<Kill> kills,
-        List<Return> returns,
+        List<PrincipalReturn> returns,
         Double calmGapMillis,
-        List<Lead> coordinators,
-        Sales sales,
+        List<ObservedCoordinator> coordinators,
+        SaleCounts sales,
         int logins,
-        Latency latencyMillis,
+        LatencyPercentiles latencyMillis,
         List<String> failures) {
     private static final int MIN_KILLS = 3;
 
     /**
-     * A killed coordinator.
+     * An event in which the demonstration killed the coordinator.
      *
+     * @param role {@code principal} if the killed node was the preferred leader, otherwise {@code temporary}
      * @param gapMillis how long clients received no acknowledgement
-     * @param changeMillis the time from the killed coordinator's last acknowledgement to the first one of the next
-     *     coordinator
+     * @param changeMillis the time from the killed coordinator's last acknowledgement to the next coordinator's first
+     *     acknowledgement
      */
     record Kill(double atMillis, int node, long pid, String role, Double gapMillis, Double changeMillis) {}
 
     /** An event in which the principal, the preferred leader, became coordinator again. */
-    record Return(double atMillis, long term, Double gapMillis, Double changeMillis) {}
+    record PrincipalReturn(double atMillis, long term, Double gapMillis, Double changeMillis) {}
 
-    record Lead(double atMillis, int node, long term) {}
+    /** The first time that a node was seen to be the coordinator in a term. */
+    record ObservedCoordinator(double atMillis, int node, long term) {}
 
-    record Sales(int attempted, int acknowledged, int repeated, int lost, long doubled, int refused, int unresolved) {}
+    /**
+     * The number of sales with each outcome.
+     *
+     * @param repeated sales that were acknowledged only after a retry
+     * @param lost acknowledged sales that are missing on some node
+     * @param doubled the largest number of surplus sales on any node
+     * @param refused sales that were certainly not recorded
+     * @param unresolved sales whose outcome was still unknown at the end
+     */
+    record SaleCounts(
+            int attempted, int acknowledged, int repeated, int lost, long doubled, int refused, int unresolved) {}
 
-    record Latency(Double p50, Double p90, Double p99, Double max) {}
+    /** The time from sending a sale to its acknowledgement: the 50th, 90th and 99th percentiles, and the maximum. */
+    record LatencyPercentiles(Double p50, Double p90, Double p99, Double max) {}
 
     /**
      * Builds the report from the recorded events and sales.
@@ -58,7 +72,7 @@ record DemoReport(
      * @param startNanos the time from which all times are counted
      */
     static DemoReport of(
-            Demo.Settings settings,
+            DemoLauncher.Settings settings,
             long startNanos,
             List<KillScript.Kill> kills,
             List<KillScript.Return> returns,
@@ -98,7 +112,7 @@ record DemoReport(
                                 toMillisOrNull(timing.findCoordinatorChangeNear(kill.atNanos()))))
                         .toList(),
                 returns.stream()
-                        .map(back -> new Return(
+                        .map(back -> new PrincipalReturn(
                                 toRoundedMillis(back.atNanos() - startNanos),
                                 back.term(),
                                 toMillisOrNull(timing.findOutageAround(back.atNanos())),
@@ -106,10 +120,10 @@ record DemoReport(
                         .toList(),
                 roundedQuantile(baseline, 0.5),
                 leads.stream()
-                        .map(lead -> new Lead(
+                        .map(lead -> new ObservedCoordinator(
                                 toRoundedMillis(Math.max(0, lead.atNanos() - startNanos)), lead.node(), lead.term()))
                         .toList(),
-                new Sales(
+                new SaleCounts(
                         sold.size()
                                 + ledger.refused().size()
                                 + ledger.unresolved().size(),
@@ -122,7 +136,7 @@ record DemoReport(
                         ledger.refused().size(),
                         ledger.unresolved().size()),
                 settings.clients() + 1,
-                new Latency(
+                new LatencyPercentiles(
                         roundedQuantile(latencies, 0.5),
                         roundedQuantile(latencies, 0.9),
                         roundedQuantile(latencies, 0.99),
@@ -191,12 +205,13 @@ record DemoReport(
                 format("  %6.1f s  term %d  %s", back.atMillis / 1000, back.term, formatOutage(back.gapMillis))));
         lines.add("Median time without an acknowledgement: " + formatMedian(kills, Kill::gapMillis) + " when the"
                 + " coordinator was killed, "
-                + formatMedian(returns, Return::gapMillis) + " when the principal (the preferred coordinator) took over"
+                + formatMedian(returns, PrincipalReturn::gapMillis)
+                + " when the principal (the preferred coordinator) took over"
                 + " again; in normal operation "
                 + formatMedian(List.of(this), DemoReport::calmGapMillis));
         lines.add("Median time from the old coordinator's last sale to the new one's first: "
                 + formatMedian(kills, Kill::changeMillis) + " when the coordinator was killed, "
-                + formatMedian(returns, Return::changeMillis)
+                + formatMedian(returns, PrincipalReturn::changeMillis)
                 + " when the principal took over again");
         lines.add("Coordinators seen, by term:");
         coordinators.forEach(

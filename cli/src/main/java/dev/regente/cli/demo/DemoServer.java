@@ -51,27 +51,30 @@ final class DemoServer implements AutoCloseable {
         this.nodes = nodes;
         this.client = client;
         this.replay = replay;
-        pages = nodes.ids().stream().map(id -> nodes.address(id).toString()).toList();
+        pages = nodes.nodeIds().stream().map(id -> nodes.address(id).toString()).toList();
         byte[] random = new byte[16];
         new SecureRandom().nextBytes(random);
         basePath = "/" + HexFormat.of().formatHex(random) + "/";
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext(basePath, this::handle);
+        server.createContext(basePath, this::handleRequest);
         server.setExecutor(threads);
         server.start();
     }
 
-    /** Returns the value of the nodes' option {@code --demo-address}. */
+    /**
+     * Returns the base URL of this server, including the secret. The nodes get it as their option {@code
+     * --demo-address}.
+     */
     String address() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + basePath;
     }
 
-    /** Returns the HTTP addresses of the nodes, the value of their option {@code --demo-pages}. */
-    List<String> pages() {
+    /** Returns the HTTP addresses of all nodes. The nodes get this list as their option {@code --demo-pages}. */
+    List<String> nodeAddresses() {
         return pages;
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
+    private void handleRequest(HttpExchange exchange) throws IOException {
         try (exchange) {
             String origin = exchange.getRequestHeaders().getFirst("Origin");
             if (origin != null && !pages.contains(origin.replace("//localhost:", "//127.0.0.1:"))) {
@@ -82,7 +85,7 @@ final class DemoServer implements AutoCloseable {
                 exchange.getResponseHeaders().set("Access-Control-Allow-Origin", origin);
             }
             try {
-                route(exchange);
+                routeRequest(exchange);
             } catch (RuntimeException e) {
                 LOG.warn("The demo failed to handle the request {}: {}", exchange.getRequestURI(), e.toString());
                 sendText(exchange, 500, "the request failed: " + e.getMessage());
@@ -90,7 +93,7 @@ final class DemoServer implements AutoCloseable {
         }
     }
 
-    private void route(HttpExchange exchange) throws IOException {
+    private void routeRequest(HttpExchange exchange) throws IOException {
         String query = Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
         String path = exchange.getRequestURI().getPath().substring(basePath.length());
         switch (exchange.getRequestMethod() + " " + path) {
@@ -111,8 +114,9 @@ final class DemoServer implements AutoCloseable {
     }
 
     private void killOrStart(HttpExchange exchange, String command, String query) throws IOException {
-        Optional<Integer> asked =
-                nodes.ids().stream().filter(id -> query.equals("node=" + id)).findFirst();
+        Optional<Integer> asked = nodes.nodeIds().stream()
+                .filter(id -> query.equals("node=" + id))
+                .findFirst();
         if (asked.isEmpty()) {
             sendText(exchange, 400, "expected the id of a node, as in node=3");
             return;

@@ -17,16 +17,19 @@ import java.util.Set;
  * Reconstructs an election of a demonstration from the nodes' traces (their event logs). An election is identified by
  * the fencing token that its winner received.
  */
-record ElectionReplay(NodeTraces traces) {
+record ElectionReplay(NodeTraceReader traces) {
     private static final long BEFORE_MILLIS = 2_000;
 
     /**
-     * How much of the traces is shown after an election. The trace viewer shows a node as dead if it wrote nothing for
-     * two seconds.
+     * How long a period after an election is shown. It is longer than two seconds because the trace viewer shows a node
+     * as dead only after the node has written nothing for two seconds.
      */
     private static final long AFTER_MILLIS = 2_500;
 
-    /** The maximum duration of an election to show. The beginning of a longer election is omitted. */
+    /**
+     * How far before the winner's election the list of messages reaches back. If the election took longer, its first
+     * messages are omitted.
+     */
     private static final long CAMPAIGN_MILLIS = 1_000;
 
     /** How long to wait after an election, so that all nodes have written its events to their traces. */
@@ -38,8 +41,8 @@ record ElectionReplay(NodeTraces traces) {
     /**
      * A message of an election.
      *
-     * @param sent the time at which the message was sent, in milliseconds after the first message; {@code arrived} uses
-     *     the same scale
+     * @param sent when the message was sent, in milliseconds after the first message was sent
+     * @param arrived when the message arrived, in milliseconds after the first message was sent
      */
     record Message(int from, int to, String type, double sent, double arrived) {}
 
@@ -48,7 +51,8 @@ record ElectionReplay(NodeTraces traces) {
      * election is no longer in the traces.
      */
     Optional<String> renderPage(long token) throws IOException, InterruptedException {
-        Optional<TraceFile> trace = traces.mergeAround(formatElectedNotice(token), BEFORE_MILLIS, AFTER_MILLIS);
+        Optional<TraceFile> trace =
+                traces.mergeTracesAroundEvent(formatElectedNotice(token), BEFORE_MILLIS, AFTER_MILLIS);
         if (trace.isEmpty()) {
             return Optional.empty();
         }
@@ -65,7 +69,8 @@ record ElectionReplay(NodeTraces traces) {
      * heartbeats. The list starts at the moment when the first node lost its leader.
      */
     List<Message> listMessages(long token) throws IOException, InterruptedException {
-        Optional<TraceFile> trace = traces.mergeAround(formatElectedNotice(token), CAMPAIGN_MILLIS, WRITTEN_MILLIS);
+        Optional<TraceFile> trace =
+                traces.mergeTracesAroundEvent(formatElectedNotice(token), CAMPAIGN_MILLIS, WRITTEN_MILLIS);
         // This collection is used only for lookups, so its undefined order cannot affect results.
         Map<Long, JsonNode> sendingEvents = new HashMap<>();
         List<Message> found = new ArrayList<>();

@@ -1,6 +1,6 @@
 package dev.regente.cli.demo;
 
-import dev.regente.sales.client.controller.Menu;
+import dev.regente.sales.client.controller.InteractiveMenu;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.view.LocalizedMessages;
@@ -43,7 +43,7 @@ final class InteractiveDemo {
      */
     void run() throws IOException, InterruptedException, SalesException {
         ClusterStatusPoller watch = new ClusterStatusPoller(nodes);
-        watch.await(
+        watch.pollUntil(
                 seen -> (seen.findCoordinator().isPresent() && seen.canAllNodesVote()) || !nodes.areAllRunning(),
                 START_TIMEOUT);
         if (watch.findCoordinator().isEmpty()) {
@@ -53,19 +53,20 @@ final class InteractiveDemo {
         terminal.show(describeCoordinator(watch));
         // Link to the node with the lowest id: it is the least likely to become the leader, and therefore the least
         // likely to be killed.
-        terminal.show(formatMessage("pages", nodes.address(nodes.ids().get(0))));
+        terminal.show(formatMessage("pages", nodes.address(nodes.nodeIds().get(0))));
         boolean stay = true;
         while (stay && !terminal.wasInterrupted()) {
             terminal.show(formatMessage("menu"));
             Optional<String> typed = terminal.ask(formatMessage("prompt"));
-            stay = typed.isPresent() && execute(typed.get().strip().toLowerCase(Locale.ROOT), watch);
+            stay = typed.isPresent() && executeCommand(typed.get().strip().toLowerCase(Locale.ROOT), watch);
         }
         if (terminal.wasInterrupted()) {
             terminal.show(formatMessage("interrupted"));
         }
     }
 
-    private boolean execute(String typed, ClusterStatusPoller watch) throws IOException, InterruptedException {
+    /** Executes the command that the user typed, by name or by menu number. Returns false if the user wants to quit. */
+    private boolean executeCommand(String typed, ClusterStatusPoller watch) throws IOException, InterruptedException {
         String command = typed.matches("[0-5]") ? COMMANDS.get(Integer.parseInt(typed)) : typed;
         switch (command) {
             case "seller" -> openMenu(SampleUsers.SELLERS.get(0));
@@ -86,7 +87,7 @@ final class InteractiveDemo {
         try {
             client.login(cpf, SampleUsers.PASSWORD);
             terminal.show(texts.formatMessage("menu.welcome", client.session().name()));
-            new Menu(client, terminal, texts).run();
+            new InteractiveMenu(client, terminal, texts).run();
         } catch (SalesException e) {
             terminal.show(texts.formatFailure(e));
         }
@@ -109,12 +110,12 @@ final class InteractiveDemo {
             return;
         }
         int node = coordinator.getAsInt();
-        long running = nodes.ids().stream().filter(nodes::isRunning).count();
+        long running = nodes.nodeIds().stream().filter(nodes::isRunning).count();
         terminal.show(formatMessage("killed", node, String.valueOf(nodes.pid(node))));
         nodes.kill(node);
-        if ((running - 1) * 2 <= nodes.ids().size()) {
+        if ((running - 1) * 2 <= nodes.nodeIds().size()) {
             terminal.show(formatMessage("no-majority"));
-        } else if (watch.await(seen -> seen.findCoordinator().isPresent(), ELECTION_TIMEOUT)) {
+        } else if (watch.pollUntil(seen -> seen.findCoordinator().isPresent(), ELECTION_TIMEOUT)) {
             terminal.show(describeCoordinator(watch));
         } else {
             terminal.show(formatMessage("no-coordinator"));
@@ -123,7 +124,7 @@ final class InteractiveDemo {
 
     private void restartStoppedNodes(ClusterStatusPoller watch) throws IOException, InterruptedException {
         List<Integer> stopped =
-                nodes.ids().stream().filter(id -> !nodes.isRunning(id)).toList();
+                nodes.nodeIds().stream().filter(id -> !nodes.isRunning(id)).toList();
         if (stopped.isEmpty()) {
             terminal.show(formatMessage("all-running"));
             return;
@@ -134,7 +135,7 @@ final class InteractiveDemo {
         String names = stopped.stream().map(String::valueOf).collect(Collectors.joining(", "));
         terminal.show(formatMessage(stopped.contains(nodes.principal()) ? "restarted" : "restarted-follower", names));
         int principal = nodes.principal();
-        if (watch.await(seen -> seen.findCoordinator().equals(OptionalInt.of(principal)), ELECTION_TIMEOUT)) {
+        if (watch.pollUntil(seen -> seen.findCoordinator().equals(OptionalInt.of(principal)), ELECTION_TIMEOUT)) {
             terminal.show(describeCoordinator(watch));
         }
     }

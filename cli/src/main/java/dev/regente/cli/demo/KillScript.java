@@ -9,9 +9,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Kills and restarts coordinators (elected leaders) during the demo, in two alternating kinds of rounds. In the first,
- * the principal (the preferred leader) is killed, a temporary coordinator takes over, and the principal returns. In the
- * second, the temporary coordinator is killed too, between the restart of the principal and its takeover.
+ * Kills and restarts coordinators (elected leaders) during the demo, in two alternating kinds of rounds. In the first
+ * kind, the principal (the preferred leader) is killed, a temporary coordinator takes over, and the principal is
+ * restarted and takes over again. In the second kind, the temporary coordinator is killed too, after the principal has
+ * restarted but before the principal has taken over.
  */
 final class KillScript {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -30,7 +31,10 @@ final class KillScript {
                 Duration.ofMillis(1500), Duration.ofMillis(700), Duration.ofSeconds(10), Duration.ofSeconds(30));
     }
 
-    /** A killed coordinator. */
+    /**
+     * An event in which the script killed the coordinator. {@code principal} is true if that node was the preferred
+     * leader.
+     */
     record Kill(long atNanos, int node, long pid, boolean principal) {}
 
     /** An event in which the principal became the coordinator again. */
@@ -64,7 +68,7 @@ final class KillScript {
      * Runs rounds until the given time is used up, but at least two rounds. When this method returns, the principal is
      * the coordinator.
      */
-    void run(Duration time) throws StateNotReached, IOException, InterruptedException {
+    void runRounds(Duration time) throws StateNotReached, IOException, InterruptedException {
         long end = System.nanoTime() + time.toNanos();
         for (int round = 0;
                 round < MIN_ROUNDS || end - System.nanoTime() > pace.round().toNanos();
@@ -79,30 +83,30 @@ final class KillScript {
     }
 
     private void runRound(boolean killBoth) throws StateNotReached, IOException, InterruptedException {
-        kill(principal);
+        killNode(principal);
         awaitState("a temporary coordinator", seen -> seen.findCoordinator().isPresent());
         int temporary = watch.findCoordinator().orElseThrow();
         progress.accept("node " + temporary + " coordinates");
         watch.pollFor(pace.downtime());
-        start(principal);
+        restartNode(principal);
         if (killBoth) {
             awaitState(
                     "the restarted principal to rejoin the cluster",
                     seen -> seen.views().containsKey(principal)
                             && seen.views().get(principal).leader() != 0);
             int coordinator = watch.findCoordinator().orElse(temporary);
-            kill(coordinator);
+            killNode(coordinator);
             awaitState("a coordinator after two kills", seen -> seen.findCoordinator()
                     .isPresent());
             watch.pollFor(pace.downtime());
-            start(coordinator);
+            restartNode(coordinator);
         }
         awaitState("the principal's return", seen -> seen.findCoordinator().equals(OptionalInt.of(principal)));
         returns.add(new Return(System.nanoTime(), watch.views().get(principal).term()));
         progress.accept("node " + principal + ", the principal, coordinates again");
     }
 
-    private void kill(int node) {
+    private void killNode(int node) {
         long pid = nodes.pid(node);
         progress.accept("kill -9: node " + node + " (pid " + pid + "), "
                 + (node == principal ? "the principal" : "a temporary coordinator"));
@@ -110,14 +114,14 @@ final class KillScript {
         nodes.kill(node);
     }
 
-    private void start(int node) throws IOException {
+    private void restartNode(int node) throws IOException {
         nodes.start(node);
         progress.accept("restart: node " + node + " (pid " + nodes.pid(node) + ")");
     }
 
     private void awaitState(String what, Predicate<ClusterStatusPoller> condition)
             throws StateNotReached, InterruptedException {
-        if (!watch.await(condition, TIMEOUT)) {
+        if (!watch.pollUntil(condition, TIMEOUT)) {
             throw new StateNotReached(what);
         }
     }

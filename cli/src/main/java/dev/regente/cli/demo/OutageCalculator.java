@@ -17,9 +17,10 @@ record OutageCalculator(List<Answer> answers) {
     record Answer(long atNanos, String node) {}
 
     /**
-     * Returns the longest gap that an event at the given time caused. The gap may start at the last acknowledgement
-     * before the event, or up to a second after the event, because answers that were in transit when a process died
-     * still arrive. Returns a negative value if there was no acknowledgement before the event or none after it.
+     * Returns the length of the outage that an event at the given time caused, such as the kill of a server. The outage
+     * is the longest gap that starts at the last acknowledgement before the event, or up to a second after the event.
+     * The extra second is needed because answers that were in transit when a process died still arrive. Returns a
+     * negative value if there was no acknowledgement before the event or none after it.
      */
     long findOutageAfter(long atNanos) {
         return findLongestGap(atNanos, atNanos + SECOND);
@@ -51,10 +52,10 @@ record OutageCalculator(List<Answer> answers) {
     }
 
     /**
-     * Returns the time from one coordinator's last acknowledgement to the next coordinator's first. The coordinator is
-     * the elected leader; only a change within a second of the given time counts. Unlike {@link #findOutageAfter}, this
-     * method excludes unrelated pauses. Returns the longest such time if there are several changes, and a negative
-     * value if there is none.
+     * Returns the time from one coordinator's last acknowledgement to the next coordinator's first acknowledgement.
+     * (The coordinator is the elected leader.) Only a change of coordinator within a second of the given time counts.
+     * Unlike {@link #findOutageAfter}, this method ignores gaps in which the coordinator did not change. Returns the
+     * longest such time if there are several changes, and a negative value if there is no change.
      */
     long findCoordinatorChangeNear(long nearNanos) {
         long longest = -1;

@@ -18,6 +18,7 @@ class ReplicaReader {
 
     /** The number and the total amount of one seller's sales on one node. */
     record Totals(long count, long cents) {
+        /** Returns these totals with one more sale, whose amount is given in cents. */
         Totals plus(long sale) {
             return new Totals(count + 1, cents + sale);
         }
@@ -30,19 +31,19 @@ class ReplicaReader {
 
     /** Returns the amount of a sale in cents, or an empty result if the node does not have the sale. */
     Optional<Long> fetchAmountInCents(int node, UUID sale) throws IOException, InterruptedException {
-        Optional<JsonNode> copy = read(node, "/api/sales/" + sale + "?stale=true");
+        Optional<JsonNode> copy = fetchJsonFromNode(node, "/api/sales/" + sale + "?stale=true");
         return copy.isEmpty()
                 ? Optional.empty()
                 : Optional.of(parseCents(copy.get().path("amount")));
     }
 
     Totals fetchTotals(int node, String cpf) throws IOException, InterruptedException {
-        JsonNode report = read(node, "/api/reports/seller?stale=true&cpf=" + cpf)
+        JsonNode report = fetchJsonFromNode(node, "/api/reports/seller?stale=true&cpf=" + cpf)
                 .orElseThrow(() -> new IOException("the node does not know the seller " + cpf));
         return new Totals(report.path("count").asLong(-1), parseCents(report.path("total")));
     }
 
-    private Optional<JsonNode> read(int node, String path) throws IOException, InterruptedException {
+    private Optional<JsonNode> fetchJsonFromNode(int node, String path) throws IOException, InterruptedException {
         try {
             return manager.fetchLocalCopyFrom(nodes.address(node), path, REQUEST_TIMEOUT);
         } catch (SalesException e) {

@@ -12,11 +12,11 @@ import java.util.UUID;
 
 /**
  * The result of the demo's final check that every node has every acknowledged sale exactly once, with the right amount.
- * A missing sale is found by its id. A duplicate shows only in the totals, which must have grown by exactly the
- * acknowledged sales.
+ * The check looks up each sale by its id to detect missing sales. Such a lookup cannot detect duplicates, so the check
+ * also verifies that each seller's totals have grown by exactly the acknowledged sales.
  *
  * @param lost the number of sales that are missing on some node
- * @param doubled the largest number of additional sales on any node
+ * @param doubled the largest number of surplus sales on any node
  * @param faults one sentence for each error
  */
 record SalesCheckResult(int lost, long doubled, List<String> faults) {
@@ -27,7 +27,7 @@ record SalesCheckResult(int lost, long doubled, List<String> faults) {
      *
      * @param before the totals of each seller before the first sale, equal on all nodes
      */
-    static SalesCheckResult of(
+    static SalesCheckResult checkAllNodes(
             SaleLedger ledger, Map<String, ReplicaReader.Totals> before, List<Integer> nodes, ReplicaReader copies)
             throws InterruptedException {
         List<String> faults = new ArrayList<>();
@@ -64,6 +64,10 @@ record SalesCheckResult(int lost, long doubled, List<String> faults) {
         return new SalesCheckResult(lost.size(), doubled, List.copyOf(faults));
     }
 
+    /**
+     * Returns whether the node has the sale. Adds a sentence to {@code faults} if the sale is missing or has the wrong
+     * amount.
+     */
     private static boolean checkSale(int node, SaleLedger.Acknowledged sale, ReplicaReader copies, List<String> faults)
             throws IOException, InterruptedException {
         Optional<Long> cents = copies.fetchAmountInCents(node, sale.id());

@@ -1,9 +1,9 @@
 package dev.regente.cli.demo;
 
-import dev.regente.sales.client.model.NodeList;
 import dev.regente.sales.client.model.RetryPolicy;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
+import dev.regente.sales.client.model.TrustedNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -20,14 +20,15 @@ final class SampleUsers {
 
     /** Creates a client that knows all nodes. The client is not logged in yet. */
     static SalesClient newClient(DemoCluster nodes) {
-        NodeList all = new NodeList(nodes.ids().stream().map(nodes::address).toList());
+        TrustedNodes all =
+                new TrustedNodes(nodes.nodeIds().stream().map(nodes::address).toList());
         return new SalesClient(all, RetryPolicy.withDeadline(Duration.ofSeconds(20)), Locale.ENGLISH, false);
     }
 
     /**
-     * Logs in as the manager. The account may not exist yet, because the first elected leader adds the sample data
-     * after it starts to serve. The number of attempts is kept low, because servers reject a CPF after ten failed
-     * logins.
+     * Returns a client that is logged in as the manager. A rejected login is retried, because the account may not exist
+     * yet: the first elected leader adds the sample data only after it starts to serve. The number of attempts is kept
+     * low, because servers block a CPF after ten failed logins.
      */
     static SalesClient logInManager(DemoCluster nodes, ClusterStatusPoller watch)
             throws SalesException, InterruptedException {

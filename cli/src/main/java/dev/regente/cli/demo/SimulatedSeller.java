@@ -31,7 +31,7 @@ record SimulatedSeller(
      * all sellers would sell at the same moment, and the pauses between these bursts would look like outages.
      *
      * @param offset the delay before the first sale
-     * @param pace the interval between the starts of two sales
+     * @param pace the interval between the starts of two consecutive sales
      */
     record Schedule(Duration offset, Duration pace) {
         /**
@@ -49,7 +49,7 @@ record SimulatedSeller(
         try {
             long next = System.nanoTime() + schedule.offset().toNanos();
             while (!stop.await(Math.max(0, next - System.nanoTime()), TimeUnit.NANOSECONDS)) {
-                sell();
+                recordRandomSale();
                 next = schedule.nextDueTime(next, System.nanoTime());
             }
         } catch (InterruptedException e) {
@@ -57,7 +57,7 @@ record SimulatedSeller(
         }
     }
 
-    private void sell() {
+    private void recordRandomSale() {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         long cents = random.nextLong(1, 100_00);
         String store = stores.get(random.nextInt(stores.size()));

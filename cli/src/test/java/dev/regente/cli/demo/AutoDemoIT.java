@@ -22,7 +22,7 @@ class AutoDemoIT {
     private final List<String> output = new ArrayList<>();
 
     private DemoReport runDemo(FakeCluster cluster) throws Exception {
-        Demo.Settings settings = new Demo.Settings(3, "bully", 1, 4, 200);
+        DemoLauncher.Settings settings = new DemoLauncher.Settings(3, "bully", 1, 4, 200);
         return new AutoDemo(settings, cluster, QUICK, output::add).run();
     }
 
@@ -33,7 +33,8 @@ class AutoDemoIT {
             Path file = directory.resolve("report.json");
 
             assertThat(report.failures()).isEmpty();
-            assertThat(Demo.printAndWriteReport(report, file, output::add)).isZero();
+            assertThat(DemoLauncher.printAndWriteReport(report, file, output::add))
+                    .isZero();
             JsonNode json = new ObjectMapper().readTree(file.toFile());
             assertThat(json.path("held").asBoolean()).isTrue();
             assertThat(json.path("kills")).hasSize(3);
@@ -54,7 +55,8 @@ class AutoDemoIT {
         try (FakeCluster cluster = new FakeCluster(true)) {
             DemoReport report = runDemo(cluster);
 
-            assertThat(Demo.printAndWriteReport(report, null, output::add)).isEqualTo(1);
+            assertThat(DemoLauncher.printAndWriteReport(report, null, output::add))
+                    .isEqualTo(1);
             assertThat(report.sales().lost()).isEqualTo(1);
             assertThat(report.sales().doubled()).isEqualTo(1);
             assertThat(report.failures())

@@ -22,9 +22,10 @@ class DemoIT {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = taken.getLocalPort();
             StringWriter out = new StringWriter();
-            Demo.Settings settings = new Demo.Settings(3, "bully", 10, 4, 100);
+            DemoLauncher.Settings settings = new DemoLauncher.Settings(3, "bully", 10, 4, 100);
 
-            int status = new Demo(settings, OptionalInt.of(port), List.of(), Locale.ENGLISH, new PrintWriter(out))
+            int status = new DemoLauncher(
+                            settings, OptionalInt.of(port), List.of(), Locale.ENGLISH, new PrintWriter(out))
                     .runAutomatic(null);
 
             assertThat(status).isEqualTo(1);
@@ -32,7 +33,7 @@ class DemoIT {
                     .contains("node 1 cannot use port " + port, "--port")
                     .hasLineCount(1);
         }
-        assertThat(ServerNodes.choosePorts(1, OptionalInt.of(port)))
+        assertThat(ServerProcessCluster.choosePorts(1, OptionalInt.of(port)))
                 .hasSize(2)
                 .startsWith(port)
                 .doesNotHaveDuplicates();
@@ -41,8 +42,8 @@ class DemoIT {
     @Test
     void failedServerIsReportedWithItsLastOutputAndLogIsKept() throws Exception {
         StringWriter out = new StringWriter();
-        Demo demo = new Demo(
-                new Demo.Settings(3, "bully", 10, 4, 100),
+        DemoLauncher demo = new DemoLauncher(
+                new DemoLauncher.Settings(3, "bully", 10, 4, 100),
                 OptionalInt.empty(),
                 List.of("--safety", "classic"),
                 Locale.ENGLISH,

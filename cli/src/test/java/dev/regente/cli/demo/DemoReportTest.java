@@ -15,7 +15,7 @@ class DemoReportTest {
             List<KillScript.Kill> kills, boolean returned, SalesCheckResult verdict, List<String> problems) {
         SaleLedger ledger = new SaleLedger();
         ledger.addAcknowledged(new SaleLedger.Acknowledged(UUID.randomUUID(), "x", 1, 0, 1, false, "a"));
-        Demo.Settings settings = new Demo.Settings(3, "ring", 30, 4, 100);
+        DemoLauncher.Settings settings = new DemoLauncher.Settings(3, "ring", 30, 4, 100);
         List<KillScript.Return> returns = returned ? List.of(new KillScript.Return(3, 9)) : List.of();
         DemoReport report = DemoReport.of(settings, 0, kills, returns, List.of(), ledger, verdict, problems);
         assertThat(report.held()).isEqualTo(report.failures().isEmpty());

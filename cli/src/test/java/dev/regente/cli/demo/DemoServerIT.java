@@ -19,7 +19,8 @@ class DemoServerIT {
     private final HttpClient http = HttpClient.newHttpClient();
 
     private static DemoServer serve(FakeCluster cluster) throws Exception {
-        return new DemoServer(cluster, new BackgroundSeller(cluster), new ElectionReplay(new NodeTraces(List.of())));
+        return new DemoServer(
+                cluster, new BackgroundSeller(cluster), new ElectionReplay(new NodeTraceReader(List.of())));
     }
 
     private HttpResponse<String> send(DemoServer server, String method, String path, String origin) throws Exception {

@@ -18,7 +18,7 @@ class ElectionReplayTest {
     @TempDir
     private Path folder;
 
-    private NodeTraces traces;
+    private NodeTraceReader traces;
     private ElectionReplay replay;
 
     @BeforeEach
@@ -57,7 +57,7 @@ class ElectionReplayTest {
                         "'kind':'received','message':{'type':'GRANTED','text':'g','from':1},"
                                 + "'notices':['Elected[token=2]'],'role':'leader','term':2,'leader':2"),
                 event(3, 2, 99_000, "'kind':'timer'"));
-        traces = new NodeTraces(List.of(folder.resolve("trace-1.jsonl"), folder.resolve("trace-2.jsonl")));
+        traces = new NodeTraceReader(List.of(folder.resolve("trace-1.jsonl"), folder.resolve("trace-2.jsonl")));
         replay = new ElectionReplay(traces);
     }
 
@@ -89,8 +89,9 @@ class ElectionReplayTest {
         assertThat(replay.renderPage(2))
                 .hasValueSatisfying(page -> assertThat(page).contains("sales: token 2"));
 
-        List<ObjectNode> events =
-                traces.mergeAround("Elected[token=2]", 100, 100).orElseThrow().events();
+        List<ObjectNode> events = traces.mergeTracesAroundEvent("Elected[token=2]", 100, 100)
+                .orElseThrow()
+                .events();
         assertThat(events).extracting(event -> event.path("node").asInt()).containsExactly(2, 1, 2, 1, 2);
         assertThat(events.get(1).path("role").asText()).isEqualTo("follower");
         assertThat(events.get(1).path("leader").asInt()).isEqualTo(3);

@@ -47,13 +47,13 @@ final class FakeCluster implements DemoCluster, AutoCloseable {
             faulty.addAll(List.of(LOST, DOUBLED, BackgroundSeller.CPF));
         }
         this.ports = FreePorts.find(3);
-        for (int id : ids()) {
+        for (int id : nodeIds()) {
             start(id);
         }
     }
 
     @Override
-    public List<Integer> ids() {
+    public List<Integer> nodeIds() {
         return List.of(1, 2, 3);
     }
 
@@ -166,7 +166,7 @@ final class FakeCluster implements DemoCluster, AutoCloseable {
 
     private String cluster(int id) {
         StringBuilder nodes = new StringBuilder();
-        for (int node : ids()) {
+        for (int node : nodeIds()) {
             nodes.append(nodes.isEmpty() ? "" : ",")
                     .append("{\"id\":" + node + ",\"http\":\"" + address(node) + "\",\"lastIndex\":" + counted.size()
                             + "}");

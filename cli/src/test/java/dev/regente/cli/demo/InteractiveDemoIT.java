@@ -71,7 +71,7 @@ class InteractiveDemoIT {
         try (FakeCluster cluster = new FakeCluster(false)) {
             new InteractiveDemo(cluster, terminal, new LocalizedMessages(Locale.ENGLISH)).run();
 
-            assertThat(cluster.ids())
+            assertThat(cluster.nodeIds())
                     .filteredOn(id -> terminal.shown.indexOf(cluster.address(id) + "/") >= 0)
                     .singleElement()
                     .matches(cluster::isRunning);

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.bench.sales.SalesCluster;
 import dev.regente.sales.client.model.NodeAddress;
-import dev.regente.sales.client.model.NodeList;
 import dev.regente.sales.client.model.RetryPolicy;
 import dev.regente.sales.client.model.Sale;
 import dev.regente.sales.client.model.SalesClient;
+import dev.regente.sales.client.model.TrustedNodes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -133,7 +133,7 @@ class BadUploadsIT {
                 .mapToObj(id -> new NodeAddress("http", "127.0.0.1", cluster.httpPort(id)))
                 .toList();
         SalesClient client = new SalesClient(
-                new NodeList(nodes), RetryPolicy.withDeadline(Duration.ofMinutes(5)), Locale.ENGLISH, false);
+                new TrustedNodes(nodes), RetryPolicy.withDeadline(Duration.ofMinutes(5)), Locale.ENGLISH, false);
         RealCluster.await("the sample data", () -> client.login("45678901234", "demo") != null);
         return client;
     }

@@ -34,7 +34,8 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#import .error", "Nenhuma coluna traz o vendedor");
         choose("#import-seller", "45678901234");
         browser.awaitText("#import .found", "2 vendas", "30,00");
-        assertThat(browser.text("#import")).contains("Devoluções entre elas: 1", "Linha 4: “x”: não existe esta loja");
+        assertThat(browser.readText("#import"))
+                .contains("Devoluções entre elas: 1", "Linha 4: “x”: não existe esta loja");
         takePictures("import");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.emulatePhone();
@@ -50,7 +51,7 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#total", "1.700,00");
         browser.awaitText("#import tbody", "caixa.csv", "30,00");
         browser.click("#import tbody button");
-        browser.type("#import-reason", "arquivo errado");
+        browser.replaceFieldText("#import-reason", "arquivo errado");
         browser.click("dialog .primary");
         browser.awaitText("#import tbody", "Recuperar");
         browser.awaitText("#total", "1.670,00");
@@ -65,7 +66,7 @@ class ImportPageIT extends PagesFixture {
 
         upload("first.csv", text);
         browser.awaitText("#import .doubt", "Qual coluna traz o valor da venda?", "Cobrado", "105,00", "102,00");
-        assertThat(browser.text("#import")).contains("<b>Bônus</b>").doesNotContain("Registrar");
+        assertThat(browser.readText("#import")).contains("<b>Bônus</b>").doesNotContain("Registrar");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
         takePictures("import-doubt");
         browser.emulatePhone();
@@ -78,7 +79,7 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#import-status", "Vendas registradas: 1");
         browser.awaitText("#import tbody", "first.csv");
         press("#import tbody button");
-        browser.type("#import-reason", "teste");
+        browser.replaceFieldText("#import-reason", "teste");
         browser.click("dialog .primary");
         browser.await("!document.querySelector('dialog')"); // the total may still be that from before the import
         browser.awaitText("#total", "1.670,00");
@@ -110,7 +111,7 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#import .error", "Escreva o total como");
         choose("#import-total", "40,00");
         browser.awaitText("#import .error", "45,00", "40,00", "Nada é registrado");
-        assertThat(browser.text("#import")).contains("Frete").doesNotContain("Registrar");
+        assertThat(browser.readText("#import")).contains("Frete").doesNotContain("Registrar");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
         press("[data-answer='column=amount=Subtotal']");
         browser.awaitText("#import .found", "1 venda", "40,00");

@@ -13,8 +13,8 @@ record ManagerPage(Browser browser) {
     void logInAt(String url) {
         browser.open(url);
         browser.awaitText("#login h1", "Entrar");
-        browser.type("#cpf", "567.890.123-45");
-        browser.type("#password", "demo");
+        browser.replaceFieldText("#cpf", "567.890.123-45");
+        browser.replaceFieldText("#password", "demo");
         browser.click("#login-form button");
     }
 

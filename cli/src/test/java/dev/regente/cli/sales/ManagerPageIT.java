@@ -42,14 +42,14 @@ class ManagerPageIT extends PagesFixture {
         browser.open(cluster.address(3) + "/?period=all");
         browser.awaitText("#login h1", "Entrar");
         assertThat(browser.focusedElementId()).isEqualTo("cpf");
-        browser.press(LUCAS, Keys.TAB, "wrong", Keys.ENTER);
+        browser.pressKeys(LUCAS, Keys.TAB, "wrong", Keys.ENTER);
         browser.awaitText("#login-error", "O CPF ou a senha não confere");
         browser.await("document.activeElement.id === 'password'");
-        browser.press("demo", Keys.ENTER);
+        browser.pressKeys("demo", Keys.ENTER);
         page.awaitSampleTotals();
         browser.tabTo("from");
         page.typePeriod(cluster.sampleDate(2), cluster.sampleDate(3));
-        browser.press(Keys.ENTER);
+        browser.pressKeys(Keys.ENTER);
         browser.awaitText("#total", "280,00");
         browser.awaitText("#count", "2");
         browser.awaitText("#spans", cluster.sampleDate(2).getDayOfMonth() + " ", "180");
@@ -64,13 +64,14 @@ class ManagerPageIT extends PagesFixture {
         page.choose("max-atacado");
         browser.awaitText("#total", "440,00");
         browser.awaitText("#best-store", "Max Atacado Sul", "340,00");
-        assertThat(browser.text("#stores")).doesNotContain("Atakadão");
+        assertThat(browser.readText("#stores")).doesNotContain("Atakadão");
         awaitSumOfEachList(440, "payments", "sellers", "stores");
         browser.click("#store option:last-child");
         browser.awaitText("#period-name", "Max Atacado Sul");
         browser.awaitText("#total", "340,00");
         awaitSumOfEachList(340, "payments", "sellers");
-        assertThat(browser.text(".figures") + browser.text(".columns")).doesNotContain("Melhor loja", "Redes", "Lojas");
+        assertThat(browser.readText(".figures") + browser.readText(".columns"))
+                .doesNotContain("Melhor loja", "Redes", "Lojas");
         takePictures("manager-store");
         browser.emulatePhone();
         takePictures("manager-store-phone");
@@ -110,7 +111,7 @@ class ManagerPageIT extends PagesFixture {
         browser.click("#all");
         page.awaitSampleTotals();
         browser.focus("#from");
-        browser.press("15", Keys.ENTER);
+        browser.pressKeys("15", Keys.ENTER);
         browser.awaitText("#work-error", "A data inicial não existe.");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
@@ -226,7 +227,7 @@ class ManagerPageIT extends PagesFixture {
         browser.awaitText("#users", "Encerrada");
         assertThatThrownBy(seller::fetchStores).isInstanceOf(SalesException.class);
         browser.click("#users .voided button");
-        browser.type("#open-password", "nova senha");
+        browser.replaceFieldText("#open-password", "nova senha");
         browser.click("dialog button.primary");
         browser.await("!document.querySelector('#users .voided')");
         seller.login(cpf, "nova senha");
@@ -242,27 +243,27 @@ class ManagerPageIT extends PagesFixture {
         browser.click("#add-account");
         browser.click("dialog button.primary");
         browser.awaitText("dialog .error", "Preencha este campo.");
-        browser.type("#new-name", "Rui <b>Novo</b>");
-        browser.type("#new-cpf", "222.333.444-05");
-        browser.type("#new-year", "1999");
-        browser.type("#new-password", "abc");
+        browser.replaceFieldText("#new-name", "Rui <b>Novo</b>");
+        browser.replaceFieldText("#new-cpf", "222.333.444-05");
+        browser.replaceFieldText("#new-year", "1999");
+        browser.replaceFieldText("#new-password", "abc");
         browser.click("dialog button.primary");
         browser.awaitText("dialog .error", "Uma senha tem de 4 a 72");
         assertThat(browser.focusedElementId()).isEqualTo("new-password");
-        browser.press("secret");
+        browser.pressKeys("secret");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.click("dialog button.primary");
         browser.awaitText("#users", "Rui <b>Novo</b>", "22233344405");
         browser.click("#add-store");
-        browser.type("#new-store", "Loja do Rui");
-        browser.type("#new-cnpj", "66.666.666/0001-66");
+        browser.replaceFieldText("#new-store", "Loja do Rui");
+        browser.replaceFieldText("#new-cnpj", "66.666.666/0001-66");
         browser.click("dialog button.primary");
         browser.awaitText("#store", "Loja do Rui");
         SalesClient seller = cluster.client();
         seller.login("22233344405", "secret");
         browser.click("#add-store");
-        browser.type("#new-store", "Loja do Rui");
-        browser.type("#new-cnpj", "66.666.666/0002-66");
+        browser.replaceFieldText("#new-store", "Loja do Rui");
+        browser.replaceFieldText("#new-cnpj", "66.666.666/0002-66");
         browser.click("dialog button.primary");
         browser.await("document.querySelector('#store option[value=loja-do-rui-2]') !== null");
         assertThat(seller.fetchStores()).extracting("id").contains("loja-do-rui", "loja-do-rui-2");
@@ -276,7 +277,7 @@ class ManagerPageIT extends PagesFixture {
         browser.awaitText("#sellers", "Ana");
         browser.click("#sales button");
         browser.awaitText("dialog", "Cancelar esta venda?");
-        browser.type("#void-reason", "engano");
+        browser.replaceFieldText("#void-reason", "engano");
         SalesClient manager = cluster.client();
         manager.login(LUCAS, "demo");
         manager.resetPassword(LUCAS, "demo");
@@ -302,7 +303,7 @@ class ManagerPageIT extends PagesFixture {
         browser.click("#last-month");
         browser.awaitText("#busy", "Carregando…");
         browser.await("getComputedStyle(document.getElementById('total')).visibility === 'hidden'");
-        assertThat(browser.text("#total") + browser.text("#stores") + browser.text("#sales"))
+        assertThat(browser.readText("#total") + browser.readText("#stores") + browser.readText("#sales"))
                 .isEmpty();
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
@@ -314,7 +315,7 @@ class ManagerPageIT extends PagesFixture {
         page.awaitSampleTotals();
         browser.emulatePrintMedia(true);
         assertThat(browser.findAll("button, nav a")).noneMatch(WebElement::isDisplayed);
-        assertThat(browser.text("#total")).contains("1.670,00");
+        assertThat(browser.readText("#total")).contains("1.670,00");
         browser.emulatePrintMedia(false);
         for (int days : List.of(1, 9, 10, 21, 31, 45, 120)) {
             assertThat(browser.evaluate("""
@@ -344,7 +345,7 @@ class ManagerPageIT extends PagesFixture {
             browser.awaitText("#link", "Ao vivo");
             browser.awaitText("#sellers", "Ana");
         }
-        int before = Integer.parseInt(browser.text("#count"));
+        int before = Integer.parseInt(browser.readText("#count"));
         SalesClient seller = cluster.client();
         seller.login("45678901234", "demo");
         seller.recordSale(Sale.datedToday(UUID.randomUUID(), "martins-1", "1.00"));
@@ -364,9 +365,9 @@ class ManagerPageIT extends PagesFixture {
             seller.recordSale(Sale.datedToday(UUID.randomUUID(), "martins-1", "1.00"));
         }
         page.logIn(cluster.address(3));
-        RealCluster.await("a page of lines", () -> browser.count("#sales tr") == 25);
+        RealCluster.await("a page of lines", () -> browser.countElements("#sales tr") == 25);
         browser.click("#more");
-        RealCluster.await("more lines", () -> browser.count("#sales tr") > 25);
+        RealCluster.await("more lines", () -> browser.countElements("#sales tr") > 25);
         seller.recordSale(Sale.datedToday(UUID.randomUUID(), "martins-1", "777.00"));
         browser.awaitText("#sales", "777,00");
         assertThat(browser.findAll("#sales tr")).hasSizeGreaterThan(25);
@@ -385,7 +386,7 @@ class ManagerPageIT extends PagesFixture {
         browser.awaitText("dialog", "4.321,00");
         browser.click("dialog button[type=submit]");
         browser.awaitText("dialog .error", "Diga o motivo");
-        browser.type("#void-reason", "digitada duas vezes");
+        browser.replaceFieldText("#void-reason", "digitada duas vezes");
         browser.click("dialog button[type=submit]");
         browser.awaitText("#sales tr:first-child", "cancelada: digitada duas vezes");
         assertThat(browser.drainConsoleErrors()).isEmpty();
@@ -403,8 +404,8 @@ class ManagerPageIT extends PagesFixture {
         seller.login("45678901234", "demo");
         seller.recordSale(Sale.datedToday(UUID.randomUUID(), "opened-today", "888.00"));
         browser.awaitText("#sales", "888,00");
-        assertThat(browser.text("#sales")).contains("Loja Nova").doesNotContain("opened-today");
-        assertThat(browser.text("#store")).as("what can be asked for").contains("Loja Nova");
+        assertThat(browser.readText("#sales")).contains("Loja Nova").doesNotContain("opened-today");
+        assertThat(browser.readText("#store")).as("what can be asked for").contains("Loja Nova");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
@@ -423,8 +424,8 @@ class ManagerPageIT extends PagesFixture {
         browser.awaitText("#stores", "Atakadão Leste");
         assertThat(browser.findAll("#stores tr")).hasSize(20);
         browser.click("#stores button");
-        RealCluster.await("all stores", () -> browser.count("#stores tr") > 25);
-        assertThat(browser.text("#stores")).contains("Pequena 24");
+        RealCluster.await("all stores", () -> browser.countElements("#stores tr") > 25);
+        assertThat(browser.readText("#stores")).contains("Pequena 24");
         assertThat(browser.findAll("#stores button")).isEmpty();
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
@@ -440,17 +441,17 @@ class ManagerPageIT extends PagesFixture {
                 null,
                 null);
         page.logIn(cluster.address(3));
-        RealCluster.await("a page of lines", () -> browser.count("#sales tr") == 25);
+        RealCluster.await("a page of lines", () -> browser.countElements("#sales tr") == 25);
         manager.addStore("opened-late", "Loja Tardia", "77777777000177", "atakadao");
         SalesClient seller = cluster.client();
         seller.login("45678901234", "demo");
         seller.recordSale(new Sale(UUID.randomUUID(), "opened-late", "1.00", "2001-01-01"));
         while (browser.find("#more").isDisplayed()) {
-            long before = browser.count("#sales tr");
+            long before = browser.countElements("#sales tr");
             browser.click("#more");
-            RealCluster.await("more than " + before + " lines", () -> browser.count("#sales tr") > before);
+            RealCluster.await("more than " + before + " lines", () -> browser.countElements("#sales tr") > before);
         }
-        assertThat(browser.text("#sales")).contains("Loja Tardia").doesNotContain("opened-late");
+        assertThat(browser.readText("#sales")).contains("Loja Tardia").doesNotContain("opened-late");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 

@@ -6,9 +6,9 @@ import dev.regente.cli.Main;
 import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sales.client.model.NodeAddress;
-import dev.regente.sales.client.model.NodeList;
 import dev.regente.sales.client.model.RetryPolicy;
 import dev.regente.sales.client.model.SalesClient;
+import dev.regente.sales.client.model.TrustedNodes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ class NewShopIT extends PagesFixture {
                     "the server listens", () -> Files.readString(servers.log(1)).contains("is ready"));
             createManager();
             SalesClient client = new SalesClient(
-                    new NodeList(List.of(NodeAddress.parse(http))),
+                    new TrustedNodes(List.of(NodeAddress.parse(http))),
                     RetryPolicy.withDeadline(Duration.ofMinutes(5)),
                     Locale.ENGLISH,
                     false);
@@ -67,21 +67,21 @@ class NewShopIT extends PagesFixture {
             });
             browser.open("http://" + http + "/");
             browser.awaitText("#login h1", "Entrar");
-            browser.type("#cpf", MANAGER);
-            browser.type("#password", PASSWORD);
+            browser.replaceFieldText("#cpf", MANAGER);
+            browser.replaceFieldText("#password", PASSWORD);
             browser.click("#login-form button");
 
             browser.awaitText("#first-steps", "Passo 1 de 2");
             browser.click("#first-step");
-            browser.type("#new-store", "Padaria Sul");
-            browser.type("#new-cnpj", "66.666.666/0001-66");
+            browser.replaceFieldText("#new-store", "Padaria Sul");
+            browser.replaceFieldText("#new-cnpj", "66.666.666/0001-66");
             browser.click("dialog .primary");
             browser.awaitText("#first-steps", "Passo 2 de 2", "/sell");
             browser.click("#first-step");
-            browser.type("#new-name", "Ana");
-            browser.type("#new-cpf", "45678901234");
-            browser.type("#new-year", "1990");
-            browser.type("#new-password", PASSWORD);
+            browser.replaceFieldText("#new-name", "Ana");
+            browser.replaceFieldText("#new-cpf", "45678901234");
+            browser.replaceFieldText("#new-year", "1990");
+            browser.replaceFieldText("#new-password", PASSWORD);
             browser.click("dialog .primary");
             browser.await("document.getElementById('first-steps').hidden");
             browser.click("#accounts summary");

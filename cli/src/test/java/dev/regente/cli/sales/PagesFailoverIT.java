@@ -83,11 +83,11 @@ class PagesFailoverIT extends PagesFixture {
 
         browser.awaitText("#link", "Ao vivo de 127.0.0.1:");
         browser.click("#all");
-        RealCluster.await("another node serves the page", () -> !browser.text("#link")
+        RealCluster.await("another node serves the page", () -> !browser.readText("#link")
                 .contains(cluster.address(3).substring("https://".length())));
         browser.click("#all");
         page.awaitSampleTotals();
-        assertThat(browser.text("#work-error")).isEmpty();
+        assertThat(browser.readText("#work-error")).isEmpty();
 
         browser.click("#import summary");
         browser.await("document.getElementById('import-file') !== null");
@@ -107,19 +107,23 @@ class PagesFailoverIT extends PagesFixture {
         browser.open(cluster.address(1) + "/cluster");
         browser.awaitText("[data-node='3'] .state", "coordena");
         browser.focus("[data-node='3'] [data-wish='kill']");
-        browser.press(Keys.ENTER);
+        browser.pressKeys(Keys.ENTER);
         browser.awaitText("[data-node='3'] .state", "não responde");
         browser.awaitText("[data-node='2'] .state", "coordena");
         browser.awaitText("[data-node='1'] .state", "segue o nó 2");
         browser.awaitText("#latest", "Nó 3 perdido → nó 2 eleito", " ms", "As conexões com o nó 3 caíram");
-        assertThat(browser.count("#latest .failed")).as("a loss, in red").isEqualTo(1);
+        assertThat(browser.countElements("#latest .failed"))
+                .as("a loss, in red")
+                .isEqualTo(1);
         takePictures("cluster-one-dead");
         browser.open(cluster.address(1) + "/cluster"); // a page that never heard of node 3
         browser.await("!!document.querySelector(\"#picture .down[data-node='3']\")");
         browser.click("#picture [data-node='3']");
         browser.awaitText("[data-node='3'] .state", "coordena");
         browser.awaitText("#latest", "O nó 2 passou a liderança ao nó 3");
-        assertThat(browser.count("#latest .failed")).as("planned, and not red").isZero();
+        assertThat(browser.countElements("#latest .failed"))
+                .as("planned, and not red")
+                .isZero();
         browser.awaitText("#changes", "Nó 3 perdido → nó 2 eleito");
         browser.awaitText("#events", "Este nó foi eleito");
         takePictures("cluster-desktop");
@@ -127,10 +131,10 @@ class PagesFailoverIT extends PagesFixture {
         browser.awaitText("#events", "é o titular e voltou: pede a liderança");
         browser.click("#details");
 
-        browser.press("f");
+        browser.pressKeys("f");
         browser.awaitText("#full", "Sair da tela cheia");
         browser.saveScreenshot("cluster-stage");
-        browser.press(Keys.ESCAPE);
+        browser.pressKeys(Keys.ESCAPE);
         browser.awaitText("#full", "Tela cheia");
 
         // a command is not given up on when it takes long
@@ -141,7 +145,7 @@ class PagesFailoverIT extends PagesFixture {
         browser.awaitText("[data-node='3'] .state", "não responde");
         browser.awaitText("[data-node='2'] .state", "coordena");
         browser.awaitText("[data-node='3'] .state", "coordena");
-        assertThat(browser.text("#demo-error")).isEmpty();
+        assertThat(browser.readText("#demo-error")).isEmpty();
         assertThat(browser.drainConsoleErrors()).isEmpty();
         assertThat(browser.findAccessibilityViolations()).isEmpty();
     }
@@ -238,7 +242,7 @@ class PagesFailoverIT extends PagesFixture {
         page.choose("max-atacado");
         browser.duplicateTab();
         for (int tab = 0; tab < 2; tab++) {
-            RealCluster.await("the page says that nobody serves", () -> !browser.text("#work-error")
+            RealCluster.await("the page says that nobody serves", () -> !browser.readText("#work-error")
                     .isEmpty());
             browser.switchTab();
         }
@@ -246,10 +250,10 @@ class PagesFailoverIT extends PagesFixture {
         cluster.processes().start(3);
         browser.awaitText("#sellers", "Ana");
         browser.awaitText("#store", "Atakadão Leste");
-        assertThat(browser.text("#work-error")).isEmpty();
+        assertThat(browser.readText("#work-error")).isEmpty();
         browser.switchTab();
         browser.awaitText("#best-store", "Max Atacado Sul");
-        assertThat(browser.text("#work-error")).isEmpty();
+        assertThat(browser.readText("#work-error")).isEmpty();
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 }

@@ -5,12 +5,12 @@ import dev.regente.bench.sales.SalesCluster;
 import dev.regente.cli.Main;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sales.client.model.NodeAddress;
-import dev.regente.sales.client.model.NodeList;
 import dev.regente.sales.client.model.NodeStatus;
 import dev.regente.sales.client.model.RetryPolicy;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesQuery;
 import dev.regente.sales.client.model.TrustedAuthorities;
+import dev.regente.sales.client.model.TrustedNodes;
 import dev.regente.support.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -127,7 +127,7 @@ public final class RealCluster implements AutoCloseable {
     /** A client that knows all nodes. */
     public SalesClient client() {
         List<NodeAddress> all = processes().ids().stream().map(this::node).toList();
-        return new SalesClient(new NodeList(all), RetryPolicy.withDeadline(LIMIT), Locale.ENGLISH, false, trust);
+        return new SalesClient(new TrustedNodes(all), RetryPolicy.withDeadline(LIMIT), Locale.ENGLISH, false, trust);
     }
 
     /** The nodes' addresses as the option {@code --servers} takes them. */

@@ -23,10 +23,10 @@ record SellerPage(Browser browser) {
 
     /** Fills in the login that the page shows. */
     void enter(String cpf) {
-        browser.type("#cpf", cpf);
+        browser.replaceFieldText("#cpf", cpf);
         // An overloaded server may not check the password in time. The page then says so, and a seller tries again.
         for (int attempt = 1; attempt <= 5; attempt++) {
-            browser.type("#password", "demo");
+            browser.replaceFieldText("#password", "demo");
             browser.click("#login-form button");
             browser.await("(" + OPEN + ") || (" + LOGIN_FAILED + ")");
             if (Boolean.TRUE.equals(browser.evaluate(OPEN))) {
@@ -34,7 +34,7 @@ record SellerPage(Browser browser) {
                 return;
             }
         }
-        throw new AssertionError("the login failed five times: " + browser.text("#login-error"));
+        throw new AssertionError("the login failed five times: " + browser.readText("#login-error"));
     }
 
     void chooseStore(String id) {

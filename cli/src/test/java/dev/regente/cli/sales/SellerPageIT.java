@@ -48,14 +48,14 @@ class SellerPageIT extends PagesFixture {
     void saleIsTypedWithKeyboardAlone() throws Exception {
         browser.open(cluster.address(1) + "/");
         browser.awaitText("#login h1", "Entrar");
-        browser.press(SellerPage.ANA, Keys.TAB, "demo", Keys.ENTER);
+        browser.pressKeys(SellerPage.ANA, Keys.TAB, "demo", Keys.ENTER);
         browser.await(SellerPage.OPEN);
         shop.chooseStore("martins-2");
         browser.focus("#amount");
-        browser.press("199,90", Keys.TAB, "camisa <b>azul</b>", Keys.TAB, "teclado", Keys.ENTER);
+        browser.pressKeys("199,90", Keys.TAB, "camisa <b>azul</b>", Keys.TAB, "teclado", Keys.ENTER);
         browser.awaitText("#last", "199,90: registrada.");
         browser.awaitText("#own-sales", "199,90", "camisa <b>azul</b>", "Lojas Martins 2");
-        assertThat(browser.text("#own-sales li")).as("when it was typed").containsPattern("\\d\\d:\\d\\d");
+        assertThat(browser.readText("#own-sales li")).as("when it was typed").containsPattern("\\d\\d:\\d\\d");
         assertThat(browser.focusedElementId()).as("ready for the next sale").isEqualTo("amount");
         assertThat(recorded(SellerPage.ANA, "teclado")).containsExactly("199.90");
         browser.executeScript("location.reload()");
@@ -87,17 +87,17 @@ class SellerPageIT extends PagesFixture {
     @Test
     void correctedValueReplacesTheOneAskedAbout() throws Exception {
         shop.logIn(cluster.address(1), SellerPage.ANA);
-        browser.type("#note", "de novo");
+        browser.replaceFieldText("#note", "de novo");
         for (String unclear : List.of("1 50", "abc", "-1,50")) {
             browser.focus("#amount");
-            browser.press(unclear, Keys.ENTER);
+            browser.pressKeys(unclear, Keys.ENTER);
             browser.await("!document.getElementById('question').hidden");
-            browser.press("1,50");
+            browser.pressKeys("1,50");
             assertThat(browser.executeScript("return document.getElementById('amount').value"))
                     .isEqualTo("1,50");
             browser.executeScript("document.getElementById('amount').value = ''");
         }
-        browser.press("1,50", Keys.ENTER);
+        browser.pressKeys("1,50", Keys.ENTER);
         browser.awaitText("#last", "1,50: registrada.");
         assertThat(recorded(SellerPage.ANA, "de novo")).containsExactly("1.50");
     }
@@ -155,19 +155,19 @@ class SellerPageIT extends PagesFixture {
                         + " 'duplo'; const now = performance.now(); performance.now = () => now;"
                         + " for (let i = 0; i < 3; i++) document.getElementById('record').click(); delete performance.now");
         browser.awaitText("#last", "44,40: registrada.");
-        assertThat(browser.text("#sale-error")).isEmpty();
+        assertThat(browser.readText("#sale-error")).isEmpty();
         browser.click("#undo");
         browser.awaitText("#last", "R$ 44,40: desfeita.");
         assertThat(recorded(SellerPage.ANA, "duplo")).containsExactly("44.40");
-        assertThat(List.of(browser.text("#own-sales li"), browser.text("#own-sales li + li")))
+        assertThat(List.of(browser.readText("#own-sales li"), browser.readText("#own-sales li + li")))
                 .allSatisfy(
                         line -> assertThat(line).containsOnlyOnce("desfeita").doesNotContain("devol"));
         takePictures("sell-undone");
         browser.click("#logout");
         page.logIn(cluster.address(1));
         browser.awaitText("#sales", "duplo", "desfeita");
-        assertThat(browser.text("#sales tr")).doesNotContain("devol");
-        assertThat(browser.text("#sales tr")).as("when it was typed").containsPattern("\\d\\d:\\d\\d");
+        assertThat(browser.readText("#sales tr")).doesNotContain("devol");
+        assertThat(browser.readText("#sales tr")).as("when it was typed").containsPattern("\\d\\d:\\d\\d");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
@@ -178,7 +178,7 @@ class SellerPageIT extends PagesFixture {
         shop.sell("12,30", "sem rede");
         browser.awaitText("#last", "12,30: ainda não registrada. Nenhum servidor responde.");
         browser.awaitText("#waiting", "12,30", "sem rede");
-        browser.type("#product", "começada");
+        browser.replaceFieldText("#product", "começada");
         browser.click("#logout");
         browser.open(cluster.address(1) + "/sell");
         browser.awaitText("#others", "Uma venda de Ana espera neste aparelho");
@@ -192,7 +192,7 @@ class SellerPageIT extends PagesFixture {
         shop.enter(SellerPage.ANA);
         browser.awaitText("#own-sales", "sem rede");
         shop.awaitNoneWaiting();
-        assertThat(browser.text("#others")).isEmpty();
+        assertThat(browser.readText("#others")).isEmpty();
         assertThat(recorded(SellerPage.ANA, "sem rede")).containsExactly("12.30");
         assertThat(recorded(SellerPage.JOAO, "sem rede")).isEmpty();
         assertThat(browser.drainConsoleErrors()).isEmpty();
@@ -213,12 +213,13 @@ class SellerPageIT extends PagesFixture {
         browser.awaitText("#own-sales", "Esta lista pode estar incompleta");
         browser.click("#language");
         browser.awaitText("#own-sales", "This list may be incomplete");
-        assertThat(browser.text("#own-sales") + browser.text("#own-total")).doesNotContain("No sale", "0");
+        assertThat(browser.readText("#own-sales") + browser.readText("#own-total"))
+                .doesNotContain("No sale", "0");
         takePictures("sell-unknown");
 
         browser.executeScript("window.fetch = window.working");
         browser.awaitText("#own-sales", "antes da queda");
-        assertThat(browser.text("#own-sales")).doesNotContain("unknown");
+        assertThat(browser.readText("#own-sales")).doesNotContain("unknown");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
@@ -260,7 +261,7 @@ class SellerPageIT extends PagesFixture {
         browser.awaitText("#own-sales", "enquanto carrega");
         browser.executeScript("window.deliver()");
         browser.await("window.isDelivered === true");
-        assertThat(browser.text("#own-sales")).contains("enquanto carrega");
+        assertThat(browser.readText("#own-sales")).contains("enquanto carrega");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
@@ -304,7 +305,7 @@ class SellerPageIT extends PagesFixture {
         browser.awaitText("#fragile", "Este navegador não guarda dados");
         browser.executeScript("window.fetch = window.working");
         browser.awaitText("#last", "7,00: registrada.");
-        assertThat(browser.text("#fragile")).isEmpty();
+        assertThat(browser.readText("#fragile")).isEmpty();
         assertThat(recorded(SellerPage.ANA, "sem lugar")).containsExactly("7.00");
     }
 }

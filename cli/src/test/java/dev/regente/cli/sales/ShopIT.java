@@ -78,14 +78,14 @@ class ShopIT extends PagesFixture {
         shop.logIn(cluster.address(1), SellerPage.ANA);
         for (String usual : List.of("[]", "[900, 1200, 5000000, 5000000, 5000000]")) {
             browser.executeScript("localStorage.setItem('regente.usual', arguments[0])", usual);
-            browser.type("#note", "leitor");
+            browser.replaceFieldText("#note", "leitor");
             browser.executeScript("document.getElementById('amount').select()");
             browser.focus("#amount");
             for (String code : List.of("7891234567895", "0098765", "012", "78912342", "2000123", "4011", "4011")) {
-                browser.press(code, Keys.ENTER);
+                browser.pressKeys(code, Keys.ENTER);
                 browser.awaitText("#sale-error", "“" + code + "”", "código");
                 boolean mayBeAmount = !code.startsWith("0") && code.length() < 9;
-                assertThat(browser.count("#possible button")).as(code).isEqualTo(mayBeAmount ? 1 : 0);
+                assertThat(browser.countElements("#possible button")).as(code).isEqualTo(mayBeAmount ? 1 : 0);
             }
         }
         browser.executeScript("localStorage.removeItem('regente.usual')");
@@ -105,8 +105,8 @@ class ShopIT extends PagesFixture {
         browser.awaitText("#sale-error", "12.345,60 é um valor alto");
         browser.click("#language");
 
-        assertThat(browser.text("#sale-error")).contains("12,345.60").doesNotContain("valor");
-        assertThat(browser.text("#possible button")).contains("12,345.60");
+        assertThat(browser.readText("#sale-error")).contains("12,345.60").doesNotContain("valor");
+        assertThat(browser.readText("#possible button")).contains("12,345.60");
         browser.click("#possible button");
         browser.awaitText("#last", "12,345.60: recorded.");
         assertThat(recorded("idioma", "amount")).containsExactly("12345.60");
@@ -132,7 +132,7 @@ class ShopIT extends PagesFixture {
 
         assertThat(recorded(note, "date")).containsExactly(today.toString(), today.toString());
         assertThat(value("date")).isEqualTo(today.toString());
-        assertThat(browser.text("#clock")).isEmpty();
+        assertThat(browser.readText("#clock")).isEmpty();
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
@@ -162,24 +162,26 @@ class ShopIT extends PagesFixture {
         shop.logIn(cluster.address(1), SellerPage.ANA);
         shop.holdUndo();
         browser.focus("#amount");
-        browser.press("78912342", Keys.ENTER);
+        browser.pressKeys("78912342", Keys.ENTER);
         browser.awaitText("#sale-error", "código");
         assertThat(browser.isInsideWindow("#question")).isTrue();
         String ring = "return getComputedStyle(document.getElementById('amount')).outlineColor";
         Object ringOfError = browser.executeScript(ring);
         takePictures("sell-keyboard-question");
         browser.focus("#amount");
-        browser.press("19,90", Keys.ENTER);
+        browser.pressKeys("19,90", Keys.ENTER);
         browser.awaitText("#last", "19,90: registrada.");
 
         assertThat(List.of("#amount", "#last", "#undo")).allMatch(browser::isInsideWindow);
         assertThat(browser.executeScript(ring)).isNotEqualTo(ringOfError);
         assertThat(browser.findAccessibilityViolations()).isEmpty();
-        browser.press(Keys.TAB);
+        browser.pressKeys(Keys.TAB);
         assertThat(browser.focusedElementId()).isEqualTo("product");
         takePictures("sell-keyboard");
         browser.awaitText("#link", "Conectado");
-        assertThat(browser.text("body")).doesNotContainIgnoringCase("cluster").doesNotContain("127.0.0.1");
+        assertThat(browser.readText("body"))
+                .doesNotContainIgnoringCase("cluster")
+                .doesNotContain("127.0.0.1");
         browser.emulateViewport(1280, 720);
         takePictures("sell-desktop");
     }

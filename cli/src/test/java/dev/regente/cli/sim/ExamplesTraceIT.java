@@ -59,7 +59,7 @@ class ExamplesTraceIT {
         for (int node = 1; node <= 3; node++) {
             view.add(folder.resolve(name + "-" + node + ".jsonl").toString());
         }
-        assertThat(SimCommand.commandLine().execute(view.toArray(String[]::new)))
+        assertThat(SimCommand.createCommandLine().execute(view.toArray(String[]::new)))
                 .isZero();
         List<JsonNode> events = events(merged);
         List<Integer> elected = new ArrayList<>();
@@ -80,12 +80,12 @@ class ExamplesTraceIT {
         assertThat(browser.evaluateLong("regente.violations().length")).isZero();
         int change = changeOfCoordinator(events, elected);
         browser.evaluate("regente.select(" + change + ")");
-        assertThat(browser.text("#event")).contains("n" + node(events, change), "leads with token");
+        assertThat(browser.readText("#event")).contains("n" + node(events, change), "leads with token");
         int from = first(events, events.get(change).get("at").asLong() - BEFORE);
-        browser.press("a"); // order by time, which shows how long there was no leader
+        browser.pressKeys("a"); // order by time, which shows how long there was no leader
         browser.evaluate("regente.zoomTo(" + (events.size() - 1 - from) + ", " + from + ")");
         browser.saveScreenshot("example-" + name);
-        browser.press("l");
+        browser.pressKeys("l");
         browser.await("document.documentElement.lang === 'pt-BR'");
         browser.saveScreenshot("example-" + name + ".pt-BR");
         assertThat(browser.drainConsoleErrors()).isEmpty();

@@ -91,7 +91,7 @@ class RealTraceIT {
         for (int id = 1; id <= 3; id++) {
             arguments.add(folder.resolve("trace-" + id + ".jsonl").toString());
         }
-        assertThat(SimCommand.commandLine().execute(arguments.toArray(String[]::new)))
+        assertThat(SimCommand.createCommandLine().execute(arguments.toArray(String[]::new)))
                 .isZero();
         assertThat(html).isNotEmptyFile();
         check(merged, first);

@@ -17,16 +17,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The Bully algorithm (H. Garcia-Molina, "Elections in a Distributed Computing System", IEEE Trans. Computers, 1982) as
- * a nominator, which chooses the next candidate: the highest live node campaigns, and tells lower ones not to.
+ * Chooses the next candidate for leadership with the Bully algorithm (H. Garcia-Molina, "Elections in a Distributed
+ * Computing System", IEEE Trans. Computers, 1982). The live node with the highest rank campaigns, and tells the lower
+ * nodes to wait.
  *
  * <p>Two things differ from the textbook, because a node that cannot win must not delay the others:
  *
  * <ul>
- *   <li>A pre-vote comes first: a node asks others to wait only if a majority would vote for it.
- *   <li>A higher node answers {@link Alive} ({@code OK} in traces) only if its own pre-vote has reached a majority, and
- *       otherwise {@link Cannot}. If it answers Alive and does not become the leader in time, it is skipped for a time
- *       that doubles with each failure.
+ * <li>A pre-vote comes first: a node asks others to wait only if a majority would vote for it.
+ * <li>A higher node answers {@link Alive} ({@code OK} in traces) only if its own pre-vote has reached a majority, and
+ * otherwise {@link Cannot}. If it answers Alive but does not become the leader in time, the lower node stops asking it
+ * for a period that doubles with each such failure.
  * </ul>
  */
 public final class BullyNominator implements Nominator {
@@ -43,10 +44,11 @@ public final class BullyNominator implements Nominator {
         ASKING,
         /** Waiting for a higher node to become the leader. */
         WAITING,
-        /** Campaigning, because no higher node does. */
+        /** Campaigning, because no higher node will campaign. */
         STANDING
     }
 
+    /** Identifies the request of a lower node, by that node's boot number and its round of the election. */
     private record Asker(int boot, long round) {}
 
     private final Confirmation confirmation;
@@ -93,7 +95,7 @@ public final class BullyNominator implements Nominator {
             if (member.role() == Roster.Role.VOTER
                     && node.roster().outranks(member.id(), node.self())
                     && confirmation.isWorthAsking(member.id())
-                    && !failedNominees.contains(member.id())) {
+                    && !failedNominees.isSkipped(member.id())) {
                 higher.add(member.id());
             }
         }
@@ -104,17 +106,19 @@ public final class BullyNominator implements Nominator {
             return;
         }
         unanswered.addAll(higher);
-        node.startTimer(ANSWER, okDeadlineNanos());
+        node.startTimer(ANSWER, computeAnswerTimeoutNanos());
         higher.forEach(each -> node.send(each, new Election(preVote.number())));
     }
 
     /**
-     * Returns how long to wait for an OK. On slow links that is two round trips, because a higher node holds its own
-     * pre-vote before it answers. If this node campaigned earlier, the two would ask for the same term and could defeat
-     * each other again and again. If the setting {@code staggers} is off, the deadline is that of release 0.5.0, so
-     * that simulations recorded with that release still replay.
+     * Returns how long to wait for an {@link Alive} answer (OK) from the higher nodes. On slow links the time is
+     * doubled, because a higher node first holds its own pre-vote, which takes another round trip. If this node gave up
+     * earlier and campaigned, both nodes would ask for the same term, and could defeat each other again and again.
+     *
+     * <p>The time is not doubled if the setting {@code staggers} is off, so that simulations recorded with release
+     * 0.5.0 still replay.
      */
-    private long okDeadlineNanos() {
+    private long computeAnswerTimeoutNanos() {
         boolean allowsForPreVote = node.deadlines().isSlow() && node.settings().staggers();
         return (allowsForPreVote ? 2 : 1) * node.deadlines().answerTimeoutNanos();
     }
@@ -131,7 +135,7 @@ public final class BullyNominator implements Nominator {
         }
     }
 
-    private void restart() {
+    private void restartElection() {
         enterPhase(Phase.IDLE);
         String why = confirmation.whyIneligible();
         if (why == null) {
@@ -175,7 +179,7 @@ public final class BullyNominator implements Nominator {
             handleElection(from, boot, election.round());
         } else if (body instanceof Alive alive) {
             if (phase == Phase.ASKING && isCurrentRound(alive.toBoot(), alive.round())) {
-                waitFor(from, alive.withinNanos());
+                waitForHigherNode(from, alive.withinNanos());
             }
         } else if (body instanceof Cannot cannot) {
             if (isCurrentRound(cannot.toBoot(), cannot.round())) {
@@ -191,12 +195,12 @@ public final class BullyNominator implements Nominator {
         return round == preVote.number() && toBoot == node.boot();
     }
 
-    private void waitFor(NodeId higher, long withinNanos) {
+    private void waitForHigherNode(NodeId higher, long withinNanos) {
         enterPhase(Phase.WAITING);
         awaited = higher;
         long longest = node.settings().timeoutNanos() * 4 + node.settings().barrierNanos();
-        // The higher node may need this node's vote, which a node without a data directory cannot give just after its
-        // start.
+        // The higher node may need this node's vote. A node without a data directory may not vote for a while after its
+        // start, so give the higher node at least that long.
         long ownWait = confirmation.waitAfterStartNanos();
         long shortest = ownWait == 0 ? 1 : ownWait + node.deadlines().nomineeTimeoutNanos();
         node.startTimer(COORDINATOR, Math.max(shortest, Math.min(withinNanos, longest)));
@@ -206,8 +210,8 @@ public final class BullyNominator implements Nominator {
         if (phase == Phase.ASKING && unanswered.remove(higher)) {
             campaignIfAllAnswered();
         } else if (phase == Phase.WAITING && higher.equals(awaited)) {
-            failedNominees.add(higher);
-            restart();
+            failedNominees.recordFailure(higher);
+            restartElection();
         }
     }
 
@@ -249,12 +253,12 @@ public final class BullyNominator implements Nominator {
                 preVote.giveUp();
             }
             case ANSWER -> {
-                unanswered.forEach(failedNominees::add);
+                unanswered.forEach(failedNominees::recordFailure);
                 startCampaign();
             }
             case COORDINATOR -> {
-                failedNominees.add(awaited);
-                restart();
+                failedNominees.recordFailure(awaited);
+                restartElection();
             }
             default -> {
                 return false;
@@ -268,7 +272,7 @@ public final class BullyNominator implements Nominator {
         if (phase == Phase.ASKING && unanswered.remove(peer)) {
             campaignIfAllAnswered();
         } else if (phase == Phase.WAITING && peer.equals(awaited)) {
-            restart();
+            restartElection();
         }
     }
 

@@ -18,16 +18,18 @@ import dev.regente.election.protocol.ElectionSettings;
 import java.util.List;
 
 /**
- * Implements the safety level {@code classic}: the Bully algorithm as courses teach it (after H. Garcia-Molina, 1982),
- * for comparison. It calls the leader the <i>coordinator</i>. A node that finds no higher one alive leads at once; a
- * node that starts, or hears a lower coordinator, holds an election.
+ * The Bully algorithm as courses teach it (after H. Garcia-Molina, 1982). It implements the safety level {@code
+ * classic}, which exists for comparison with the safe levels. The algorithm calls the leader the <i>coordinator</i>.
+ *
+ * <p>A node holds an election when it starts, when the coordinator seems to have failed, or when it hears from a
+ * coordinator of lower rank. If no node of higher rank answers, it becomes the coordinator at once.
  */
 public final class ClassicBully extends ClassicKernel {
     private static final String ANSWER = "ANSWER";
     private static final String COORDINATOR = "COORDINATOR";
 
     /** When a node holds its first election. */
-    public enum First {
+    public enum FirstElectionTiming {
         /** After a wait in which connections open, if no coordinator has announced itself. */
         WHEN_CONNECTED,
         /** When its process starts. */
@@ -39,7 +41,7 @@ public final class ClassicBully extends ClassicKernel {
     private final long heartbeatNanos;
     private final long timeoutNanos;
     private final NodeId initial;
-    private final First first;
+    private final FirstElectionTiming first;
     private Roster roster;
     private List<NodeId> higher;
 
@@ -51,11 +53,11 @@ public final class ClassicBully extends ClassicKernel {
 
     /** Creates a node. The safety level, the lease and the preemption policy in the settings are ignored. */
     public ClassicBully(ElectionSettings settings) {
-        this(settings, null, First.WHEN_CONNECTED);
+        this(settings, null, FirstElectionTiming.WHEN_CONNECTED);
     }
 
     /** Creates a node that starts with {@code initial} as the coordinator; null for none. */
-    public ClassicBully(ElectionSettings settings, NodeId initial, First first) {
+    public ClassicBully(ElectionSettings settings, NodeId initial, FirstElectionTiming first) {
         super("classic-bully", settings.self());
         this.heartbeatNanos = settings.heartbeatNanos();
         this.timeoutNanos = settings.timeoutNanos();
@@ -117,7 +119,7 @@ public final class ClassicBully extends ClassicKernel {
         follow(coordinator, "coordinator");
     }
 
-    private void suspect(String reason) {
+    private void suspectLeaderAndHoldElection(String reason) {
         suspectLeader(reason);
         holdElection();
     }
@@ -138,10 +140,10 @@ public final class ClassicBully extends ClassicKernel {
         } else if (initial != null) {
             acceptCoordinator(initial);
         }
-        if (first == First.AT_ONCE) {
+        if (first == FirstElectionTiming.AT_ONCE) {
             holdElection();
         } else if (initial == null) {
-            long atLeast = first == First.AFTER_OTHERS ? timeoutNanos : timeoutNanos / 2;
+            long atLeast = first == FirstElectionTiming.AFTER_OTHERS ? timeoutNanos : timeoutNanos / 2;
             host.startTimer(LEADER_SILENT, atLeast, timeoutNanos);
         }
     }
@@ -160,7 +162,8 @@ public final class ClassicBully extends ClassicKernel {
             if (isLeader()) {
                 sendHeartbeat(from);
             } else if (!hasHeldElection) {
-                // Join only the first election. Later, this node detects a failed coordinator by itself.
+                // Another node's request starts an election here only if this node has never held one. After that, this
+                // node detects a failed coordinator by itself.
                 holdElection();
             }
         } else if (body instanceof Alive) {
@@ -176,7 +179,7 @@ public final class ClassicBully extends ClassicKernel {
     @Override
     public void timerFired(String timer, Host<ElectionMessage> host) {
         switch (timer) {
-            case LEADER_SILENT -> suspect("silent");
+            case LEADER_SILENT -> suspectLeaderAndHoldElection("silent");
             case ANSWER -> becomeCoordinator();
             case COORDINATOR -> {
                 electing = false;
@@ -200,7 +203,7 @@ public final class ClassicBully extends ClassicKernel {
     @Override
     public void linkDown(NodeId peer, Host<ElectionMessage> host) {
         if (peer.equals(leader())) {
-            suspect("connection-closed");
+            suspectLeaderAndHoldElection("connection-closed");
         }
     }
 

@@ -1,5 +1,6 @@
 /**
- * Bully: the highest node that can win becomes the candidate; nodes are ordered by priority, then by id. No clocks,
- * threads or I/O.
+ * Implements the Bully algorithm, in which the node with the highest rank that can win becomes the candidate. Nodes are
+ * ranked by priority, then by id. The classes here are deterministic state machines, which use no clocks, threads or
+ * I/O.
  */
 package dev.regente.election.bully;

@@ -11,14 +11,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The wall clocks of a cluster's nodes at one moment, as one of them knows them. The cluster's time is the median of
- * the known clocks, if more than half of the clocks are close to that median. Otherwise nobody can tell which clock is
- * right, as with two nodes that differ.
+ * Compares the wall clocks of a cluster's nodes at one moment, from the point of view of one node. The <em>cluster's
+ * time</em> is the median of the known clocks, provided that more than half of the clocks are close to that median.
+ * Otherwise the cluster's time is unknown, because nobody can tell which clock is right; an example is a cluster of two
+ * nodes whose clocks differ.
  *
  * @param self the node that makes the comparison, called "this node" below
  * @param agreed whether the cluster's time is known
- * @param offsets how far each known clock is ahead (negative if behind). The reference is the cluster's time if
- *     {@code agreed} is true, and otherwise this node's clock
+ * @param offsets how far each known clock is ahead (negative if behind). The reference is the cluster's time if {@code
+ *     agreed} is true, and otherwise this node's clock
  * @param off the nodes whose offset is larger than tolerated
  */
 public record ClockComparison(NodeId self, boolean agreed, Map<NodeId, Duration> offsets, Set<NodeId> off) {
@@ -71,7 +72,10 @@ public record ClockComparison(NodeId self, boolean agreed, Map<NodeId, Duration>
         return agreed ? Optional.of(offsets.get(self)) : Optional.empty();
     }
 
-    /** Returns {@link #offset} if it is larger than tolerated, else zero: subtract it from this node's clock. */
+    /**
+     * Returns the amount to subtract from this node's clock to correct it. That is {@link #offset} if the offset is
+     * known and larger than tolerated, and zero otherwise.
+     */
     public Duration correction() {
         return agreed && off.contains(self) ? offsets.get(self) : Duration.ZERO;
     }

@@ -17,25 +17,26 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides whether this node may vote with its current data directory, which is called its <i>disk</i> (rule R13).
+ * Decides whether this node may vote with its current data directory, which is called its <i>disk</i>. This is rule R13
+ * in {@code docs/internals/protocol/confirmation.md}.
  *
- * <p>A node with an empty disk cannot know how an earlier disk voted under its id. It therefore follows the leader, but
- * neither votes nor acknowledges heartbeats, until it is <i>admitted</i>. That happens in any of these cases:
+ * <p>A node with an empty disk cannot know whether it has voted before, with an earlier disk. It therefore follows the
+ * leader, but neither votes nor acknowledges heartbeats, until it is <i>admitted</i>. That happens in any of these
+ * cases:
  *
  * <ul>
- *   <li>A majority of the nodes is new, so that they form a new cluster.
- *   <li>All other voters confirm that they never knew another disk for this node.
- *   <li>An operator has requested a replacement, and every other voter whose disk is not lost too has sent its record
- *       of votes.
+ * <li>A majority of the nodes is new, so that they form a new cluster.
+ * <li>All other voters confirm that they never knew another disk for this node.
+ * <li>An operator has requested a <i>replacement</i> of the earlier disk, and every other voter has sent its record of
+ * votes. Voters that have lost their own disks are excepted.
  * </ul>
  *
- * <p>A disk that was restored from an older copy (a <i>returned</i> disk) may lack votes in the same way, and so may a
- * running node after a clone (another process on a copy of its disk) has taken part. Both go through the replacement
- * without an operator, because the disk is known to belong to this node.
+ * <p>Votes may be missing in two more cases: the disk was restored from an older copy (the code calls this a
+ * <i>returned</i> disk), or a clone (another process on a copy of the disk) has taken part in elections. In both cases
+ * the node goes through a replacement without an operator, because the disk is known to belong to this node.
  *
  * <p>A disk's <i>identity</i> is a random number. A node's <i>boot number</i> counts its starts. A <i>greeting</i> is
- * the first message on a connection. A voter's <i>promised term</i> is the highest term in which it has voted. The
- * numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * the first message on a connection. A voter's <i>promised term</i> is the highest term in which it has voted.
  */
 final class Admission {
     static final String RETRY = "ADMISSION";
@@ -70,8 +71,9 @@ final class Admission {
     /** The voters among {@link #knowThisDisk} that were new themselves. */
     private final TreeSet<NodeId> alsoNew = new TreeSet<>();
     /**
-     * The nodes that formed the cluster together with this new one, and their identities. This node keeps telling them
-     * that it is new.
+     * The nodes that formed a new cluster together with this node, with the identities of their disks. Greetings to
+     * these nodes still say that this node is new, even after its admission, so that they can count it towards their
+     * own admission.
      */
     private final TreeMap<NodeId, Long> founders = new TreeMap<>();
     /** The voters that know another disk under this node's id. */
@@ -81,7 +83,7 @@ final class Admission {
     private boolean forced;
     /** The promised terms of the voters that have accepted this disk as the replacement of the lost one. */
     private final TreeMap<NodeId, Long> accepted = new TreeMap<>();
-    /** The voters whose disk was lost too: they asked this node to accept their new one. */
+    /** The voters that have lost their disks too, and have asked this node to accept their new disks. */
     private final TreeSet<NodeId> alsoLost = new TreeSet<>();
 
     private long longestLeaseNanos;
@@ -126,7 +128,7 @@ final class Admission {
         if (!diskProblem.isEmpty() && node.hasVote()) {
             return diskProblem;
         }
-        if (replacing && awaitsMembers()) {
+        if (replacing && needsMemberList()) {
             return "replaces a lost disk, and its peers list it as "
                     + (node.hasVote() ? "the only voter" : "an observer")
                     + ": waits for a call of a member; if none comes, give the present members as its peers. A "
@@ -171,7 +173,7 @@ final class Admission {
      * Returns whether this node must first learn the member list from a running node, because its settings list no
      * voter that could accept its disk.
      */
-    private boolean awaitsMembers() {
+    private boolean needsMemberList() {
         if (node.hasVote()) {
             return node.otherVoters().isEmpty() && !isRestoredFromCopy();
         }
@@ -197,8 +199,8 @@ final class Admission {
 
     /** Continues a replacement with the member list that this node has just learned. */
     void onMembersChanged() {
-        // The field and the stored flag differ when an observer with a replaced or restored disk turns out to be a
-        // voter.
+        // If the field differs from the stored flag, the replacement has not really begun. That happens when a node
+        // with a replaced or restored disk started as an observer, and has now learned that it is a voter.
         if (isNonVoting() && replacing != voter.termRecord().disk().replacing()) {
             startReplacement(forced);
         }
@@ -211,7 +213,7 @@ final class Admission {
     }
 
     /** Repeats the requests to voters that have not answered, because a message may have been lost. */
-    void retry() {
+    void resendRequests() {
         if (!isAdmitted()) {
             if (replacing) {
                 requestReplacement();
@@ -285,14 +287,15 @@ final class Admission {
     }
 
     private void admitIfPeersKnowThisDisk() {
-        boolean canFormCluster = alsoNew.size() + 1 >= node.quorum() && !(replacing && awaitsMembers());
+        boolean canFormCluster = alsoNew.size() + 1 >= node.quorum() && !(replacing && needsMemberList());
         boolean knownToAll = !replacing && knowThisDisk.containsAll(node.otherVoters());
         if (isNonVoting() && !isRestoredFromCopy() && knowAnotherDisk.isEmpty() && (canFormCluster || knownToAll)) {
             if (canFormCluster) {
                 alsoNew.forEach(each -> founders.put(each, peers.findIdentity(each)));
             }
             if (voter.isCopy()) {
-                // The copy was made before the first vote, but the original disk may have voted since.
+                // This empty disk is a copy that was made before the first vote. The original disk may have voted since
+                // then.
                 requestRecordsOfOwnVotes();
                 completeReplacementIfAccepted();
             } else {
@@ -341,10 +344,11 @@ final class Admission {
     }
 
     /**
-     * Learns that a peer's disk was replaced, from an answer that only an admitted disk can give. This node may have
-     * missed the replacement if its own disk was restored, or if it knows the peer only from the configuration.
+     * Updates the disk identity that this node has recorded for a peer, if the peer's answer comes from a different
+     * disk. The answer can be trusted, because only an admitted disk sends it. This node may have missed the
+     * replacement of the peer's disk if its own disk was restored, or if it knows the peer only from the configuration.
      */
-    void learnDiskOf(NodeId from, long identity, ReplaceAccepted answer) {
+    void updatePeerDiskIdentity(NodeId from, long identity, ReplaceAccepted answer) {
         Long known = peers.findIdentity(from);
         boolean isForThisDisk = answer.toIdentity() == node.identity() && answer.toBoot() == node.boot();
         if (!replacing || !isForThisDisk || known == null || known == identity) {
@@ -378,7 +382,10 @@ final class Admission {
         }
     }
 
-    /** Stops voting until this node has learned its own votes, because a peer has shown that this disk is outdated. */
+    /**
+     * Stops voting, because a peer has shown that this disk is an outdated copy. Voting resumes once the other voters
+     * have reported the votes that may be missing from the copy.
+     */
     private void handleRestoredDisk(NodeId toldBy) {
         node.explain(ElectionKernel.RETURNED_FROM_COPY, "toldBy", toldBy, "promised", voter.promisedTerm());
         listener.onVoteLost();
@@ -386,8 +393,8 @@ final class Admission {
     }
 
     /**
-     * Handles a peer's report that another live process uses a copy of this disk. Neither process can know how the
-     * other votes.
+     * Stops voting because a peer reports that another live process uses a copy of this disk. Neither process can know
+     * which votes the other process gives.
      */
     void handleRunningClone(NodeId toldBy) {
         // The peer repeats its report for as long as both processes run.
@@ -400,11 +407,12 @@ final class Admission {
     }
 
     /**
-     * Handles a refusal if it says that another process has used this disk, even during a replacement. Returns whether
-     * the refusal was handled.
+     * Stops voting if a peer's refusal says that another process has used this disk. This applies even while a
+     * replacement is in progress. Returns whether the refusal was of that kind.
      */
-    boolean handleSuperseded(NodeId from, ReplaceRefused refusal) {
-        // A peer of release 0.5.0 or earlier sends no boot number.
+    boolean tryHandleDiskUsedByOtherProcess(NodeId from, ReplaceRefused refusal) {
+        // A peer of release 0.5.0 or earlier does not send the boot number that the other process used. Its refusal is
+        // recognised by the reason alone.
         boolean isReturned = refusal.reason().equals(ReplaceRefused.RETURNED) && node.hasVote() && isAdmitted();
         if (refusal.toBoot() != node.boot() || (refusal.parseUsedBoot() == 0 && !isReturned)) {
             return false;
@@ -413,12 +421,15 @@ final class Admission {
         return true;
     }
 
-    /** Stops voting, and continues like a restored disk, with a boot number above {@code usedBoot}. */
+    /**
+     * Stops voting, and seeks admission again as a restored disk would. The node takes a boot number above {@code
+     * usedBoot}, the one that the other process has used.
+     */
     private void giveUpVote(NodeId toldBy, int usedBoot) {
         listener.onVoteLost();
         voter.markSuperseded(usedBoot);
         node.explain(ElectionKernel.RETURNED_FROM_COPY, "toldBy", toldBy, "promised", voter.promisedTerm());
-        // The other process may have voted after these answers were given.
+        // Discard the answers received so far, because the other process may have voted after they were given.
         accepted.clear();
         alsoLost.clear();
         forced &= !isRestoredFromCopy();
@@ -441,12 +452,13 @@ final class Admission {
     }
 
     private void completeReplacementIfAccepted() {
-        if (!isNonVoting() || awaitsMembers()) {
+        if (!isNonVoting() || needsMemberList()) {
             return;
         }
         if (replacing && (knowsEveryTerm() || (forced && accepted.size() + 1 >= node.quorum()))) {
             replacing = false;
-            // If no other voter has answered, nobody knows this node's lost votes, so skip far ahead of them.
+            // If no other voter has answered, nobody knows in which terms this node has voted. Skip so many terms that
+            // all of those are left behind.
             long alone = isRestoredFromCopy() && accepted.isEmpty() ? voter.promisedTerm() + TermRecord.Disk.LEAP : 0;
             long highestPromise = accepted.values().stream().reduce(alone, Math::max);
             knowAnotherDisk.clear();
@@ -457,10 +469,12 @@ final class Admission {
     }
 
     /**
-     * Returns whether the received records cover every term in which a node has led or may still win. Each such term
-     * has the votes of a majority. So if all voters that have not accepted have lost their disks, those that have
-     * accepted must include a member of every majority. Nodes without disks skip this check: they are allowed to reuse
-     * the token of an earlier leader.
+     * Returns whether the records of votes received so far cover every term in which a node has led or may still win.
+     * That is the case if all other voters have sent their records.
+     *
+     * <p>It is also the case if the missing voters have all lost their disks, and the voters that have answered include
+     * a member of every possible majority, because each such term has the votes of a majority. Nodes that run without a
+     * data directory skip the majority condition, because they are allowed to reuse the token of an earlier leader.
      */
     private boolean knowsEveryTerm() {
         int voters = node.otherVoters().size() + 1;
@@ -477,8 +491,8 @@ final class Admission {
     }
 
     /**
-     * Handles the request of a node whose disk was lost as well. This node is new, so it has not relied on the old
-     * disk.
+     * Handles a replacement request from a peer that has lost its disk too. This node's own disk is new, so it has not
+     * relied on any vote of the peer's old disk, and can accept the new one at once.
      */
     void handleLostDisk(NodeId from, boolean isNewDisk, long identity) {
         if (isNewDisk) {

@@ -32,7 +32,8 @@ final class Candidate {
 
     private long highestTerm;
     /**
-     * The last leader's resignation, which is sent with pre-votes and vote requests. It is null once there is a leader.
+     * The last leader's resignation, which is sent with pre-votes and vote requests so that voters need not wait for
+     * that leader's lease. It is null once there is an active leader.
      */
     private Release release;
 
@@ -78,14 +79,15 @@ final class Candidate {
     }
 
     /**
-     * Starts a campaign. If a barrier still protects another leader here, only starts a timer for its end, which calls
-     * this method again.
+     * Starts a campaign in a new term, by voting for this node. If this node's own barrier still protects another
+     * leader, the campaign has to wait: this method then only starts timers, and is called again when the barrier has
+     * ended.
      *
-     * @param leadTerm the last term that this node has won. The new term is above it, above this node's own vote, and
-     *     above all terms that were seen
+     * @param leadTerm the last term that this node has won. The new term is higher than that term, than the term of
+     *     this node's last vote, and than all terms that this node has seen
      */
     void start(long leadTerm) {
-        end();
+        endCampaign();
         voter.applyRelease(release);
         long barred = voter.remainingBarrierNanosForOwnCampaign();
         if (barred > 0) {
@@ -110,7 +112,11 @@ final class Candidate {
         return waitingForBarrier;
     }
 
-    /** Requests the other votes once this node's own vote is durable. No other node may learn of the term earlier. */
+    /**
+     * Requests the other votes once this node's own vote is durable. No other node may learn of the term earlier.
+     *
+     * @param promised the term of the vote that has become durable
+     */
     void onOwnVoteDurable(long promised) {
         node.deadlines().recordVoteAnswer(promised);
         if (term > 0 && term == promised && !votesRequested) {
@@ -137,7 +143,11 @@ final class Candidate {
         node.startTimer(VOTE_AGAIN, wait);
     }
 
-    /** Sends VOTE again to the voters whose barrier has ended, or else to those that have not answered. */
+    /**
+     * Repeats the vote request to voters that have neither granted nor finally refused their vote, except those whose
+     * barrier still runs. If the setting {@code staggers} is on and a barrier has just ended, only the voters whose
+     * barrier has ended are asked.
+     */
     void requestVotesAgain() {
         if (term == 0 || !votesRequested) {
             return;
@@ -158,6 +168,7 @@ final class Candidate {
         scheduleRetry();
     }
 
+    /** Records the vote of another voter, if it is for the term of the running campaign. */
     void addGrant(NodeId from, long grantedTerm) {
         node.deadlines().recordVoteAnswer(grantedTerm);
         if (term > 0 && grantedTerm == term) {
@@ -168,15 +179,15 @@ final class Candidate {
 
     /**
      * Returns the voters that granted their vote, this node included. A vote may be counted only once this node has
-     * stored the voter's identity on disk (R13).
+     * stored the identity of that voter's data directory on disk (rule R13).
      */
     Collection<NodeId> grantedBy() {
         return grantedBy;
     }
 
     /**
-     * Returns whether this node's own vote is durable (rule R1). Votes that a resigning leader has requested for this
-     * node count only then.
+     * Returns whether the votes may be counted, which requires that this node's own vote is durable (rule R1). Other
+     * votes can arrive earlier, if a resigning leader has requested them for this node.
      */
     boolean canCountVotes() {
         return term > 0 && votesRequested;
@@ -187,7 +198,12 @@ final class Candidate {
         grantedBy.remove(id);
     }
 
-    /** Counts a refusal. Returns whether the other voters can no longer form a majority. */
+    /**
+     * Records that a voter has refused its vote. If the reason is a barrier, the voter is asked again when the barrier
+     * has ended.
+     *
+     * @return true if the campaign is lost, because the remaining voters can no longer form a majority
+     */
     boolean handleRefusal(NodeId from, VoteRefused refusal) {
         node.deadlines().recordVoteAnswer(refusal.term());
         if (term == 0 || refusal.term() != term || grantedBy.contains(from)) {
@@ -224,7 +240,8 @@ final class Candidate {
         return votes >= node.quorum();
     }
 
-    void end() {
+    /** Ends the campaign, if one runs: forgets its votes and stops its timers. */
+    void endCampaign() {
         term = 0;
         waitingForBarrier = false;
         votesRequested = false;

@@ -7,8 +7,8 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.LocalNode;
 
 /**
- * Decides whether this node may be a candidate, based on its role, the state of its data directory and the
- * application's requests.
+ * Decides whether this node may be a candidate for the leadership, based on its role, the state of its data directory
+ * and the application's requests.
  */
 final class CandidateCheck {
     private final LocalNode node;
@@ -54,6 +54,9 @@ final class CandidateCheck {
         return eligible ? null : "not-eligible: " + applicationReason;
     }
 
+    /**
+     * Returns whether the application allows this node to lead. {@link #whyIneligible} checks the other conditions too.
+     */
     boolean isEligible() {
         return eligible;
     }
@@ -63,7 +66,9 @@ final class CandidateCheck {
         applicationReason = request.reason();
     }
 
-    /** Sets whether this node must not lead for a while, as the application has requested. */
+    /**
+     * Sets whether this node must not lead at present, because the application has asked it to step down for a while.
+     */
     void setSteppedDown(boolean value) {
         steppedDown = value;
     }

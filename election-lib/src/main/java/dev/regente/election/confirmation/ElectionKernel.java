@@ -74,7 +74,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         follower = new Follower(node);
         Admission.Listener listener = new AdmissionListener();
         admission = new Admission(node, voter, outbox, peers, follower, listener);
-        PeerDisks disks = new PeerDisks(node, voter, outbox, peers, admission, listener);
+        PeerDiskChangeHandler disks = new PeerDiskChangeHandler(node, voter, outbox, peers, admission, listener);
         eligibility = new CandidateCheck(node, voter, admission);
         roles = new RoleChanges(node, voter, peers, follower, eligibility, algorithm);
         transfers = new LeadershipTransfers(node, voter, peers, roles);
@@ -130,12 +130,14 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return follower.knownLeader();
     }
 
-    /** Returns the highest term in which this voter has acknowledged a leader, as far as this process knows. */
+    /**
+     * Returns the highest term in which this node has acknowledged a leader's heartbeat, as far as this process knows.
+     */
     public long acknowledgedTerm() {
         return voter.ackedTerm();
     }
 
-    /** The voter's record in memory, which may not be on disk yet. */
+    /** Returns this node's record of votes as it is in memory, which may be newer than the record on disk. */
     public TermRecord termRecord() {
         return voter.termRecord();
     }
@@ -146,7 +148,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     }
 
     /**
-     * Returns whether this disk may vote. A new or restored one may not until the other voters have accepted it (R13).
+     * Returns whether this node may vote with its disk. A new or restored disk must first be accepted by the other
+     * voters (R13).
      */
     public boolean isAdmitted() {
         return admission.isAdmitted();
@@ -184,7 +187,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return roles.members.findAwaitedVoters();
     }
 
-    /** Returns whether {@code peer} has acknowledged a heartbeat of this node within the timeout. */
+    /** Returns whether {@code peer} has acknowledged a heartbeat that this node sent less than one timeout ago. */
     public boolean isAcknowledgedBy(NodeId peer, long nowNanos) {
         return roles.leader.hasRecentAck(peer, nowNanos);
     }
@@ -194,7 +197,10 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return voter.termRecord().disk().peers().findIdentity(peer);
     }
 
-    /** Returns whether this disk has lost membership changes, so that the node has left the election (R15). */
+    /**
+     * Returns whether this node's disk has lost membership changes. Such a node no longer takes part in the election
+     * (R15).
+     */
     public boolean isStale() {
         return historyCheck.isStale();
     }
@@ -271,11 +277,15 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         event.dispatch(this, host);
         // One step may make the next one ready. For example, the winner's own acknowledgement may activate its term,
         // which sends heartbeats.
-        for (Outbox.Next step = outbox.pollReady(); step != null; step = outbox.pollReady()) {
-            perform(step);
+        for (Outbox.FollowUp step = outbox.pollReady(); step != null; step = outbox.pollReady()) {
+            performStep(step);
         }
     }
 
+    /**
+     * Handles the start of the process: reads the stored record of votes, or creates an empty one, and begins a new
+     * boot.
+     */
     @Override
     public void started(Restored restored, long identity, Host<ElectionMessage> host) {
         TermRecord last = restored.last(TermRecord.STORE)
@@ -295,11 +305,14 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         roles.members.start();
     }
 
-    /** Continues with what waited for the disk write with this number. */
+    /**
+     * Continues with the messages and steps that waited for a disk write, which has now become durable. {@code ticket}
+     * is the sequence number of that write.
+     */
     @Override
     public void durable(long ticket, Host<ElectionMessage> host) {
         roles.members.onDurable(ticket);
-        outbox.onDurable(ticket).forEach(this::perform);
+        outbox.onDurable(ticket).forEach(this::performStep);
         if (node.isStarted()) {
             roles.countVotes();
             roles.countAcks();
@@ -307,7 +320,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     }
 
     /** Performs a step that waited for a durable write. */
-    private void perform(Outbox.Next step) {
+    private void performStep(Outbox.FollowUp step) {
         switch (step.kind()) {
             case STARTED -> {
                 node.markStarted();
@@ -328,6 +341,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         }
     }
 
+    /** Handles a failed disk write: this node stops voting and gives up its leadership (rule R1). */
     @Override
     public void persistFailed(long ticket, String reason, Host<ElectionMessage> host) {
         if (!node.enforces(Rule.SILENT_AFTER_WRITE_ERROR)) {
@@ -339,10 +353,11 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         node.publish(new ElectionNotice.Halted("the term record cannot be written: " + reason));
     }
 
+    /** Handles a new connection to a peer: once this node has started, it sends its first message (the greeting). */
     @Override
     public void linkUp(NodeId peer, Host<ElectionMessage> host) {
         node.connectedPeers().add(peer);
-        historyCheck.forget(peer);
+        historyCheck.forgetVerdict(peer);
         if (node.isStarted()) {
             messages.sendGreeting(peer);
             roles.onPeerConnected();
@@ -356,7 +371,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     @Override
     public void linkDown(NodeId peer, Host<ElectionMessage> host) {
         node.connectedPeers().remove(peer);
-        historyCheck.forget(peer);
+        historyCheck.forgetVerdict(peer);
         if (peer.equals(follower.leader()) && follower.isFollowing()) {
             roles.suspectLeader("connection-closed");
         }
@@ -371,7 +386,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     @Override
     public void timerFired(String timer, Host<ElectionMessage> host) {
         switch (timer) {
-            case Admission.RETRY -> admission.retry();
+            case Admission.RETRY -> admission.resendRequests();
             case Follower.START_GRACE -> roles.endStartGrace("nobody-answered");
             case Follower.LEADER_SILENT -> roles.onLeaderTimeout();
             case RoleChanges.RETRY -> roles.startNomination();
@@ -403,7 +418,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         } else if (ask instanceof ElectionAsk.OfferHandOff) {
             transfers.offerToBestFollower();
         } else if (ask instanceof ElectionAsk.DeclineHandOff declined) {
-            transfers.decline(declined.target(), declined.reason());
+            transfers.declineTransfer(declined.target(), declined.reason());
         } else if (ask instanceof ElectionAsk.StepDown stepDown) {
             eligibility.setSteppedDown(true);
             node.startTimer(STEP_DOWN_END, stepDown.forNanos());
@@ -438,7 +453,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         } else if (ask instanceof ElectionAsk.NewCluster) {
             historyCheck.markRestored();
         } else if (ask instanceof ElectionAsk.Close) {
-            transfers.close();
+            transfers.resignOnClose();
             closed = true;
         } else {
             node.explain("ignored-request", "request", ask);
@@ -465,9 +480,9 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     }
 
     /**
-     * Handles a period in which this node's clock was stopped, as in a suspended machine. The lease has ended earlier
-     * than the clock shows, and the send times of pending heartbeats are wrong. The periods in which this voter refuses
-     * other candidates only last longer, which is safe.
+     * Handles a period in which this node's clock was stopped, as in a suspended machine. A leader with a lease
+     * resigns, because its lease ends earlier than the clock shows, and the send times of its pending heartbeats are
+     * wrong. A voter needs to do nothing: it merely refuses other candidates for longer than necessary, which is safe.
      */
     private void handleClockGap(long nanos) {
         node.explain("clock-gap", "millis", LocalNode.toMillis(nanos), "led", roles.leader.holdsToken());
@@ -512,7 +527,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         state.part("handOffs", transfers::saveOrRestoreFields);
         roles.saveOrRestoreFields(state);
         historyCheck.saveOrRestoreFields(state);
-        // This field is saved only after a change, so that the hashes of recorded simulations do not change.
+        // This field is saved only while it holds something, which happens only after a membership change. That keeps
+        // the state hashes of recorded simulations unchanged.
         if (state.optional("members", roles.members.hasState())) {
             state.part("members", roles.members::saveOrRestoreFields);
         } else {

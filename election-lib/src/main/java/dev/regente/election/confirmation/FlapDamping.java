@@ -8,24 +8,25 @@ import java.util.TreeMap;
 
 /**
  * Delays the return of a preferred (highest-ranked) node that keeps gaining and quickly losing the leadership
- * (flapping). Every node records the leaderships that it sees, and the current leader decides. So the preferred node
- * gains nothing by restarting and forgetting its history.
+ * (flapping). Every node records the leaderships that it sees, and the current leader decides how long the preferred
+ * node must wait. So the preferred node gains nothing by restarting and forgetting its own history.
  *
- * <p>A leadership shorter than half the hold-down (the time that a node must follow before it may take over) doubles
- * the time that the same node must wait before its next takeover, up to sixteen-fold. One doubling is undone by a
- * longer leadership, or when sixteen times the current wait passes without another short leadership.
+ * <p>Normally a node must follow the leader for a fixed time, the <i>hold-down</i>, before it may take over. Each time
+ * that a node leads for less than half the hold-down, its wait is doubled, up to sixteen times the hold-down. The wait
+ * is halved again after each longer leadership, and whenever sixteen times the current wait has passed without another
+ * short leadership.
  */
 final class FlapDamping {
     private static final int MAX_DOUBLINGS = 4;
     private static final int CALM_WAITS = 16;
     private static final int DEFAULT_HOLD_DOWN_TIMEOUTS = 4;
 
-    /** How often a node's wait is doubled, and when that number was last updated. */
-    private record Past(int doublings, long sinceNanos) {}
+    /** How many times a node's wait has been doubled, and when that number was last updated. */
+    private record WaitPenalty(int doublings, long sinceNanos) {}
 
     private final LocalNode node;
 
-    private final TreeMap<NodeId, Past> history = new TreeMap<>();
+    private final TreeMap<NodeId, WaitPenalty> history = new TreeMap<>();
     private NodeId leader;
     private long leadStartNanos;
     private long lastHeardNanos;
@@ -37,14 +38,18 @@ final class FlapDamping {
     /** Records the active leader, which may be this node. A renewed term counts as the same leadership. */
     void recordLeader(NodeId activeLeader) {
         if (!activeLeader.equals(leader)) {
-            recordEnd();
+            recordLeadershipEnd();
             leader = activeLeader;
             leadStartNanos = node.now();
         }
         lastHeardNanos = node.now();
     }
 
-    private void recordEnd() {
+    /**
+     * Adjusts the wait of the previous leader, unless that was this node: a short leadership doubles the wait, and a
+     * longer one halves it.
+     */
+    private void recordLeadershipEnd() {
         if (leader == null || leader.equals(node.self())) {
             return;
         }
@@ -52,11 +57,12 @@ final class FlapDamping {
         int after = lastHeardNanos - leadStartNanos < holdDownNanos() / 2
                 ? Math.min(MAX_DOUBLINGS, before + 1)
                 : Math.max(0, before - 1);
-        history.put(leader, new Past(after, node.now()));
+        history.put(leader, new WaitPenalty(after, node.now()));
     }
 
+    /** Returns how many times the wait of a node is doubled now, after subtracting the doublings that have expired. */
     private int countDoublings(NodeId id) {
-        Past seen = history.getOrDefault(id, new Past(0, 0));
+        WaitPenalty seen = history.getOrDefault(id, new WaitPenalty(0, 0));
         int remaining = seen.doublings();
         long calmNanos = node.now() - seen.sinceNanos();
         while (remaining > 0 && calmNanos >= CALM_WAITS * (holdDownNanos() << remaining)) {
@@ -75,9 +81,10 @@ final class FlapDamping {
     }
 
     /**
-     * Returns how much longer another node that asks for the leadership has to wait, if this node leads.
+     * Returns how much longer {@code candidate}, which asks for the leadership, has to wait; 0 if it may take over now.
+     * Called on the leader, which also keeps the leadership until it has led for half the hold-down.
      *
-     * @param followedNanos how long the other node has followed without a break
+     * @param followedNanos how long the candidate has followed without a break
      * @param ledNanos how long this node has led
      */
     long remainingWaitNanos(NodeId candidate, long followedNanos, long ledNanos) {
@@ -97,6 +104,6 @@ final class FlapDamping {
                 "past",
                 history,
                 (rec, it) -> rec.with("doublings", it.doublings()).with("sinceNanos", it.sinceNanos()),
-                rec -> new Past(rec.integer("doublings"), rec.num("sinceNanos")));
+                rec -> new WaitPenalty(rec.integer("doublings"), rec.num("sinceNanos")));
     }
 }

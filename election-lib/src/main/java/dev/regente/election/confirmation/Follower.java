@@ -35,7 +35,7 @@ public final class Follower {
     private boolean suspected = true;
 
     private long lastHeardNanos;
-    /** The leader that was published last, so that each change is published once. */
+    /** The leader that was last reported to the application, so that each change is reported only once. */
     private NodeId published;
 
     private long publishedTerm;
@@ -55,10 +55,15 @@ public final class Follower {
         return leader;
     }
 
+    /** Returns the term of the leader that {@link #leader} returns. */
     public long term() {
         return term;
     }
 
+    /**
+     * Returns whether this node has no leader that it trusts, as after its start or when the leader seems to have
+     * failed.
+     */
     public boolean isSuspected() {
         return suspected;
     }
@@ -73,6 +78,7 @@ public final class Follower {
         return leader != null && !suspected && !hearsay;
     }
 
+    /** Returns whether this node follows the given leader in the given term, and receives its heartbeats. */
     public boolean isFollowing(NodeId otherLeader, long otherTerm) {
         return isFollowing() && otherLeader.equals(leader) && otherTerm == term;
     }
@@ -97,7 +103,9 @@ public final class Follower {
 
     // ------------------------------------------------------------------ changes
 
-    /** Follows an active leader: one whose heartbeat has arrived, or this node. */
+    /**
+     * Starts or continues to follow an active leader, which is either the sender of a heartbeat or this node itself.
+     */
     public void follow(NodeId activeLeader, long activeTerm) {
         boolean isTrustedAgain = suspected && !hearsay && activeLeader.equals(leader);
         leader = activeLeader;
@@ -116,7 +124,7 @@ public final class Follower {
         }
     }
 
-    /** Starts the timeout in which a leader must be heard. */
+    /** Starts the timer {@link #LEADER_SILENT}, which fires unless a leader is heard within the timeout. */
     void startLeaderTimeout() {
         node.startTimer(LEADER_SILENT, node.settings().timeoutNanos());
     }
@@ -132,6 +140,7 @@ public final class Follower {
         }
     }
 
+    /** Stops trusting the current leader, and reports that with the given reason. */
     public void suspectLeader(String reason) {
         boolean isNewSuspicion = !suspected && leader != null && !leader.equals(node.self());
         suspected = true;
@@ -143,6 +152,10 @@ public final class Follower {
         publishChange(reason);
     }
 
+    /**
+     * Publishes a notice if the known leader, its term or the value of {@code hearsay} has changed since the last
+     * notice.
+     */
     private void publishChange(String reason) {
         NodeId now = knownLeader();
         long nowTerm = now == null ? 0 : term;

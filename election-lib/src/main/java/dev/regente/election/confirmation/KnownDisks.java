@@ -55,11 +55,16 @@ public final class KnownDisks {
         return place < 0 ? 0 : findRestoredBoot((Value.Rec) records.get(place));
     }
 
+    /** Reads the boot number of the last restore from a serialized entry; 0 if the entry has none. */
     static int findRestoredBoot(Value.Rec peer) {
         return peer.has("boot") ? peer.integer("boot") : 0;
     }
 
-    /** Adds or replaces the disk of a node. */
+    /**
+     * Returns a copy of this map in which the disk of a node is added or replaced.
+     *
+     * @param returnedBoot the boot number with which that disk was last restored from a copy, or 0 if none is known
+     */
     KnownDisks with(NodeId node, long identity, int returnedBoot) {
         int found = Arrays.binarySearch(nodes, node.number());
         int place = found < 0 ? -found - 1 : found;
@@ -75,6 +80,10 @@ public final class KnownDisks {
                 with(identities, place, added, identity));
     }
 
+    /**
+     * Returns a copy of the array with {@code value} at index {@code place}: inserted if {@code added} is 1, and in
+     * place of the old element if it is 0.
+     */
     private static long[] with(long[] values, int place, int added, long value) {
         long[] more = Arrays.copyOf(values, values.length + added);
         System.arraycopy(values, place, more, place + added, values.length - place);

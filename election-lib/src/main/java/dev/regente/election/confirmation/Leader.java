@@ -50,17 +50,17 @@ final class Leader {
      */
     private Release release;
 
-    /** The send time of the newest heartbeat that each voter acknowledged. */
+    /** For each voter, the send time of the newest heartbeat that it has acknowledged. */
     private final TreeMap<NodeId, Long> acks = new TreeMap<>();
-    /** Since when each voter has acknowledged heartbeats without an interruption as long as the timeout. */
+    /** For each voter, the time since which it has acknowledged heartbeats without a gap of a whole timeout. */
     private final TreeMap<NodeId, Long> followingSince = new TreeMap<>();
     /** The node that gets the leadership once the application has finished its work, or null. */
     private NodeId handOffTarget;
     /** Voters that voted in a higher term than the lead term and have not acknowledged since. */
     private final TreeSet<NodeId> votersInHigherTerm = new TreeSet<>();
     /**
-     * The term won before the lead term, and the voters that acknowledged it; used only if {@code ONE_LEAD_TERM} is
-     * off.
+     * The term won before the lead term; {@code earlierAcks} holds the voters that acknowledged it. Both are used only
+     * if the rule {@code ONE_LEAD_TERM} is switched off, as tests do to show what then breaks.
      */
     private long earlierTerm;
 
@@ -94,6 +94,7 @@ final class Leader {
         return isSendingHeartbeats() && token != leadTerm;
     }
 
+    /** Returns whether this node has won a term that has not ended, whether or not that term is active yet. */
     boolean isSendingHeartbeats() {
         return leadTerm > 0 && !ended;
     }
@@ -133,7 +134,7 @@ final class Leader {
         acks.clear();
         votersInHigherTerm.clear();
         if (!node.enforces(Rule.ACKS_BEFORE_ACTIVE)) {
-            activate(node.now() + leaseDurationNanos());
+            activateLeadTerm(node.now() + leaseDurationNanos());
         }
         sendHeartbeats();
     }
@@ -151,8 +152,9 @@ final class Leader {
     }
 
     /**
-     * Sends the next heartbeats of a won term when a voter stops honouring the previous leader's lease, if that is
-     * earlier than planned.
+     * Schedules the next heartbeats in {@code nanos}, or after the usual interval if that is shorter. Called when a
+     * voter reports that it will honour the previous leader's lease for that much longer. Does nothing unless a won
+     * term is waiting for acknowledgements.
      */
     void scheduleHeartbeats(long nanos) {
         if (isAwaitingAcks()) {
@@ -184,7 +186,10 @@ final class Leader {
         return updateLeaseFromAcks();
     }
 
-    /** If {@code ONE_LEAD_TERM} is off, counts an acknowledgement of an older won term, which may activate it again. */
+    /**
+     * Counts an acknowledgement of the previously won term, and returns whether that term became active again. This can
+     * happen only if the rule {@code ONE_LEAD_TERM} is switched off.
+     */
     private boolean handleEarlierAck(NodeId from, long term, long stampNanos) {
         if (term == 0 || term != earlierTerm) {
             return false;
@@ -197,7 +202,7 @@ final class Leader {
         leadTerm = term;
         ended = false;
         earlierTerm = 0;
-        activate(until);
+        activateLeadTerm(until);
         return true;
     }
 
@@ -217,8 +222,8 @@ final class Leader {
     }
 
     /**
-     * Returns how long the voter {@code id} has acknowledged heartbeats without an interruption as long as the timeout;
-     * 0 if it is silent now.
+     * Returns how long the voter {@code id} has acknowledged heartbeats without a gap of a whole timeout; 0 if it has
+     * no recent acknowledgement.
      */
     long timeAsFollowerNanos(NodeId id) {
         return hasRecentAck(id) ? node.now() - followingSince.getOrDefault(id, node.now()) : 0;
@@ -263,11 +268,11 @@ final class Leader {
             return false;
         }
         if (token != leadTerm) {
-            activate(until);
+            activateLeadTerm(until);
             return true;
         }
         // Never extend an expired lease: the application may have seen it expire, and LEAD_END is about to fire.
-        boolean isOver = isExpired() && node.enforces(Rule.ENDED_LEAD_STAYS_ENDED);
+        boolean isOver = isLeaseExpired() && node.enforces(Rule.ENDED_LEAD_STAYS_ENDED);
         if (until - leadEndNanos > 0 && !isOver) {
             extendLease(until);
         }
@@ -279,7 +284,11 @@ final class Leader {
         return isFullLease ? node.settings().barrierNanos() : node.settings().leadershipValidityNanos();
     }
 
-    private void activate(long until) {
+    /**
+     * Makes the lead term active, with a lease that ends at {@code until}, and tells the application that it is
+     * elected.
+     */
+    private void activateLeadTerm(long until) {
         if (token > 0) {
             node.publish(new ElectionNotice.Revoked(token, Reason.RENEWED));
         } else {
@@ -308,8 +317,11 @@ final class Leader {
         }
     }
 
-    /** Returns whether the leadership has run out (rule R7). It may have been extended since the timer fired. */
-    boolean isExpired() {
+    /**
+     * Returns whether this node holds a token whose lease has run out (rule R7). The timer {@code LEAD_END} alone does
+     * not prove that, because the lease may have been extended since the timer fired.
+     */
+    boolean isLeaseExpired() {
         return holdsToken() && node.now() - leadEndNanos >= 0;
     }
 
@@ -344,16 +356,19 @@ final class Leader {
     // ------------------------------------------------------------------ the end
 
     /** Ends the leadership, irrevocably for its term, and stops the heartbeats (R7, R8). */
-    void end(Reason reason) {
+    void endLeadTerm(Reason reason) {
         ended = true;
         release = null;
         handOffTarget = null;
         node.stopTimer(HEARTBEAT);
-        revoke(reason);
+        revokeToken(reason);
     }
 
-    /** Ends the right to lead. Heartbeats go on after this only if the rule {@code HEARTBEATS_STOP} is off. */
-    void revoke(Reason reason) {
+    /**
+     * Gives up the token, and tells the application that it no longer leads. This does not stop the heartbeats: {@link
+     * #endLeadTerm} does both. Other callers use this method only if the rule {@code HEARTBEATS_STOP} is switched off.
+     */
+    void revokeToken(Reason reason) {
         node.stopTimer(LEAD_END);
         node.stopTimer(AT_RISK);
         if (token > 0) {

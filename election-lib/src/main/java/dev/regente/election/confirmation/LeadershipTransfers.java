@@ -18,13 +18,18 @@ import java.util.Locale;
 import java.util.TreeSet;
 
 /**
- * Transfers the leadership to another node, and handles resignations (rule R8). The old leadership always ends before
- * the new one begins.
+ * Transfers the leadership to another node (in the code, a <i>hand-off</i>), and handles resignations (rule R8). The
+ * old leadership always ends before the new one begins.
+ *
+ * <p>If the setting {@code drains} is on, the leader first asks its application for consent, so that the application
+ * can finish its work.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class LeadershipTransfers {
+    /** The timer that limits the wait for the application's consent to a transfer. */
     static final String DRAIN = "DRAIN";
+
     private static final int DRAIN_TIMEOUTS = 4;
 
     private final LocalNode node;
@@ -46,8 +51,8 @@ final class LeadershipTransfers {
 
     // ------------------------------------------------------------------ the leader's side
 
-    /** Handles the request of a node of higher rank for the leadership. */
-    void handleRequest(NodeId from, int boot, HandOffRequest request) {
+    /** Handles a higher-ranked node's request for the leadership: declines the request, or begins the transfer. */
+    void handleTransferRequest(NodeId from, int boot, HandOffRequest request) {
         String why = findRefusalReason(from, request.term());
         if (why == null && node.enforces(Rule.DAMPED_RETURN)) {
             long wait = roles.damping.remainingWaitNanos(
@@ -83,6 +88,7 @@ final class LeadershipTransfers {
         }
     }
 
+    /** Returns why the leadership of {@code term} cannot be transferred to {@code target} now, or null if it can. */
     private String findRefusalReason(NodeId target, long term) {
         if (!leader.holdsToken()) {
             return "does-not-lead";
@@ -140,7 +146,7 @@ final class LeadershipTransfers {
     }
 
     /** Declines the pending request for the leadership, on behalf of the application. */
-    void decline(NodeId target, String reason) {
+    void declineTransfer(NodeId target, String reason) {
         if (target != null && target.equals(leader.handOffTarget())) {
             leader.setHandOffTarget(null);
             node.stopTimer(DRAIN);
@@ -150,14 +156,14 @@ final class LeadershipTransfers {
 
     /** Declines the pending request for the leadership, because the application did not answer in time. */
     void onConsentTimeout() {
-        decline(leader.handOffTarget(), "the-application-did-not-answer");
+        declineTransfer(leader.handOffTarget(), "the-application-did-not-answer");
     }
 
     /**
      * Gives up the leadership because this node closes. The highest-ranked eligible follower is told before the other
      * nodes, so that it can campaign at once, without a pre-vote.
      */
-    void close() {
+    void resignOnClose() {
         leader.setHandOffTarget(null);
         NodeId successor = findBestFollower();
         if (successor != null && node.enforces(Rule.END_LEASE_BEFORE_HANDOFF)) {
@@ -247,6 +253,9 @@ final class LeadershipTransfers {
         }
     }
 
+    /**
+     * Returns whether the named successor is connected, and its boot number is the newest that this node knows of it.
+     */
     private boolean isConnected(Heir heir) {
         return node.connectedPeers().contains(heir.node()) && peers.newestBootNumber(heir.node()) == heir.boot();
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record MembershipConflicts(@Nullable NodeId staleBy, List<Long> earlierDisks) {
     static final MembershipConflicts NONE = new MembershipConflicts(null, List.of());
 
-    /** Keeps only the newest disks, up to the maximum number of members. */
+    /** Keeps only the last entries of {@code earlierDisks}, at most as many as a cluster can have members. */
     public MembershipConflicts {
         int size = earlierDisks.size();
         earlierDisks = List.copyOf(earlierDisks.subList(Math.max(0, size - Configuration.MOST_MEMBERS), size));

@@ -22,16 +22,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects peers whose membership history conflicts with this node's, and decides which side must stop (rule R15).
  *
- * <p>Nodes with old or empty data directories (<i>disks</i>) can form a majority of the members that they know, and win
- * terms that nobody else sees. Their configuration may then look newer than the real one. But under R14 a new leader's
- * configuration is at most one version behind, and not behind at all if a single voter made the change. So a higher
- * term with an older version reveals a disk that has lost data.
+ * <p>A <i>configuration</i> is one version of the member list; it carries a version number and a leader's term. A
+ * <i>disk</i> is a node's data directory, identified by a random number (its <i>identity</i>). A disk is <i>stale</i>
+ * if it has lost membership changes.
  *
- * <p>This node ignores such a peer. It stops permanently only on proof that its own disk is the stale one.
+ * <p>Nodes with old or empty disks can form a majority of the members that they know, and win terms that nobody else
+ * sees. Because of its higher term, their configuration may then look newer than the real one. But rule R14 ensures
+ * that a legitimate new leader's configuration is at most one version behind, and not behind at all if a single voter
+ * made the change. So a higher term with a version that is further behind reveals a stale disk.
  *
- * <p>A <i>configuration</i> is one version of the member list. A disk's <i>identity</i> is a random number. A disk is
- * <i>stale</i> if it has lost membership changes. The numbered rules are in {@code
- * docs/internals/protocol/confirmation.md}.
+ * <p>This node ignores a peer whose history conflicts with its own. This node stops permanently only on proof that its
+ * own disk is the stale one.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class MembershipHistoryCheck {
     /** What a message shows about its sender. */
@@ -75,16 +78,21 @@ final class MembershipHistoryCheck {
                 && Stream.of(Rule.values()).filter(rule -> rule.number() == 14).allMatch(node::enforces);
     }
 
+    /** Records that this node has begun a new cluster from a backup. */
     void markRestored() {
         restored = true;
     }
 
-    /** Returns whether this disk is stale: the node takes no part any more. */
+    /**
+     * Returns whether this node's own disk is known to be stale. The node then no longer takes part in the election.
+     */
     boolean isStale() {
         return voter.termRecord().conflicts().staleBy() != null;
     }
 
-    /** Returns whether this node ignores all messages of the peer, except for its configuration. */
+    /**
+     * Returns whether this node ignores the peer's messages. They are then only used to check the peer's history again.
+     */
     boolean ignores(NodeId peer) {
         return isStale() || ignored.containsKey(peer);
     }
@@ -93,17 +101,17 @@ final class MembershipHistoryCheck {
      * Forgets the verdict on a peer when its connection opens or closes, because the peer may have another disk when it
      * next connects.
      */
-    void forget(NodeId peer) {
+    void forgetVerdict(NodeId peer) {
         ignored.remove(peer);
     }
 
     /**
      * Returns whether this node may adopt the configuration in {@code message}. That is forbidden if either node
-     * remembers a different disk for the other.
+     * remembers a different disk for the other, or if the sender may belong to the cluster from before a restore.
      */
     boolean mayAdopt(NodeId from, ElectionMessage message) {
         Long known = peers.findIdentity(from);
-        boolean isStranger = hasVote() && known != null && known != message.identity();
+        boolean isStranger = isOwnDiskAdmitted() && known != null && known != message.identity();
         return !isEnforced
                 || !(isStranger
                         || knowAnotherDisk.contains(from)
@@ -129,15 +137,16 @@ final class MembershipHistoryCheck {
         }
         noteKnownDisk(from, message);
         Verdict before = ignored.get(from);
-        boolean mayHaveChanged = theirs != null || (before != Verdict.FORKED && id.equals(roles.members.id()));
-        Verdict verdict = before == null || mayHaveChanged ? classify(from, message, id, theirs) : before;
+        boolean mayHaveChanged =
+                theirs != null || (before != Verdict.FORKED && id.equals(roles.members.configurationId()));
+        Verdict verdict = before == null || mayHaveChanged ? classifySender(from, message, id, theirs) : before;
         if (verdict == Verdict.SAME) {
             ignored.remove(from);
             resignIfMembersAreOutdated(from, message, theirs);
             return true;
         }
-        // A newer configuration alone is no proof, because its sender may be left over from before a restore. If the
-        // sender has a leader, a majority supports it.
+        // A newer configuration alone does not prove that this node's disk is stale, because the sender may be left
+        // over from before a restore. But if the sender also has a leader, then a majority supports the sender's side.
         if (verdict == Verdict.PROVES_STALE || (verdict == Verdict.AHEAD && hasLeader(message.body()))) {
             stopAsStale(from);
             return false;
@@ -162,13 +171,15 @@ final class MembershipHistoryCheck {
                 knowAnotherDisk.remove(from);
             }
         } else if (restored && !isOfEarlierCluster(message)) {
-            // Store this now: an observer will accept the new disk, and then no longer report the old one.
+            // Store at once that the sender belongs to the cluster from before the restore. If the sender is an
+            // observer, it will accept this node's new disk, and its later messages will no longer name the old disk.
             voter.storeConflicts(voter.termRecord().conflicts().withEarlierDisk(message.identity()));
-        } else if (hasVote()) {
+        } else if (isOwnDiskAdmitted()) {
             knowAnotherDisk.add(from);
         }
     }
 
+    /** Returns the disk identity that the sender has stored for this node, or 0 if the message does not include it. */
     private static long extractKnownDisk(Body body) {
         if (body instanceof Greeting greeting) {
             return greeting.knownIdentity();
@@ -180,15 +191,17 @@ final class MembershipHistoryCheck {
      * Compares the sender's history with this node's. {@code theirs} is null if the message has only the id of the
      * sender's configuration.
      */
-    private Verdict classify(
+    private Verdict classifySender(
             NodeId from, ElectionMessage message, Configuration.Id id, @Nullable Configuration theirs) {
         if (isOfEarlierCluster(message)) {
-            // A node that may not vote yet accepts the message, so that it notices if the old cluster still runs.
-            return hasVote() ? Verdict.EARLIER : Verdict.SAME;
+            // While this node may not vote yet, it accepts the message, so that it notices if the old cluster still
+            // runs.
+            return isOwnDiskAdmitted() ? Verdict.EARLIER : Verdict.SAME;
         }
         Configuration mine = roles.members.current();
-        Configuration.Id own = roles.members.id();
-        boolean isAlone = hasVote() && node.hasVote() && node.otherVoters().isEmpty();
+        Configuration.Id own = roles.members.configurationId();
+        boolean isAlone =
+                isOwnDiskAdmitted() && node.hasVote() && node.otherVoters().isEmpty();
         boolean isUnknownThere = knowAnotherDisk.contains(from);
         Optional<MembershipFork> fork =
                 mine == null || theirs == null ? Optional.empty() : MembershipFork.detect(mine, theirs);
@@ -199,7 +212,7 @@ final class MembershipHistoryCheck {
         }
         long ahead = id.changeCount() - own.changeCount();
         if (ahead > 0 && isAlone) {
-            // Only this node could have made the next change.
+            // This node is the only voter, so only it could have made the change that the sender knows of.
             boolean isProven = !restored || extractKnownDisk(message.body()) == node.identity();
             return isProven && !mayPredateRestore(from, message) ? Verdict.PROVES_STALE : Verdict.MAY_BE_AHEAD;
         }
@@ -231,12 +244,13 @@ final class MembershipHistoryCheck {
     }
 
     /**
-     * Resigns if this node leads with the support of outdated disks, although later leaders have changed the members.
-     * Such a leadership would never end by itself if the real leader is not among the members that this node knows.
+     * Resigns if this node leads, but a node outside its member list shows a configuration that is at least two changes
+     * newer. This node then leads only with the support of outdated disks. Such a leadership would never end by itself
+     * if the real leader is not among the members that this node knows.
      */
     private void resignIfMembersAreOutdated(NodeId from, ElectionMessage message, @Nullable Configuration theirs) {
         if (theirs != null
-                && theirs.id().changeCount() > roles.members.id().changeCount() + 1
+                && theirs.id().changeCount() > roles.members.configurationId().changeCount() + 1
                 && !node.roster().contains(from)
                 && roles.leader.isLeader(node.now())
                 && mayAdopt(from, message)) {
@@ -244,7 +258,8 @@ final class MembershipHistoryCheck {
         }
     }
 
-    private boolean hasVote() {
+    /** Returns whether this node's disk has been admitted, which means that the node may vote with it. */
+    private boolean isOwnDiskAdmitted() {
         return voter.termRecord().disk().admitted();
     }
 
@@ -253,8 +268,9 @@ final class MembershipHistoryCheck {
     }
 
     /**
-     * Returns whether the sender may belong to the cluster from before the restore, although it knows this node's new
-     * disk. A sender without a vote accepts any disk, and its message that named the earlier disk may have been lost.
+     * Returns whether the sender may belong to the cluster from before the restore, even if it knows this node's new
+     * disk. This cannot be ruled out for a sender that is not a voter: such a node accepts any disk, and its message
+     * that named this node's earlier disk may have been lost.
      */
     private boolean mayPredateRestore(NodeId from, ElectionMessage message) {
         boolean votesThere = message.body() instanceof NewMembers news

@@ -21,11 +21,11 @@ final class Outbox {
 
     /** The kinds of steps that follow a write. */
     enum Kind {
-        /** A message is sent, or nothing happens if there is none. */
+        /** Send a message. If the step has no recipient, nothing happens. */
         REPLY,
-        /** The process may send messages. */
+        /** The record of this start is durable, so the node may begin to send messages. */
         STARTED,
-        /** The candidate's own vote is durable: it may send VOTEs. */
+        /** The candidate's own vote is durable, so it may request the votes of the others. */
         VOTES,
         /** The leader acknowledges its own heartbeat. */
         OWN_ACK,
@@ -36,30 +36,31 @@ final class Outbox {
     }
 
     /** A message or a step that follows a write. Which fields are used depends on the kind. */
-    record Next(Kind kind, NodeId to, Body body, long term, long stampNanos) {
-        static final Next NOTHING = send(null, null, 0);
+    record FollowUp(Kind kind, NodeId to, Body body, long term, long stampNanos) {
+        static final FollowUp NOTHING = ofMessage(null, null, 0);
 
-        static Next send(NodeId to, Body body, long term) {
-            return new Next(Kind.REPLY, to, body, term, 0);
+        static FollowUp ofMessage(NodeId to, Body body, long term) {
+            return new FollowUp(Kind.REPLY, to, body, term, 0);
         }
 
-        static Next step(Kind kind, long term, long stampNanos) {
-            return new Next(kind, null, null, term, stampNanos);
+        static FollowUp ofStep(Kind kind, long term, long stampNanos) {
+            return new FollowUp(kind, null, null, term, stampNanos);
         }
     }
 
-    private record Waiting(long ticket, Next next) {}
+    /** A message or step, with the sequence number (ticket) of the write that it waits for. */
+    private record WaitingFollowUp(long ticket, FollowUp next) {}
 
     private final LocalNode node;
 
     private long lastTicket;
     private long durableTicket;
-    private final List<Waiting> waiting = new ArrayList<>();
+    private final List<WaitingFollowUp> waiting = new ArrayList<>();
     /**
-     * Steps that need not wait for a write. {@link #pollReady} returns them within the same event, so they are not
-     * saved.
+     * The steps that need not wait for a write. The kernel fetches them with {@link #pollReady} before the current
+     * event ends, so they are not part of the saved state.
      */
-    private final ArrayDeque<Next> ready = new ArrayDeque<>();
+    private final ArrayDeque<FollowUp> ready = new ArrayDeque<>();
 
     Outbox(LocalNode node) {
         this.node = node;
@@ -69,9 +70,9 @@ final class Outbox {
      * Writes the record, and performs {@code next} when the write is durable. Returns the sequence number
      * (<i>ticket</i>) of the write.
      */
-    long write(TermRecord record, Next next) {
+    long write(TermRecord record, FollowUp next) {
         lastTicket = node.host().persist(TermRecord.STORE, record.toValue());
-        waiting.add(new Waiting(lastTicket, next));
+        waiting.add(new WaitingFollowUp(lastTicket, next));
         return lastTicket;
     }
 
@@ -80,21 +81,21 @@ final class Outbox {
         if (isDurable(lastTicket)) {
             node.send(to, body);
         } else {
-            waiting.add(new Waiting(lastTicket, Next.send(to, body, 0)));
+            waiting.add(new WaitingFollowUp(lastTicket, FollowUp.ofMessage(to, body, 0)));
         }
     }
 
     /** Queues a step for the {@link ElectionKernel} to perform as soon as all earlier writes are durable. */
-    void enqueueStep(Next step) {
+    void enqueueStep(FollowUp step) {
         if (isDurable(lastTicket)) {
             ready.add(step);
         } else {
-            waiting.add(new Waiting(lastTicket, step));
+            waiting.add(new WaitingFollowUp(lastTicket, step));
         }
     }
 
     /** Removes and returns the next step that need not wait for a write, or null. */
-    Next pollReady() {
+    FollowUp pollReady() {
         return ready.poll();
     }
 
@@ -102,11 +103,11 @@ final class Outbox {
      * Sends the messages that waited for the write {@code ticket}, and returns the steps that the kernel has to
      * perform.
      */
-    List<Next> onDurable(long ticket) {
+    List<FollowUp> onDurable(long ticket) {
         durableTicket = Math.max(durableTicket, ticket);
-        List<Next> steps = new ArrayList<>();
+        List<FollowUp> steps = new ArrayList<>();
         while (!waiting.isEmpty() && waiting.get(0).ticket() <= ticket) {
-            Next next = waiting.remove(0).next();
+            FollowUp next = waiting.remove(0).next();
             if (next.kind() != Kind.REPLY) {
                 steps.add(next);
             } else if (next.to() != null) {
@@ -135,8 +136,8 @@ final class Outbox {
         }
     }
 
-    private static Value toValue(Waiting each) {
-        Next next = each.next();
+    private static Value toValue(WaitingFollowUp each) {
+        FollowUp next = each.next();
         Value.Rec rec = Value.rec("waiting")
                 .with("ticket", each.ticket())
                 .with("kind", next.kind().name())
@@ -163,7 +164,7 @@ final class Outbox {
         return rec.with("body", next.body() instanceof ReplaceRequest ? "replace" : "none");
     }
 
-    private static Waiting fromValue(Value.Rec rec) {
+    private static WaitingFollowUp fromValue(Value.Rec rec) {
         Body body =
                 switch (rec.text("body")) {
                     case "granted" -> new VoteGranted(rec.integer("toBoot"), rec.num("bodyTerm"));
@@ -183,7 +184,7 @@ final class Outbox {
                     default -> null;
                 };
         Kind kind = Kind.valueOf(rec.text("kind"));
-        return new Waiting(
-                rec.num("ticket"), new Next(kind, rec.node("to"), body, rec.num("term"), rec.num("stampNanos")));
+        return new WaitingFollowUp(
+                rec.num("ticket"), new FollowUp(kind, rec.node("to"), body, rec.num("term"), rec.num("stampNanos")));
     }
 }

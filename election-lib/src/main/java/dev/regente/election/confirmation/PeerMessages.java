@@ -39,7 +39,7 @@ final class PeerMessages {
     private final Peers peers;
     private final PeerProcesses processes;
     private final Admission admission;
-    private final PeerDisks disks;
+    private final PeerDiskChangeHandler disks;
     private final RoleChanges roles;
     private final LeadershipTransfers transfers;
     private final MembershipHistoryCheck historyCheck;
@@ -49,7 +49,7 @@ final class PeerMessages {
             Voter voter,
             Peers peers,
             Admission admission,
-            PeerDisks disks,
+            PeerDiskChangeHandler disks,
             RoleChanges roles,
             LeadershipTransfers transfers,
             MembershipHistoryCheck historyCheck) {
@@ -64,6 +64,10 @@ final class PeerMessages {
         this.historyCheck = historyCheck;
     }
 
+    /**
+     * Checks the sender's membership history, process and disk, and passes an accepted message to the responsible
+     * component.
+     */
     void handle(NodeId from, ElectionMessage message) {
         if (!historyCheck.checkAndAccept(from, message)) {
             return;
@@ -80,7 +84,7 @@ final class PeerMessages {
             }
             return;
         }
-        int newer = message.configuration().compareTo(roles.members.id());
+        int newer = message.configuration().compareTo(roles.members.configurationId());
         exchangeMembersIfDifferent(from, newer);
         if (!node.roster().contains(from) || from.equals(node.self())) {
             node.explain("ignored-unknown-node", "from", from);
@@ -89,13 +93,14 @@ final class PeerMessages {
         boolean isNewestProcess = processes.checkAndAccept(from, message);
         if (body instanceof ReplaceRefused refused
                 && processes.hasSession(from)
-                && admission.handleSuperseded(from, refused)) {
+                && admission.tryHandleDiskUsedByOtherProcess(from, refused)) {
             return;
         }
         if (body instanceof ReplaceRequest) {
-            // A process that was superseded by another one on a copy of its disk has raised its boot number by the time
-            // this answer arrives, and ignores it. A process of release 0.5.0 or earlier raises it only once it may
-            // vote again, and is not heard until then.
+            // Answer this request even if the sender is superseded, which means that another process has used a copy of
+            // its disk. Such a sender will have raised its boot number by the time the answer arrives, and so ignores
+            // the answer. A sender of release 0.5.0 or earlier raises its boot number only once it may vote again, and
+            // its other messages are ignored until then.
             disks.handleReplaceRequest(from, message.boot(), message.identity());
             return;
         }
@@ -106,7 +111,7 @@ final class PeerMessages {
             return;
         }
         if (body instanceof ReplaceAccepted accepted) {
-            admission.learnDiskOf(from, message.identity(), accepted);
+            admission.updatePeerDiskIdentity(from, message.identity(), accepted);
         }
         boolean isNewBoot = message.boot() > peers.newestBootNumber(from);
         if (!peers.acceptSender(from, message)) {
@@ -122,9 +127,11 @@ final class PeerMessages {
         // A message proves the connection, even if it arrives before the event LinkUp.
         node.connectedPeers().add(from);
         if (body instanceof Greeting greeting) {
-            // Check only the first greeting after a restart, because a later one may arrive after a newer vote.
-            if (isNewBoot && greeting.promisedTerm() < roles.findTermPromisedBy(from)) {
-                disks.handleForgottenVote(from, message.boot(), roles.findTermPromisedBy(from));
+            // A greeting that reports a lower term than that of the sender's vote for this node shows that the sender
+            // has forgotten the vote. Check only the first greeting after a restart, because a later greeting may be
+            // overtaken by a newer vote.
+            if (isNewBoot && greeting.promisedTerm() < roles.findTermOfVoteFrom(from)) {
+                disks.handleForgottenVote(from, message.boot(), roles.findTermOfVoteFrom(from));
             }
             handleGreeting(from, greeting, isNewBoot);
         } else if (!(body instanceof VoterAnswer answer) || answer.toBoot() == node.boot()) {
@@ -132,7 +139,7 @@ final class PeerMessages {
                 roles.members.recordAck(from, ack.term(), message.configuration());
             }
             if (newer >= 0 || !refuseIfOlderConfiguration(from, message.boot(), body)) {
-                dispatch(from, message.boot(), body);
+                dispatchByType(from, message.boot(), body);
             }
         }
     }
@@ -140,8 +147,10 @@ final class PeerMessages {
     // ------------------------------------------------------------------ members
 
     /**
-     * Sends this node's configuration to a peer that has an older one (rule R14). If the peer's is newer, sends a
-     * greeting, which makes the peer send its configuration.
+     * Sends this node's configuration to a peer that has an older one (rule R14). If the peer's configuration is newer,
+     * and this node has not won a term, sends a greeting, which makes the peer send its configuration.
+     *
+     * @param newer positive if the peer's configuration is newer than this node's, negative if it is older, otherwise 0
      */
     private void exchangeMembersIfDifferent(NodeId from, int newer) {
         if (newer < 0) {
@@ -152,8 +161,9 @@ final class PeerMessages {
     }
 
     /**
-     * Refuses to support a candidate with an older configuration (rule R14). Returns whether the message asked for
-     * support.
+     * Refuses to support a candidate, because the sender has an older configuration than this node (rule R14).
+     *
+     * @return true if the message asked for support and was dealt with here; false if it must be handled as usual
      */
     private boolean refuseIfOlderConfiguration(NodeId from, int boot, Body body) {
         if (!node.enforces(Rule.NO_VOTE_FOR_OLDER_MEMBERS)) {
@@ -161,7 +171,7 @@ final class PeerMessages {
         }
         if (body instanceof Vote vote) {
             roles.observeTerm(vote.term());
-            voter.refuse(from, boot, vote, 0);
+            voter.refuseVote(from, boot, vote, 0);
             return true;
         }
         if (body instanceof PreCheck preVote) {
@@ -176,7 +186,7 @@ final class PeerMessages {
         return false;
     }
 
-    private void dispatch(NodeId from, int boot, Body body) {
+    private void dispatchByType(NodeId from, int boot, Body body) {
         if (body instanceof Heartbeat beat) {
             handleHeartbeat(from, boot, beat);
         } else if (body instanceof HeartbeatAck ack) {
@@ -205,7 +215,7 @@ final class PeerMessages {
                 roles.onCampaignFailed("refused");
             }
         } else if (body instanceof HandOffRequest request) {
-            transfers.handleRequest(from, boot, request);
+            transfers.handleTransferRequest(from, boot, request);
         } else if (body instanceof HandOffDeclined declined) {
             node.explain("lead-not-given", "by", from, "reason", declined.reason());
             roles.takeover.retryLater();
@@ -222,6 +232,10 @@ final class PeerMessages {
         }
     }
 
+    /**
+     * Passes a message to the nominator (the algorithm, such as Bully or Ring, that chooses the next candidate), unless
+     * it answers a probe: a pre-vote that only tests the connection.
+     */
     private void passToNominator(NodeId from, int boot, Body body) {
         if (body instanceof PreCheckAnswer answer) {
             roles.observeTerm(answer.promisedTerm());
@@ -254,7 +268,7 @@ final class PeerMessages {
         roles.observeTerm(greeting.promisedTerm());
         admission.handleGreeting(from, greeting);
         if (isNewBoot) {
-            // The greeting of this node may have arrived before the peer had started.
+            // Greet again, because this node's first greeting may have arrived before the peer had started.
             sendGreeting(from);
         } else if (greeting.asks()) {
             admission.answerGreeting(from);
@@ -302,8 +316,9 @@ final class PeerMessages {
         if (nack.barredNanos() > 0) {
             leader.scheduleHeartbeats(nack.barredNanos());
         } else if (nack.promisedTerm() >= leader.leadTerm()) {
-            // If the terms are equal, the voter has voted for another node in this term. After a restart, it treats
-            // that vote as an acknowledgement of the other node.
+            // This includes equal terms, which mean that the voter has voted for another node in this very term. After
+            // a restart, the voter treats that vote as an acknowledgement of the other node, and so refuses this
+            // leader.
             roles.handleVoterInHigherTerm(from);
         }
     }

@@ -11,10 +11,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Distinguishes processes that use copies of the same data directory, or <i>disk</i> (rule R13). Each start raises a
- * node's <i>boot number</i>, so a process is <i>superseded</i> if another process has used its disk's identity with the
- * same or a higher boot number. A superseded process may lack the votes of the other. It is ignored until it raises its
- * own boot number, which it can only do by giving up its vote.
+ * Tells apart peer processes that use copies of the same data directory, or <i>disk</i> (rule R13).
+ *
+ * <p>A disk has a random number, its <i>identity</i>, which its copies share. Each start raises a node's <i>boot
+ * number</i>. A process is <i>superseded</i> if another process has used the same identity with the same or a higher
+ * boot number. A superseded process may not know the votes that the other process gave. So it is ignored until it
+ * raises its own boot number, which it can only do by giving up its right to vote until it is admitted again.
  *
  * <p>This needs the program that runs the election (the <i>host</i>) to report the <i>session</i> of each connection: a
  * random number of the peer's process. Without sessions, {@link Peers} compares only boot numbers.
@@ -38,10 +40,10 @@ final class PeerProcesses {
     /** The session of the last connection with each peer. */
     private final TreeMap<NodeId, Long> sessions = new TreeMap<>();
 
-    /** For each peer, the process that has sent the highest boot number first. */
+    /** For each peer, its newest process: the one with the highest boot number, or the first to send that number. */
     private final TreeMap<NodeId, PeerProcess> newest = new TreeMap<>();
 
-    /** For each peer, the process that was the newest one before that. */
+    /** For each peer, the process that was the newest before the one in {@code newest}. */
     private final TreeMap<NodeId, PeerProcess> previous = new TreeMap<>();
 
     /** For each peer, the last session in which this node has answered a request to vote again after a restore. */
@@ -64,8 +66,9 @@ final class PeerProcesses {
         superseded.remove(peer);
         PeerProcess earlier = previous.get(peer);
         if (earlier != null && earlier.session() == session) {
-            // Refuse a known superseded process at once, before a heartbeat makes it report that it is ready.
-            refuse(peer, earlier.boot(), newest.get(peer).boot());
+            // Refuse a process that is known to be superseded at once. Otherwise it might first receive a heartbeat,
+            // and report that it is ready.
+            sendRefusal(peer, earlier.boot(), newest.get(peer).boot());
         }
     }
 
@@ -79,8 +82,9 @@ final class PeerProcesses {
     }
 
     /**
-     * Returns whether the sender is the newest process of its disk. Otherwise, tells the sender which boot number it
-     * must exceed.
+     * Checks whether the sender is the newest process of its disk. If so, records that and returns true. Otherwise
+     * tells the sender which boot number it must exceed, and returns false. Also returns true if the check does not
+     * apply, because no session is known or the sender has another disk.
      */
     boolean checkAndAccept(NodeId from, ElectionMessage message) {
         Long session = sessions.get(from);
@@ -100,9 +104,9 @@ final class PeerProcesses {
             if (superseded.add(from)) {
                 node.explain("ignored-superseded-process", "from", from, "boot", sender.boot());
             }
-            // Two nodes that both are superseded would refuse each other's refusals for ever.
+            // Never answer a refusal with a refusal: two superseded nodes would otherwise do so for ever.
             if (!(message.body() instanceof ReplaceRefused)) {
-                refuse(from, sender.boot(), lastBoot);
+                sendRefusal(from, sender.boot(), lastBoot);
             }
             return false;
         }
@@ -122,22 +126,27 @@ final class PeerProcesses {
         return true;
     }
 
-    private void refuse(NodeId peer, int boot, int newestBoot) {
+    /** Tells a superseded process which boot number it must exceed. */
+    private void sendRefusal(NodeId peer, int boot, int newestBoot) {
         int returnedBoot = voter.termRecord().disk().peers().findRestoredBoot(peer);
         node.send(
                 peer, ReplaceRefused.forSupersededProcess(boot, Math.max(newestBoot, addRestartReserve(returnedBoot))));
     }
 
     /**
-     * Returns the highest boot number that is reserved for the last restored copy, so that its restarts cannot overtake
-     * the next copy.
+     * Returns the highest boot number that is reserved for a copy that was restored with boot number {@code
+     * returnedBoot}. The next restored copy must begin above this number, so that restarts of the earlier copy cannot
+     * make it look like the newer of the two.
      */
     private static int addRestartReserve(int returnedBoot) {
         boolean hasRoom = returnedBoot > 0 && returnedBoot < Integer.MAX_VALUE - 2 * TermRecord.Disk.LEAP;
         return hasRoom ? returnedBoot + TermRecord.Disk.LEAP / 2 : returnedBoot;
     }
 
-    /** Saves the state only if the host reports sessions, so that the hashes of recorded simulations do not change. */
+    /**
+     * Saves or restores the state of this object. It is saved only if the host reports sessions, so that the state
+     * hashes of recorded simulations do not change.
+     */
     void saveOrRestoreFields(StateFields state) {
         if (state.optional("sessions", !sessions.isEmpty())) {
             state.byNode("sessions", "of", "number", sessions);

@@ -26,7 +26,10 @@ final class Peers {
     private final TreeMap<NodeId, Integer> boots = new TreeMap<>();
     /** When the last message of each peer arrived. */
     private final TreeMap<NodeId, Long> lastHeardNanos = new TreeMap<>();
-    /** The write that makes the identity of a peer durable. Its votes and acknowledgements count only after that. */
+    /**
+     * For each peer, the sequence number (ticket) of the write that stores its identity. The peer's votes and
+     * acknowledgements count only once that write is durable.
+     */
     private final TreeMap<NodeId, Long> identityWriteTickets = new TreeMap<>();
 
     /**
@@ -56,13 +59,15 @@ final class Peers {
     }
 
     /**
-     * Returns whether the sender has the disk that is known under its id, in its newest boot (rule R13). If so, records
-     * the boot number; otherwise publishes an explanation.
+     * Checks that the sender has the disk that is known under its id, and that the message is not from an earlier boot
+     * (rule R13). If so, records the boot number and returns true; otherwise publishes an explanation and returns
+     * false. The first disk that is seen of a node is stored as its known disk.
      */
     boolean acceptSender(NodeId from, ElectionMessage message) {
         Long known = findIdentity(from);
         if (known == null || known != message.identity()) {
-            // An observer counts no votes, and is not asked when the disk of a voter is replaced.
+            // If this node is an observer, it accepts any disk: it counts no votes, and is not asked when the disk of a
+            // voter is replaced.
             if (known != null && node.hasVote() && node.enforces(Rule.KNOWN_IDENTITY)) {
                 node.explain("ignored-stranger", "from", from, "reason", "another-disk");
                 return false;
@@ -100,7 +105,9 @@ final class Peers {
         return known != null && known == message.identity() && message.boot() < newestBootNumber(from);
     }
 
-    /** Stops counting a peer that has forgotten a vote, until it requests readmission. */
+    /**
+     * Stops counting the votes and acknowledgements of a peer that has forgotten a vote, until it requests readmission.
+     */
     void markVoteForgotten(NodeId id) {
         forgetful.add(id);
     }

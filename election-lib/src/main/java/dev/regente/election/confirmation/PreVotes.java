@@ -20,9 +20,12 @@ final class PreVotes {
     private final Leader leader;
 
     /** The nodes that got a no, and are sent a yes when the answer changes. */
-    private final TreeMap<NodeId, Asked> refused = new TreeMap<>();
+    private final TreeMap<NodeId, RefusedPreVote> refused = new TreeMap<>();
 
-    private record Asked(int boot, long round) {}
+    /**
+     * The boot number (count of starts) and the round number of a refused pre-vote, which the later yes must repeat.
+     */
+    private record RefusedPreVote(int boot, long round) {}
 
     PreVotes(LocalNode node, Voter voter, Follower follower, Leader leader) {
         this.node = node;
@@ -31,11 +34,12 @@ final class PreVotes {
         this.leader = leader;
     }
 
+    /** Answers a pre-vote. If the answer is no, remembers the sender for {@link #sendDelayedYes}. */
     void answer(NodeId from, int boot, PreCheck preVote, boolean wouldAgree) {
         // A negative round marks a probe, which only tests the connection, so any answer will do.
         boolean probe = preVote.round() < 0;
         if (!wouldAgree && !probe) {
-            refused.put(from, new Asked(boot, preVote.round()));
+            refused.put(from, new RefusedPreVote(boot, preVote.round()));
             NodeId known = leader.isSendingHeartbeats() ? node.self() : follower.knownLeader();
             node.explain("pre-check-no", "to", from, "leader", known, "listening", follower.isInStartGrace());
         }
@@ -72,6 +76,6 @@ final class PreVotes {
                 "asked",
                 refused,
                 (rec, asked) -> rec.with("boot", asked.boot()).with("round", asked.round()),
-                rec -> new Asked(rec.integer("boot"), rec.num("round")));
+                rec -> new RefusedPreVote(rec.integer("boot"), rec.num("round")));
     }
 }

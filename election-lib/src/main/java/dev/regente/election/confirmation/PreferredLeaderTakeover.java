@@ -31,7 +31,10 @@ final class PreferredLeaderTakeover {
 
     private long probeNumber;
     private final TreeSet<NodeId> answered = new TreeSet<>();
-    /** Whether the hold-down is over, so that this node asks for the leadership after the next complete probe. */
+    /**
+     * Whether the hold-down is over, so that this node asks for the leadership as soon as a majority that includes the
+     * leader has answered a probe.
+     */
     private boolean requestDue;
 
     PreferredLeaderTakeover(LocalNode node, Follower follower) {
@@ -39,6 +42,7 @@ final class PreferredLeaderTakeover {
         this.follower = follower;
     }
 
+    /** Returns whether takeovers are enabled, and this node follows a leader whose rank is lower than its own. */
     private boolean outranksLeader() {
         return node.settings().preemption().kind() == PreemptionPolicy.Kind.AFTER_STABLE
                 && follower.isFollowing()
@@ -77,11 +81,17 @@ final class PreferredLeaderTakeover {
         node.sendToVoters(new PreCheck(-probeNumber, null));
     }
 
+    /** Returns whether a majority that includes the leader has answered the last probe. */
     private boolean hasTwoWayLinks() {
         return answered.size() >= node.quorum() && answered.contains(follower.leader());
     }
 
-    /** Handles the end of the hold-down, or of the pause after a refusal. */
+    /**
+     * Handles the end of the hold-down, or of the pause after a request: sends a last probe, whose answers trigger the
+     * request for the leadership.
+     *
+     * @param whyIneligible why this node may not lead, in which case it tries again later; null if it may lead
+     */
     void onHoldDownEnded(String whyIneligible) {
         if (!outranksLeader()) {
             return;

@@ -56,7 +56,7 @@ final class Reconfiguration {
         return voter.termRecord().configuration();
     }
 
-    Configuration.Id id() {
+    Configuration.Id configurationId() {
         Configuration current = current();
         return current == null ? Configuration.Id.FIRST : current.id();
     }
@@ -67,11 +67,12 @@ final class Reconfiguration {
         if (current != null) {
             node.setMembers(current.toRoster(node.self()));
             node.setStoredConfiguration(current.id());
-            announce(current);
+            announceMembers(current);
         }
     }
 
-    private void announce(Configuration current) {
+    /** Tells the application of the configuration, and explains whether this node is still a member. */
+    private void announceMembers(Configuration current) {
         Configuration.Member self = current.member(node.self()).orElse(null);
         boolean belongs = self != null;
         boolean isFirstDisk = belongs && self.votes() && self.identity() != 0 && self.identity() == node.identity();
@@ -79,17 +80,20 @@ final class Reconfiguration {
         node.explain(belongs ? "members" : "no-member-any-more", "voters", current.voters());
     }
 
-    /** Returns whether this node was removed. */
+    /** Returns whether this node was removed from the cluster. */
     boolean isRemoved() {
         Configuration current = current();
         return current != null && current.member(node.self()).isEmpty();
     }
 
-    /** Handles a durable write. Once the configuration is on disk, messages carry its id. */
+    /**
+     * Handles the news that a write is durable. Once the configuration is on disk, this node's messages carry its id,
+     * and a leader sends it to all members.
+     */
     void onDurable(long durableTicket) {
         if (ticket != 0 && ticket <= durableTicket) {
             ticket = 0;
-            node.setStoredConfiguration(id());
+            node.setStoredConfiguration(configurationId());
             if (leader.isSendingHeartbeats()) {
                 sendConfigurationToAll();
             }
@@ -98,7 +102,10 @@ final class Reconfiguration {
 
     // ------------------------------------------------------------------ other nodes
 
-    /** Sends the configuration to a node that may have another one, once it is durable here. */
+    /**
+     * Sends the current configuration to a peer that may have a different one. Does nothing if the members are still
+     * those in the settings, or if the configuration is not durable here yet.
+     */
     void sendConfiguration(NodeId peer) {
         Configuration current = current();
         if (current != null && ticket == 0) {
@@ -113,18 +120,19 @@ final class Reconfiguration {
     }
 
     /**
-     * Returns whether to adopt {@code other}: it must be newer, and this node must not be leading under its
-     * current one.
+     * Returns whether to adopt {@code other}. It must be newer than the current configuration, and this node must
+     * neither lead nor have won a term that is about to become active.
      */
     boolean shouldAdopt(Configuration other) {
-        return other.id().compareTo(id()) > 0 && !leader.isSendingHeartbeats();
+        return other.id().compareTo(configurationId()) > 0 && !leader.isSendingHeartbeats();
     }
 
     /** Adopts a configuration, and writes it to disk. */
     void install(Configuration next) {
         Roster before = node.roster();
         Configuration now = current();
-        // A node of release 0.3 forwards the same members without their history.
+        // A node of release 0.3 drops the history of changes when it forwards a configuration. If the version and the
+        // members are the same, keep the history that this node has.
         boolean keepsHistory = now != null
                 && next.history().equals(History.NONE)
                 && next.version() == now.version()
@@ -140,10 +148,10 @@ final class Reconfiguration {
                     : now.member(each.id()).map(Configuration.Member::identity).orElse(0L);
             boolean isOtherDisk = peers.findIdentity(each.id()) != null && each.identity() != earlierDisk;
             if (each.identity() != 0 && (isNewVoter || isOtherDisk)) {
-                admit(each);
+                admitDiskOf(each);
             }
         }
-        announce(next);
+        announceMembers(next);
         for (NodeId each : node.connectedPeers()) {
             if (!before.contains(each) && node.roster().contains(each)) {
                 greet.accept(each);
@@ -155,7 +163,7 @@ final class Reconfiguration {
      * Accepts the disk that the configuration names for a new voter. That disk may vote at once, without the usual
      * checks for a new disk.
      */
-    private void admit(Configuration.Member added) {
+    private void admitDiskOf(Configuration.Member added) {
         if (!added.id().equals(node.self())) {
             Long known = peers.findIdentity(added.id());
             if (known == null || known != added.identity()) {
@@ -183,9 +191,12 @@ final class Reconfiguration {
         }
     }
 
-    /** Notes the configuration with which a voter has acknowledged this leader. */
+    /**
+     * Records that a voter has stored the current configuration, if its acknowledgement names that configuration and
+     * the leader's current term.
+     */
     void recordAck(NodeId from, long term, Configuration.Id stored) {
-        if (current() != null && stored.equals(id()) && term == leader.leadTerm()) {
+        if (current() != null && stored.equals(configurationId()) && term == leader.leadTerm()) {
             storedBy.add(from);
         }
     }
@@ -196,8 +207,8 @@ final class Reconfiguration {
     }
 
     /**
-     * Returns the voters that must still store the present configuration in this term before the next change; empty if
-     * a majority has.
+     * Returns the voters that have not yet stored the current configuration in the leader's term, or an empty set once
+     * a majority has stored it. The next change must wait until the set is empty.
      */
     Set<NodeId> findAwaitedVoters() {
         TreeSet<NodeId> missing = new TreeSet<>();
@@ -271,7 +282,10 @@ final class Reconfiguration {
         return null;
     }
 
-    /** Returns the disk that the next configuration names for a member; null if this leader has not heard of it. */
+    /**
+     * Returns the disk identity that the next configuration names for a member. Returns null for a new voter whose disk
+     * is neither given in {@code member} nor known to this leader.
+     */
     private @Nullable Long chooseDiskIdentity(Configuration.Member member, boolean isNewVoter) {
         Long known = peers.findIdentity(member.id());
         if (isNewVoter) {
@@ -283,6 +297,7 @@ final class Reconfiguration {
 
     // ------------------------------------------------------------------ state
 
+    /** Returns whether {@link #saveOrRestoreFields} has anything to save. */
     boolean hasState() {
         return ticket != 0 || !storedBy.isEmpty();
     }

@@ -47,7 +47,7 @@ final class RoleChanges implements Nominator.Confirmation {
     final Stagger stagger;
     final Nominator nominator;
 
-    /** The highest term that the application has stored. This node must lead in a higher one. */
+    /** The highest term that the application has stored. This node must lead in a higher term than that. */
     private long termFloor;
     /** The number of failed campaigns since the last stable leadership. */
     private int failures;
@@ -93,15 +93,15 @@ final class RoleChanges implements Nominator.Confirmation {
 
     /** Ends the candidacy of this node, because another node leads or has won a term. */
     void endCandidacy() {
-        candidate.end();
+        candidate.endCampaign();
         nominator.stop();
         stagger.stop();
         node.stopTimer(RETRY);
     }
 
     /**
-     * Handles a new active leader, which may be this node. R11: the back-off is reset only after a leadership has
-     * lasted.
+     * Handles a new active leader, which may be this node. The back-off is not reset yet: the timer {@code STABLE} does
+     * that once the leadership has lasted for two timeouts (rule R11).
      */
     private void onLeaderActive() {
         candidate.setLastRelease(null);
@@ -124,7 +124,8 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     /**
-     * Ends the wait after a start early, if all voters have sent their first message and none of them follows a leader.
+     * After its start, a node waits for the first messages (greetings) of its peers, which may name a leader. This
+     * method ends that wait early if all other voters have greeted and none of them follows a leader.
      */
     void endStartGraceIfAllGreeted() {
         if (node.isStarted()
@@ -135,7 +136,7 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    /** Ends the wait after a start: there is no leader. */
+    /** Ends the wait for the peers' greetings after a start, concludes that there is no leader, and looks for one. */
     void endStartGrace(String reason) {
         if (follower.isInStartGrace()) {
             follower.endStartGrace();
@@ -169,8 +170,8 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     /**
-     * Handles a release, which shows that a leader has given up (R8). It has an effect only if it comes from the leader
-     * that this node follows.
+     * Handles a release, which shows that a leader has given up (R8). It has an effect only if it names the leader and
+     * term that this node follows. The sender is that leader, or a candidate that passes the release on.
      */
     void handleRelease(NodeId sender, Release release) {
         if (release != null && follower.isFollowing(release.leader(), release.term())) {
@@ -212,7 +213,10 @@ final class RoleChanges implements Nominator.Confirmation {
         startNomination();
     }
 
-    /** Tries again soon after a peer has connected: an election that failed without it may succeed with it. */
+    /**
+     * Retries the election soon after a peer has connected, because an election that failed without that peer may now
+     * succeed.
+     */
     void onPeerConnected() {
         if (maySeekLeader() && !candidate.isCampaigning()) {
             node.host().startTimer(RETRY, 0, node.settings().heartbeatNanos());
@@ -235,7 +239,7 @@ final class RoleChanges implements Nominator.Confirmation {
     /** Ends the candidacy of this node, because the application says that it may not lead. A leader goes on leading. */
     void becomeIneligible() {
         if (!leader.isSendingHeartbeats()) {
-            candidate.end();
+            candidate.endCampaign();
             nominator.stop();
             if (maySeekLeader()) {
                 follower.startLeaderTimeout();
@@ -249,7 +253,9 @@ final class RoleChanges implements Nominator.Confirmation {
         countVotes();
     }
 
-    /** Sends VOTE again, or starts the campaign if it waited for the end of the previous leader's lease. */
+    /**
+     * Repeats the vote requests, or starts the campaign if it was waiting for the end of the previous leader's lease.
+     */
     void continueCampaign() {
         if (candidate.isWaitingForBarrier()) {
             campaign();
@@ -258,7 +264,10 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    /** Handles the VOTE of another node. */
+    /**
+     * Handles the vote request of another node. If this node votes in a higher term, its own campaign or leadership may
+     * have to end.
+     */
     void handleVote(NodeId from, int boot, Vote vote) {
         if (!node.hasVote()) {
             return;
@@ -271,13 +280,13 @@ final class RoleChanges implements Nominator.Confirmation {
         observeTerm(vote.term());
         handleRelease(from, vote.release());
         if (!node.enforces(Rule.PRIORITY_IS_NO_VETO) && node.roster().outranks(node.self(), from)) {
-            voter.refuse(from, boot, vote, 0);
+            voter.refuseVote(from, boot, vote, 0);
             return;
         }
         String mute = eligibility.findNonVotingReason();
         if (mute != null) {
             node.explain(Explanation.NON_VOTING, "reason", mute);
-            voter.refuse(from, boot, vote, 0);
+            voter.refuseVote(from, boot, vote, 0);
             return;
         }
         long before = voter.promisedTerm();
@@ -315,12 +324,15 @@ final class RoleChanges implements Nominator.Confirmation {
         node.host().startTimer(RETRY, shortest, shortest + node.settings().timeoutNanos());
     }
 
-    /** Counts the votes after a new vote, or after the identity of a voter became durable. */
+    /**
+     * Counts the votes, and begins the won term if they are a majority. Called after a new vote, and after a disk
+     * write, because a vote counts only once the identity of the voter's disk is stored.
+     */
     void countVotes() {
         if (candidate.canCountVotes()
                 && candidate.grantedBy().stream().filter(peers::isCountable).count() >= node.quorum()) {
             long term = candidate.term();
-            candidate.end();
+            candidate.endCampaign();
             nominator.stop();
             if (!node.enforces(Rule.STABLE_BEFORE_RESET)) {
                 failures = 0;
@@ -337,11 +349,11 @@ final class RoleChanges implements Nominator.Confirmation {
 
     void onCampaignFailed(String reason) {
         boolean won = leader.isAwaitingAcks();
-        candidate.end();
+        candidate.endCampaign();
         node.explain("campaign-failed", "reason", reason, "won", won);
         if (!leader.holdsToken()) {
             if (won) {
-                leader.end(Reason.QUORUM_LOST);
+                leader.endLeadTerm(Reason.QUORUM_LOST);
             }
             nominator.onCampaignFailed();
             backOff(reason);
@@ -355,7 +367,7 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     /** Returns the highest term in which {@code voterId} has given this node a vote that still counts; 0 if none. */
-    long findTermPromisedBy(NodeId voterId) {
+    long findTermOfVoteFrom(NodeId voterId) {
         return Math.max(
                 candidate.grantedBy().contains(voterId) ? candidate.term() : 0,
                 leader.hasAck(voterId) ? leader.leadTerm() : 0);
@@ -390,7 +402,10 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    /** Counts the acknowledgements again after the identity of a peer became durable. */
+    /**
+     * Counts the acknowledgements again after a disk write, because an acknowledgement counts only once the identity of
+     * the voter's disk is stored.
+     */
     void countAcks() {
         if (leader.isAwaitingAcks() && leader.updateLeaseFromAcks()) {
             handleActivation();
@@ -416,21 +431,24 @@ final class RoleChanges implements Nominator.Confirmation {
             damping.recordLeader(node.self());
         }
         if (leader.hasVotersInHigherTerm() || leader.leadTerm() <= termFloor) {
-            renew();
+            renewTerm();
         }
     }
 
-    /** Keeps the terms of this node above those that the application has stored. */
+    /**
+     * Makes this node lead only in terms above {@code term}, which the application has stored. A leader whose term is
+     * not above it campaigns for a higher term.
+     */
     void raiseTermFloor(long term) {
         termFloor = Math.max(termFloor, term);
         observeTerm(term);
         if (leader.holdsToken() && leader.leadTerm() <= term) {
-            renew();
+            renewTerm();
         }
     }
 
     /** Campaigns for a higher term while the old lease runs on (rule R12). */
-    private void renew() {
+    private void renewTerm() {
         if (leader.holdsToken() && !leader.isAwaitingAcks() && !candidate.isCampaigning()) {
             node.explain("renews", "token", leader.token(), "above", candidate.highestTerm());
             campaign();
@@ -438,12 +456,13 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     /**
-     * Steps down if too many voters have voted in a higher term than this node has won; otherwise renews the term with
-     * the next heartbeat (rule R12).
+     * Handles a voter that has voted in a higher term than this node has won, and so will not acknowledge it (rule
+     * R12). If a majority is no longer possible, this node gives up the term. Otherwise a leader campaigns for a higher
+     * term when it sends its next heartbeat.
      */
     void handleVoterInHigherTerm(NodeId voterId) {
         if (!node.enforces(Rule.RENEW_FOR_STRAGGLERS) || candidate.term() > 0) {
-            // While a renewal runs, the higher vote may belong to it.
+            // If this node is already campaigning for a higher term, the higher vote may be for that very campaign.
             return;
         }
         leader.addVoterInHigherTerm(voterId);
@@ -459,7 +478,7 @@ final class RoleChanges implements Nominator.Confirmation {
             // acknowledge the won term. Waiting would cost two timeouts and a lease, so campaign again at once. Like a
             // renewal, this needs no pre-vote.
             node.explain("campaigns-above", "term", leader.leadTerm(), "promised", candidate.highestTerm());
-            leader.end(Reason.QUORUM_LOST);
+            leader.endLeadTerm(Reason.QUORUM_LOST);
             campaign();
         }
     }
@@ -467,8 +486,8 @@ final class RoleChanges implements Nominator.Confirmation {
     // ------------------------------------------------------------------ other members
 
     /**
-     * Adopts a newer configuration (rule R14). A running campaign ends, because its votes were counted under the old
-     * one.
+     * Adopts a newer configuration, which is a version of the member list (rule R14). A running campaign ends, because
+     * its votes were counted among the old members.
      */
     void changeMembers(Configuration newer) {
         if (members.shouldAdopt(newer)) {
@@ -482,11 +501,14 @@ final class RoleChanges implements Nominator.Confirmation {
 
     // ------------------------------------------------------------------ the end of a leadership
 
-    /** Ends a leadership that has run out (rule R7). It may have been extended since the timer fired. */
+    /**
+     * Ends the leadership if its lease has run out (rule R7). That is checked here, because the lease may have been
+     * extended since the timer fired.
+     */
     void onLeaseTimer() {
-        if (leader.isExpired() && !node.enforces(Rule.HEARTBEATS_STOP)) {
-            leader.revoke(Reason.QUORUM_LOST);
-        } else if (leader.isExpired()) {
+        if (leader.isLeaseExpired() && !node.enforces(Rule.HEARTBEATS_STOP)) {
+            leader.revokeToken(Reason.QUORUM_LOST);
+        } else if (leader.isLeaseExpired()) {
             endLeadership(Reason.QUORUM_LOST);
             follower.startLeaderTimeout();
         }
@@ -495,8 +517,8 @@ final class RoleChanges implements Nominator.Confirmation {
     /** Ends the leadership, or the won term, for good. */
     void endLeadership(Reason reason) {
         boolean led = leader.holdsToken();
-        candidate.end();
-        leader.end(reason);
+        candidate.endCampaign();
+        leader.endLeadTerm(reason);
         // As a voter, this node no longer needs to honour its own lease, which has just ended.
         voter.applyRelease(new Release(node.self(), leader.leadTerm()));
         node.stopTimer(STABLE);
@@ -513,7 +535,7 @@ final class RoleChanges implements Nominator.Confirmation {
      * (rule R8).
      */
     void resign(Reason reason) {
-        candidate.end();
+        candidate.endCampaign();
         nominator.stop();
         if (leader.isSendingHeartbeats()) {
             endLeadershipAndNotify(reason);
@@ -526,7 +548,7 @@ final class RoleChanges implements Nominator.Confirmation {
         if (leader.isSendingHeartbeats()) {
             endLeadershipAndNotify(Reason.STORAGE_FAILED);
         }
-        candidate.end();
+        candidate.endCampaign();
         nominator.stop();
     }
 
@@ -575,7 +597,7 @@ final class RoleChanges implements Nominator.Confirmation {
 
     @Override
     public void withdraw() {
-        candidate.end();
+        candidate.endCampaign();
     }
 
     @Override

@@ -41,13 +41,14 @@ public record TermRecord(
     /**
      * The disk of a node, and the disks that it knows of the other nodes (rule R13).
      *
-     * @param self the node
+     * @param self the node that owns the disk
      * @param identity the random number of the data directory
      * @param boot the number of times the node has started
-     * @param peers the identities of the other nodes, as first met
+     * @param peers the identities of the other nodes' disks, as they were first seen
      * @param admitted whether this disk may vote
-     * @param replacing whether it has asked to replace a lost disk, and was not admitted since
-     * @param copy the last {@linkplain dev.regente.election.kernel.Restored#copy copy} that this record knows of
+     * @param replacing whether this disk has asked to replace a lost disk, and was not admitted since
+     * @param copy the {@linkplain dev.regente.election.kernel.Restored#copy number} that identifies the last restore
+     *     from a copy that this record has taken into account; 0 if there was none
      * @param returned whether the disk was restored from a copy and not admitted since, so that it may lack votes
      */
     public record Disk(
@@ -60,8 +61,9 @@ public record TermRecord(
             long copy,
             boolean returned) {
         /**
-         * A jump that exceeds the boots and terms that a node can go through between a backup and its restore. After
-         * the jump, messages of the original disk count as those of an earlier boot, and no token is issued twice.
+         * The amount by which the boot number and the term are raised after a restore. It is more than the boots and
+         * terms that a node can go through between a backup and its restore. As a result, messages of the original disk
+         * count as those of an earlier boot, and no fencing token is issued twice.
          */
         static final int LEAP = 1_000_000;
 
@@ -79,8 +81,11 @@ public record TermRecord(
         }
 
         /**
-         * Marks that this record may be older than the node's last vote. If the disk is not admitted yet, it may not
-         * belong to this node at all. Then only {@code newCopy} is recorded, and takes effect at the admission.
+         * Returns this disk marked as restored from a copy, so that its record may be older than the node's last vote.
+         * The disk loses its right to vote, and its boot number is raised by {@link #LEAP}.
+         *
+         * <p>A disk that was never admitted may not belong to this node at all, so it is not marked as {@code returned}
+         * yet. {@code newCopy} is recorded nevertheless, and takes effect when the disk is admitted.
          */
         Disk asRestoredFromCopy(long newCopy) {
             boolean voted = admitted || returned;
@@ -88,7 +93,10 @@ public record TermRecord(
             return new Disk(self, identity, nextBoot, peers, false, voted || replacing, newCopy, voted);
         }
 
-        /** Returns a copy whose boot number exceeds both its own and the one that another process has used. */
+        /**
+         * Returns this disk with a boot number above both its present one and {@code usedBoot}, which another process
+         * has used.
+         */
         Disk withBootAbove(int usedBoot) {
             return new Disk(self, identity, Math.max(boot, usedBoot) + 1, peers, admitted, replacing, copy, returned);
         }
@@ -117,7 +125,10 @@ public record TermRecord(
         return disk.boot;
     }
 
-    /** Returns the ids of former members. The known disks are included, because release 0.3 kept no history. */
+    /**
+     * Returns the ids of former members. They are taken from the configuration's history, and also from the nodes whose
+     * disks are known but that are no longer members, because release 0.3 kept no history.
+     */
     public Set<NodeId> collectRemovedMembers() {
         Set<NodeId> removed = new TreeSet<>();
         if (configuration != null) {

@@ -1,7 +1,7 @@
 package dev.regente.election.confirmation;
 
+import dev.regente.election.confirmation.Outbox.FollowUp;
 import dev.regente.election.confirmation.Outbox.Kind;
-import dev.regente.election.confirmation.Outbox.Next;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Invariant;
 import dev.regente.election.kernel.NodeId;
@@ -37,12 +37,12 @@ final class Voter {
 
     private TermRecord record;
     /**
-     * The highest term in which a leader was acknowledged. The record stores an acknowledgement in advance with each
-     * vote, so this field is lower than the record's until the first heartbeat. After a restart it takes the record's
-     * value.
+     * The highest term in which this node has really acknowledged a leader. To save a write, each vote also stores the
+     * acknowledgement of the candidate in the record in advance. So this field is lower than the record's {@code
+     * ackedTerm} from a vote until the winner's first heartbeat. After a restart it takes the record's value.
      */
     private long ackedTerm;
-    /** If set, this voter helps only {@link #barrierLeader} until {@link #barrierUntilNanos}. */
+    /** If set, this voter supports only {@link #barrierLeader} until {@link #barrierUntilNanos}. */
     private boolean hasBarrier;
 
     private NodeId barrierLeader;
@@ -52,10 +52,10 @@ final class Voter {
     private long barrierUntilNanos;
     /** The end of the quarantine. By then any barrier from before the restart has ended. */
     private long quarantineUntilNanos;
-    /** Whether a write has failed. No vote or acknowledgement may be given any more then (R1). */
+    /** Whether a write has failed. After that, this node must give no more votes or acknowledgements (R1). */
     private boolean writeFailed;
 
-    /** Whether another process has used a copy of this disk before this one was admitted. */
+    /** Whether another process has used a copy of this disk before this disk was admitted. */
     private boolean hasClone;
 
     Voter(LocalNode node, Outbox outbox) {
@@ -64,7 +64,7 @@ final class Voter {
         this.record = TermRecord.createEmpty(node.self(), 0);
     }
 
-    /** The record in memory, which may not be on disk yet. */
+    /** Returns the record in memory, which may not be on disk yet. */
     TermRecord termRecord() {
         return record;
     }
@@ -87,8 +87,9 @@ final class Voter {
     }
 
     /**
-     * Starts the quarantine, unless this node has never voted (rule R5). A voter without a disk cannot know whether it
-     * has, so it always waits, except if it is the only voter.
+     * Begins a new boot from the stored record, and writes the new boot number. Also starts the quarantine, unless this
+     * node has never voted (rule R5). A voter without a disk cannot know whether it has voted, so it always starts the
+     * quarantine, unless it is the only voter.
      */
     void start(TermRecord restored) {
         boolean mayHavePromised = restored.promisedTerm() > 0
@@ -98,7 +99,7 @@ final class Voter {
         record = restored.withNextBoot(node.settings().barrierNanos());
         ackedTerm = record.ackedTerm();
         startQuarantine(mayHavePromised ? record.leaseNanos() : 0, record.ackedLeader());
-        outbox.write(record, Next.step(Kind.STARTED, 0, 0));
+        outbox.write(record, FollowUp.ofStep(Kind.STARTED, 0, 0));
     }
 
     // ------------------------------------------------------------------ the barrier
@@ -126,14 +127,14 @@ final class Voter {
         barrierUntilNanos = node.now() + nanos;
     }
 
-    /** Returns how long a barrier still prevents this voter from helping the given node; 0 if none does. */
+    /** Returns how long a barrier still prevents this voter from supporting the given node; 0 if none does. */
     long remainingBarrierNanos(NodeId who) {
         return !hasBarrier || who.equals(barrierLeader) ? 0 : Math.max(0, barrierUntilNanos - node.now());
     }
 
     /**
-     * Returns how long a barrier bars the given node; 0 if {@code rule} is off, except in the quarantine after a
-     * restart.
+     * Returns how long a barrier still prevents this voter from supporting the given node. If {@code rule} is switched
+     * off, only the quarantine after a restart counts.
      */
     private long remainingBarrierNanos(NodeId who, Rule rule) {
         return barrierTerm == 0 || node.enforces(rule) ? remainingBarrierNanos(who) : 0;
@@ -174,8 +175,8 @@ final class Voter {
     }
 
     /**
-     * Returns the longest barrier for the record. A longer lease of an earlier configuration counts until its
-     * quarantine ends.
+     * Returns the barrier length to store in the record. That is normally the length in the settings. During the
+     * quarantine it is the stored length, because the node may have run with a longer lease before its restart.
      */
     private long longestBarrierNanos() {
         return quarantineUntilNanos - node.now() > 0
@@ -185,7 +186,7 @@ final class Voter {
 
     // ------------------------------------------------------------------ votes
 
-    /** Votes in the term of another node's VOTE, or refuses (rules R1 and R2). */
+    /** Grants or refuses the vote that another node requests (rules R1 and R2). */
     void handleVote(NodeId from, int boot, Vote vote) {
         applyRelease(vote.release());
         long term = vote.term();
@@ -194,15 +195,15 @@ final class Voter {
         long barredNanos = remainingBarrierNanos(from, Rule.BARRIER_ON_VOTE);
         VoteGranted granted = new VoteGranted(boot, term);
         if (writeFailed || term < promisedTerm() || (isOtherCandidate && node.enforces(Rule.PROMISE_ONCE))) {
-            refuse(from, boot, vote, 0);
+            refuseVote(from, boot, vote, 0);
         } else if (barredNanos > 0) {
-            refuse(from, boot, vote, barredNanos);
+            refuseVote(from, boot, vote, barredNanos);
         } else if (retry) {
             outbox.send(from, granted);
         } else if (node.enforces(Rule.PROMISE_DURABLE)) {
-            storeVote(term, from, Next.send(from, granted, term));
+            storeVote(term, from, FollowUp.ofMessage(from, granted, term));
         } else {
-            storeVote(term, from, Next.send(null, null, term));
+            storeVote(term, from, FollowUp.ofMessage(null, null, term));
             node.send(from, granted);
         }
     }
@@ -212,10 +213,10 @@ final class Voter {
      * durable.
      */
     void voteForSelf(long term) {
-        storeVote(term, node.self(), Next.step(Kind.VOTES, term, 0));
+        storeVote(term, node.self(), FollowUp.ofStep(Kind.VOTES, term, 0));
     }
 
-    private void storeVote(long term, NodeId to, Next next) {
+    private void storeVote(long term, NodeId to, FollowUp next) {
         Invariant.check(
                 term > promisedTerm() || !node.enforces(Rule.PROMISE_ONCE),
                 "promises-only-grow",
@@ -226,7 +227,11 @@ final class Voter {
         outbox.write(record, next);
     }
 
-    void refuse(NodeId from, int boot, Vote vote, long barred) {
+    /**
+     * Refuses a vote request. {@code barred} is the remaining time of the barrier in nanoseconds, or 0 if the refusal
+     * has another reason.
+     */
+    void refuseVote(NodeId from, int boot, Vote vote, long barred) {
         Explanation why = Explanation.of("refused-vote", "term", vote.term(), "from", from, "promised", promisedTerm());
         Explanation explanation = barred > 0 ? addBarrierDetails(why, barred) : why;
         node.host().explain(writeFailed ? explanation.with("storage", "failed") : explanation);
@@ -259,10 +264,10 @@ final class Voter {
             return false;
         }
         HeartbeatAck ack = new HeartbeatAck(boot, term, beat.stampNanos(), mayLead);
-        if (acknowledge(leader, term)) {
+        if (recordAcknowledgement(leader, term)) {
             outbox.send(leader, ack);
         } else {
-            outbox.write(record, Next.send(leader, ack, term));
+            outbox.write(record, FollowUp.ofMessage(leader, ack, term));
         }
         return true;
     }
@@ -274,8 +279,8 @@ final class Voter {
         if (writeFailed || term < promisedTerm() || remainingBarrierNanos(node.self(), Rule.BARRIER_ON_ACK) > 0) {
             return;
         }
-        Next next = Next.step(Kind.OWN_ACK, term, stampNanos);
-        if (acknowledge(node.self(), term)) {
+        FollowUp next = FollowUp.ofStep(Kind.OWN_ACK, term, stampNanos);
+        if (recordAcknowledgement(node.self(), term)) {
             outbox.enqueueStep(next);
         } else {
             outbox.write(record, next);
@@ -283,9 +288,11 @@ final class Voter {
     }
 
     /**
-     * Starts the barrier when a heartbeat arrives, and updates the record. Returns false if the record must be written.
+     * Records in memory that this node acknowledges {@code leader}, and starts the barrier if leases are used.
+     *
+     * @return true if the record already contained the acknowledgement; false if it has changed and must be written
      */
-    private boolean acknowledge(NodeId leader, long term) {
+    private boolean recordAcknowledgement(NodeId leader, long term) {
         if (node.settings().isLeased()) {
             startBarrier(leader, term, node.settings().barrierNanos());
         }
@@ -304,9 +311,9 @@ final class Voter {
 
     // ------------------------------------------------------------------ the disk's identity (R13)
 
-    /** Admits this disk as a voter. That is durable before the first vote or acknowledgement leaves. */
+    /** Allows this disk to vote. The change is durable before the first vote or acknowledgement is sent. */
     void admit() {
-        write(record.disk().asAdmitted());
+        storeDisk(record.disk().asAdmitted());
     }
 
     /**
@@ -315,25 +322,29 @@ final class Voter {
      */
     void markReplacing() {
         if (!record.disk().replacing()) {
-            write(record.disk().asReplacing());
+            storeDisk(record.disk().asReplacing());
         }
     }
 
     /** Records that this disk was restored from an older copy, and raises the boot number. */
     void markRestoredFromCopy() {
         // Even a disk that was not yet admitted when it was copied may have voted since.
-        write(record.disk().asAdmitted().asRestoredFromCopy(record.disk().copy()));
+        storeDisk(record.disk().asAdmitted().asRestoredFromCopy(record.disk().copy()));
         node.setIdentityAndBootNumber(node.identity(), record.boot());
     }
 
-    /** Records that another process has used a copy of this disk, and continues in a boot above {@code usedBoot}. */
+    /**
+     * Records that another process has used a copy of this disk, and raises this node's boot number above {@code
+     * usedBoot}, the number that the other process has used.
+     */
     void markSuperseded(int usedBoot) {
         // Drop queued votes, because they would be sent with the new boot number and be counted.
         outbox.clear();
         TermRecord.Disk disk = record.disk();
-        // A disk that was never admitted may not belong to this node, so the clone matters only once it is admitted.
+        // A disk that was never admitted may not belong to this node at all. So only remember the other process (the
+        // clone) for now; it matters once the disk is admitted.
         hasClone |= !disk.admitted() && !disk.returned();
-        write((disk.admitted() ? disk.asRestoredFromCopy(disk.copy()) : disk).withBootAbove(usedBoot));
+        storeDisk((disk.admitted() ? disk.asRestoredFromCopy(disk.copy()) : disk).withBootAbove(usedBoot));
         node.setIdentityAndBootNumber(node.identity(), record.boot());
     }
 
@@ -343,41 +354,41 @@ final class Voter {
     }
 
     /**
-     * Admits this disk as the replacement of a lost one. It starts a quarantine, because it cannot know the barriers of
-     * the lost disk.
+     * Admits this disk as the replacement of a lost or outdated one; it may then vote only in terms above {@code term}.
+     * Starts a quarantine, because this disk cannot know the barriers that were running on the other disk.
      */
     void admitWithVotesAboveTerm(long term, long leaseNanos) {
         Kind kind = record.disk().returned() ? Kind.UP_TO_DATE : Kind.REPLACED;
         record = record.asReplacementOfLostDisk(Math.max(term, promisedTerm()), leaseNanos);
         startQuarantine(leaseNanos, null);
-        outbox.write(record, Next.step(kind, 0, 0));
+        outbox.write(record, FollowUp.ofStep(kind, 0, 0));
     }
 
     /** Stores the identity of a peer. Returns the sequence number (ticket) of the write. */
     long storeIdentity(NodeId peer, long identity) {
-        return write(record.disk().withPeer(peer, identity, 0));
+        return storeDisk(record.disk().withPeer(peer, identity, 0));
     }
 
     /** Stores the boot number with which the disk of a peer was restored from a copy. */
     void storeRestoredBoot(NodeId peer, long identity, int boot) {
-        write(record.disk().withPeer(peer, identity, boot));
+        storeDisk(record.disk().withPeer(peer, identity, boot));
     }
 
     /** Stores the member list (rule R14). Returns the number of the write. */
     long storeConfiguration(Configuration configuration) {
         record = record.with(configuration);
-        return outbox.write(record, Next.NOTHING);
+        return outbox.write(record, FollowUp.NOTHING);
     }
 
     /** Stores the conflicts with other nodes' membership histories (rule R15). */
     void storeConflicts(MembershipConflicts conflicts) {
         record = record.with(conflicts);
-        outbox.write(record, Next.NOTHING);
+        outbox.write(record, FollowUp.NOTHING);
     }
 
-    private long write(TermRecord.Disk disk) {
+    private long storeDisk(TermRecord.Disk disk) {
         record = record.with(disk);
-        return outbox.write(record, Next.NOTHING);
+        return outbox.write(record, FollowUp.NOTHING);
     }
 
     // ------------------------------------------------------------------ state

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs a node's eligibility checks (application code that says whether the node may lead), each on a thread of its own,
- * so that one that hangs delays no other. There are at most 32 threads; further checks wait.
+ * Runs a node's eligibility checks (application code that says whether the node may lead). Each check gets its own
+ * thread, so that a hanging check does not delay the others. There are at most 32 threads; further checks wait.
  */
 public final class EligibilityCheckPool {
     private static final int MAX_THREADS = 32;
@@ -17,7 +17,7 @@ public final class EligibilityCheckPool {
 
     private final ThreadPoolExecutor threads;
 
-    /** The number of checks with a call that has not returned. Guarded by the monitor. */
+    /** The number of checks that have an unfinished call. Guarded by {@code synchronized (this)}. */
     private int running;
 
     /** Creates a pool whose threads have the given name and are started on demand. */

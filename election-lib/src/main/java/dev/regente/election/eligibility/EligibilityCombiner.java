@@ -20,8 +20,9 @@ public final class EligibilityCombiner {
     /**
      * Creates an instance that has no objections yet.
      *
-     * @param leads whether this node leads
-     * @param election receives the requests to the election that follow from objections
+     * @param leads tells whether this node leads at the moment
+     * @param election receives the resulting requests for the election: to change this node's eligibility, or to step
+     *     down
      */
     public EligibilityCombiner(List<EligibilityWatch> checks, BooleanSupplier leads, Consumer<ElectionAsk> election) {
         this.checks = List.copyOf(checks);
@@ -29,12 +30,15 @@ public final class EligibilityCombiner {
         this.election = election;
     }
 
-    /** Keeps the application's last eligibility request when the node restarts after a failure. */
+    /**
+     * Takes over the application's last eligibility request from {@code failed}, the combiner that the node used before
+     * it restarted after a failure.
+     */
     public void inheritRequestFrom(EligibilityCombiner failed) {
         requested = failed.requested;
     }
 
-    /** Starts the checks. The node is no candidate before they have answered. */
+    /** Starts the checks. The node is not a candidate until they have all answered. */
     public void start() {
         checks.forEach(check -> check.addListener(listener));
         if (!checks.isEmpty() || !requested.eligible()) {
@@ -47,7 +51,10 @@ public final class EligibilityCombiner {
         checks.forEach(check -> check.removeListener(listener));
     }
 
-    /** Combines a request of the application with the checks' answers. */
+    /**
+     * Stores the application's request to be eligible or not, and returns the request to pass to the election, which
+     * also includes the objections of the checks.
+     */
     public ElectionAsk applyRequest(ElectionAsk.Eligible request) {
         requested = request;
         return combineObjections();
@@ -66,8 +73,8 @@ public final class EligibilityCombiner {
     }
 
     private void stepDownIfObjected() {
-        // Only a leader steps down here. On another node the request would shorten a pause that the application asked
-        // for with stepDown().
+        // Send StepDown only if this node leads. On a follower, a StepDown with a pause of 0 would cut short a pause
+        // that the application has asked for with stepDown().
         if (leads.getAsBoolean()) {
             for (EligibilityWatch check : checks) {
                 if (check.lastResult().endsLead()) {

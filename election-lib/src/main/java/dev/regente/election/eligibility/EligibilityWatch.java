@@ -53,8 +53,8 @@ public final class EligibilityWatch {
     public record Check(Callable<LeadershipObjection> question, Duration every, Duration atMost) {
         /** Refuses durations that are out of range. */
         public Check {
-            Durations.check(every, "time between two eligibility checks");
-            Durations.check(atMost, "time that an eligibility check may take");
+            Durations.checkSettingRange(every, "time between two eligibility checks");
+            Durations.checkSettingRange(atMost, "time that an eligibility check may take");
         }
     }
 
@@ -106,7 +106,8 @@ public final class EligibilityWatch {
             threads.execute(() -> {
                 hasCallStarted = true;
                 LeadershipObjection found = runCheckAndCatch();
-                // Without an answer, the check would never be called again.
+                // Keep trying to deliver the answer, because the check is not called again until its answer has
+                // arrived.
                 SupervisedThread.retryOnOutOfMemory(Long.MAX_VALUE, () -> loop.execute(() -> handleAnswer(found)));
             });
         }
@@ -138,20 +139,20 @@ public final class EligibilityWatch {
         if (!listeners.isEmpty()) {
             timeout.stop();
             nextCall.start(check.every().toNanos());
-            publish(found);
+            updateResultAndNotify(found);
         }
     }
 
     private void onTimeout() {
         String time = Durations.format(check.atMost());
-        publish(new LeadershipObjection(
+        updateResultAndNotify(new LeadershipObjection(
                 hasCallStarted
                         ? "its eligibility check has not answered within " + time
                         : "its eligibility check got no thread within " + time + ": too many other checks are blocked",
                 true));
     }
 
-    private void publish(LeadershipObjection found) {
+    private void updateResultAndNotify(LeadershipObjection found) {
         logIfVerdictChanged(found);
         if (!found.equals(answer)) {
             answer = found;
@@ -159,7 +160,10 @@ public final class EligibilityWatch {
         }
     }
 
-    /** Logs only changes of the verdict: a reason with a changing number would fill the log. */
+    /**
+     * Logs the result only if its kind has changed (may lead, is not eligible, must step down). A changed reason alone
+     * is not logged, because a reason that contains a changing number would fill the log.
+     */
     private void logIfVerdictChanged(LeadershipObjection found) {
         boolean none = found.equals(LeadershipObjection.NONE);
         if (none != logged.equals(LeadershipObjection.NONE) || found.endsLead() != logged.endsLead()) {

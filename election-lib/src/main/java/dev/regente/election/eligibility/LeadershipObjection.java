@@ -3,8 +3,8 @@ package dev.regente.election.eligibility;
 /**
  * A reason why this node should not lead.
  *
- * @param reason one line; empty for {@link #NONE}
- * @param endsLead whether a leader must step down
+ * @param reason the reason as one line of text; empty for {@link #NONE}
+ * @param endsLead whether the node must step down if it already leads; if false, it only may not become the leader
  */
 public record LeadershipObjection(String reason, boolean endsLead) {
     /** No objection. */

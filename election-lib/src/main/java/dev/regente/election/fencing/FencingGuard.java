@@ -3,10 +3,11 @@ package dev.regente.election.fencing;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs work under a fencing token, and refuses tokens that are smaller than one it has seen. Thread-safe.
+ * Protects a resource from former leaders: runs work under a fencing token, and refuses any token that is smaller than
+ * the largest token it has seen. Thread-safe.
  *
  * <p>While work runs, a caller with a larger token waits. So the check and the work are atomic: an older leader does
- * nothing after the token of a newer one was accepted. Work that never ends keeps the next leader out, so keep it
+ * nothing after the token of a newer leader was accepted. Work that never ends keeps the next leader out, so keep it
  * short: it should not wait for the network, a user or a device.
  *
  * <p>Every writer of the protected resource must go through a guard; writes that bypass it are not protected.
@@ -28,12 +29,12 @@ public interface FencingGuard {
     }
 
     /**
-     * Does work under a token, and remembers the token even if the work fails. May be nested in work under the same
-     * token.
+     * Checks the token, runs the work and returns its result. The guard remembers the token even if the work fails. The
+     * work may call this method again with the same token.
      *
      * @param token the fencing token of the leadership, 1 or more
      * @throws StaleTokenException if a larger token was seen; the work was not started
-     * @throws IllegalStateException if this thread is inside work under a smaller token
+     * @throws IllegalStateException if this thread is already running work of this guard under a smaller token
      * @throws java.io.UncheckedIOException if the guard cannot read or write its own record; the work was not started
      */
     <T extends @Nullable Object, X extends Exception> T call(long token, Work<T, X> work) throws X;

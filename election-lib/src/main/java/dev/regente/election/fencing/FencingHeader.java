@@ -17,10 +17,10 @@ public final class FencingHeader {
     /** The name of the header. */
     public static final String NAME = "Fencing-Token";
 
-    /** The status for a stale token: 412 Precondition Failed (RFC 9110, 15.5.13). */
+    /** The HTTP status with which to answer a stale token: 412 Precondition Failed (RFC 9110, section 15.5.13). */
     public static final int STALE_STATUS = 412;
 
-    /** The status for a missing header: 428 Precondition Required (RFC 6585, 3). */
+    /** The HTTP status with which to answer a missing header: 428 Precondition Required (RFC 6585, section 3). */
     public static final int MISSING_STATUS = 428;
 
     private static final int MAX_DIGITS = 19;

@@ -18,15 +18,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Guards files that several processes of one machine write, by refusing work under an outdated fencing token. The guard
- * keeps the largest token in a <em>token file</em>. Operating-system locks on that file and on {@code FILE.lock} let
- * only one process at a time into {@link #call}. The largest token is durable before the work starts, in two copies, so
- * that no crash, partial write or single damaged copy restores an older one.
+ * keeps the largest token in a <em>token file</em>. Operating-system locks on that file and on a lock file (the same
+ * name plus {@code .lock}) let only one process at a time into {@link #call}. Two copies of the largest token are
+ * durable before the work starts, so that neither a crash, nor a partial write, nor one damaged copy can bring back an
+ * older token.
  *
  * <p>The operating system releases the locks when the process ends, for whatever reason. A process that is paused
- * inside its work blocks all others until it continues or is killed; after a second, those who wait write a warning to
- * the log, and {@link #waitAtMost} limits their wait. On a network file system the guard is only as reliable as the
- * locks of that system. Work that needs two guards must take them in the same order everywhere; otherwise two processes
- * may wait for each other for ever.
+ * inside its work blocks all others until it continues or is killed. Waiting callers log a warning after a second, and
+ * {@link #waitAtMost} limits their wait. On a network file system the guard is only as reliable as the locks of that
+ * system. Work that needs two guards must take them in the same order everywhere; otherwise two processes may wait for
+ * each other for ever.
  */
 public final class FileGuard implements FencingGuard {
     private static final Log LOG = Log.of(FileGuard.class);
@@ -69,7 +70,7 @@ public final class FileGuard implements FencingGuard {
             if (Files.exists(guard.file)) {
                 GuardLock.readHighestToken(guard.jvm, guard.file); // throws if it is damaged
             } else if (!guard.jvm.isHeldByCurrentThread()) {
-                guard.create();
+                guard.createTokenFile();
             }
             return guard;
         } catch (IOException e) {
@@ -79,17 +80,18 @@ public final class FileGuard implements FencingGuard {
     }
 
     /**
-     * Returns a guard of the same file whose callers wait at most {@code longest} for the work of others. Then they get
-     * an {@link UncheckedIOException}, and their work was not started. Without a limit they wait until the others end.
+     * Returns a guard of the same file whose callers wait at most {@code longest} for the work of other threads or
+     * processes. A caller whose time runs out gets an {@link UncheckedIOException}, and its work is not started. By
+     * default there is no limit.
      *
      * @param longest the longest wait, which must be greater than 0 and at most an hour
      */
     public FileGuard waitAtMost(Duration longest) {
-        Durations.check(longest, "longest wait");
+        Durations.checkSettingRange(longest, "longest wait");
         return new FileGuard(this, longest.toNanos());
     }
 
-    private void create() throws IOException {
+    private void createTokenFile() throws IOException {
         GuardLock lock = GuardLock.acquire(jvm, lockFile, new GuardLockWaiter(file, longestWaitNanos, LOG::warn));
         try {
             if (Files.exists(file)) {
@@ -113,7 +115,7 @@ public final class FileGuard implements FencingGuard {
         if (jvm.isHeldByCurrentThread()) {
             return callNested(token, work);
         }
-        GuardLock lock = lockAndAdmit(token);
+        GuardLock lock = lockAndAcceptToken(token);
         try {
             return work.run();
         } finally {
@@ -122,7 +124,7 @@ public final class FileGuard implements FencingGuard {
     }
 
     private <T extends @Nullable Object, X extends Exception> T callNested(long token, Work<T, X> work) throws X {
-        long outerToken = jvm.value();
+        long outerToken = jvm.publishedValue();
         if (token < outerToken) {
             throw new StaleTokenException(file.toString(), token, outerToken);
         } else if (token > outerToken) {
@@ -132,15 +134,15 @@ public final class FileGuard implements FencingGuard {
     }
 
     /** Takes all locks, checks that the token is not stale, and stores it if it is the largest so far. */
-    private GuardLock lockAndAdmit(long token) {
+    private GuardLock lockAndAcceptToken(long token) {
         GuardLock lock = null;
         boolean admitted = false;
         try {
             GuardLockWaiter wait = new GuardLockWaiter(file, longestWaitNanos, LOG::warn);
             lock = GuardLock.acquire(jvm, lockFile, wait);
-            while (!lock.admit(file, token)) {
-                // Another process still locks the token file, although its lock file was deleted. Wait for that
-                // process.
+            while (!lock.tryLockAndAcceptToken(file, token)) {
+                // This thread holds the lock file, but another process still locks the token file. That happens if the
+                // lock file was deleted while that process held it. Wait for that process.
                 wait.pauseBeforeRetry(GuardLock.OTHER_PROCESS);
             }
             admitted = true;

@@ -11,9 +11,10 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The three locks that a thread holds while it is inside a {@link FileGuard}. The first excludes other threads of this
- * JVM. The second is on the lock file, the only file that older releases lock. The third is on the token file (which
- * holds the largest fencing token seen), and still protects if somebody deletes the lock file.
+ * The three locks that a thread holds while it is inside a {@link FileGuard}. The first, a {@link JvmLock}, excludes
+ * other threads of this JVM. The second is on a separate lock file, which is the only file that older releases lock.
+ * The third is on the token file (which holds the largest fencing token seen), and still excludes other processes if
+ * somebody deletes the lock file.
  *
  * <p>While this process has locked the token file, it must not open and close that file again, because closing it would
  * release the lock. So the file is opened only under the monitor of the {@link JvmLock}, which also caches the token;
@@ -66,7 +67,7 @@ final class GuardLock {
      * @return false if another process has locked the token file
      * @throws StaleTokenException if the file contains a larger token
      */
-    boolean admit(Path file, long token) throws IOException {
+    boolean tryLockAndAcceptToken(Path file, long token) throws IOException {
         synchronized (jvm.monitor()) {
             tokenFile = ProcessLock.tryOpen(
                     file, ProcessLock.Range.BEHIND_DATA, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -81,7 +82,7 @@ final class GuardLock {
             if (token > seen.highest() || !seen.agree()) {
                 TokenFile.write(tokenFile, token);
             }
-            jvm.setValue(token);
+            jvm.publishValue(token);
             return true;
         }
     }
@@ -89,7 +90,7 @@ final class GuardLock {
     /** Returns the largest token in the token file, even while the file is locked. */
     static long readHighestToken(JvmLock jvm, Path file) throws IOException {
         synchronized (jvm.monitor()) {
-            long heldToken = jvm.value();
+            long heldToken = jvm.publishedValue();
             return heldToken >= 0 ? heldToken : TokenFile.read(file).highest();
         }
     }

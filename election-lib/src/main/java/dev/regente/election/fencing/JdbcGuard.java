@@ -4,8 +4,8 @@ import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.jdbc.Dialect;
 import dev.regente.election.jdbc.IdleLimit;
 import dev.regente.election.jdbc.Table;
+import dev.regente.election.jdbc.TableCache;
 import dev.regente.election.jdbc.TableLocation;
-import dev.regente.election.jdbc.Tables;
 import dev.regente.election.jdbc.TenantTables;
 import dev.regente.election.jdbc.Transaction;
 import dev.regente.election.loop.Durations;
@@ -45,7 +45,7 @@ public final class JdbcGuard {
     public static final String TABLE = "regente_fencing";
 
     private static final int MAX_RESOURCE_LENGTH = 100;
-    /** How often {@link #seal} is attempted when it conflicts with transactions of the old leader. */
+    /** How many times {@link #seal} is attempted when it conflicts with transactions of the old leader. */
     private static final int MAX_SEAL_ATTEMPTS = 100;
 
     /** The SQL states of a serialization failure, and of a transaction that ended before its commit. */
@@ -99,22 +99,25 @@ public final class JdbcGuard {
     }
 
     /**
-     * Returns a guard for a {@code DataSource} that gives each tenant's connections another schema, each with a table
-     * of its own.
+     * Returns a guard for a {@code DataSource} that gives each tenant's connections a different schema. The guard then
+     * uses a separate table in each of these schemas.
      */
     public JdbcGuard schemaPerTenant() {
         return new JdbcGuard(resource, table, place.perTenant());
     }
 
-    /** Returns a guard whose {@link #prepare} fails if the table is missing, and only adds the row. */
+    /**
+     * Returns a guard that never creates its table: {@link #prepare} only adds the row, and fails if the table is
+     * missing.
+     */
     public JdbcGuard neverCreateTables() {
         return new JdbcGuard(resource, table, place.withoutTableCreation());
     }
 
     /**
-     * Returns the statement by which {@link #prepare} creates the table, if you create your tables yourself. On Oracle
-     * the column types and the name of the first column differ: {@code "RESOURCE" VARCHAR(100)} with its quotes, and
-     * {@code token NUMBER(19)}.
+     * Returns the {@code CREATE TABLE} statement that {@link #prepare} uses, for applications that create their tables
+     * themselves. On Oracle the column types and the name of the first column differ: {@code "RESOURCE" VARCHAR(100)}
+     * with its quotes, and {@code token NUMBER(19)}.
      */
     public String tableDefinition() {
         return formatCreateTable(place.qualify(table), Dialect.OTHER);
@@ -133,13 +136,13 @@ public final class JdbcGuard {
      * @throws SQLException if that fails
      */
     public void prepare(DataSource database) throws SQLException {
-        BorrowedConnection.call(
+        BorrowedConnection.borrowAndRun(
                 database, it -> new TokenRow(findTable(database, it, place), resource, 0).addIfMissing(it));
     }
 
     /** Finds the guard's table through {@code connection}, on which no statement of a transaction may have run yet. */
     private Table findTable(DataSource database, Connection connection, TableLocation where) throws SQLException {
-        TenantTables tables = Tables.of(database, connection, where);
+        TenantTables tables = TableCache.of(database, connection, where);
         Table known = tables.findCached(connection, where.qualify(table));
         if (known != null) {
             return known;
@@ -148,7 +151,7 @@ public final class JdbcGuard {
         boolean autoCommit = connection.getAutoCommit();
         connection.setAutoCommit(true);
         try {
-            return tables.find(connection, where, where.qualify(table), JdbcGuard::formatCreateTable);
+            return tables.findOrCreate(connection, where, where.qualify(table), JdbcGuard::formatCreateTable);
         } finally {
             connection.setAutoCommit(autoCommit);
         }
@@ -170,13 +173,14 @@ public final class JdbcGuard {
      */
     public void admit(Connection connection, long token) throws SQLException {
         checkTransaction(connection, token);
-        rowInConnectionSchema().admit(connection, token);
+        locateRowInConnectionSchema().checkTokenAndLock(connection, token);
     }
 
     /**
-     * Does the same as {@link #admit} directly before the commit, and keeps a pause of this process from blocking the
-     * next leader: if the session then stays idle for {@code limit}, PostgreSQL, MySQL and MariaDB end it. Each
-     * statement waits for at most twice the limit.
+     * Checks a token as {@link #admit} does, with time limits; call it directly before the commit. The limits keep a
+     * pause of this process from blocking the next leader: if the database session stays idle for {@code limit} after
+     * this call, PostgreSQL, MySQL and MariaDB end the session. Each statement of this call waits for at most twice the
+     * limit.
      *
      * @param database the {@code DataSource} that was passed to {@link #prepare}; its table is used
      * @return an action that restores the session's idle timeout; run it after the commit or rollback, before the
@@ -185,12 +189,14 @@ public final class JdbcGuard {
     public Runnable admitAtCommit(DataSource database, Connection connection, long token, Duration limit)
             throws SQLException {
         checkTransaction(connection, token);
-        Table known = Tables.of(database, connection, place).findCached(connection, place.qualify(table));
+        Table known = TableCache.of(database, connection, place).findCached(connection, place.qualify(table));
         TokenRow row = new TokenRow(
-                known == null ? rowInConnectionSchema().table() : known, resource, computeStatementTimeout(limit));
+                known == null ? locateRowInConnectionSchema().table() : known,
+                resource,
+                computeStatementTimeout(limit));
         Runnable endLimit = IdleLimit.set(connection, limit);
         try {
-            row.admit(connection, token);
+            row.checkTokenAndLock(connection, token);
             return endLimit;
         } catch (SQLException | RuntimeException e) {
             endLimit.run();
@@ -202,7 +208,7 @@ public final class JdbcGuard {
         if (limit == null) {
             return 0;
         }
-        Durations.check(limit, "time limit of a fenced commit");
+        Durations.checkSettingRange(limit, "time limit of a fenced commit");
         return 2 * (int) limit.plusMillis(999).toSeconds();
     }
 
@@ -215,7 +221,7 @@ public final class JdbcGuard {
         }
     }
 
-    private TokenRow rowInConnectionSchema() {
+    private TokenRow locateRowInConnectionSchema() {
         return new TokenRow(new Table(place.qualify(table)), resource, 0);
     }
 
@@ -230,7 +236,7 @@ public final class JdbcGuard {
      */
     public <T extends @Nullable Object, X extends Exception> T callInTransaction(
             DataSource database, long token, Work<T, X> work) throws SQLException, X {
-        return Transaction.<T, X>call(database, new TokenClaim(database, token, null), work::run);
+        return Transaction.<T, X>runAndCommit(database, new TokenClaim(database, token, null), work::run);
     }
 
     /** Checks and stores a token as the first step of a transaction. */
@@ -259,7 +265,7 @@ public final class JdbcGuard {
         @Override
         public void acquire(Connection connection) throws SQLException {
             try {
-                row.admit(connection, token);
+                row.checkTokenAndLock(connection, token);
             } catch (SQLException e) {
                 throw row.table().explainIfMissing(e);
             }
@@ -281,9 +287,9 @@ public final class JdbcGuard {
     }
 
     /**
-     * Stores a token in a transaction of its own, as the first write of a new leader. When it returns, all writes of
-     * older leaders are committed and visible, and no others follow. It waits only for their transactions that are open
-     * already.
+     * Shuts out older leaders, by storing a token in a transaction of its own. A new leader calls this before it reads
+     * or writes anything. When it returns, all writes of older leaders are committed and visible, and no others follow.
+     * It waits only for those transactions of older leaders that are open already.
      *
      * @throws StaleTokenException if a larger token was seen
      */
@@ -299,7 +305,7 @@ public final class JdbcGuard {
     private static void seal(DataSource database, TokenClaim claim) throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
-                Transaction.call(database, claim, connection -> true);
+                Transaction.runAndCommit(database, claim, connection -> true);
                 return;
             } catch (SQLException e) {
                 // Galera, and PostgreSQL above read committed, abort one of two writers instead of letting it wait.
@@ -316,6 +322,6 @@ public final class JdbcGuard {
      * @throws IllegalStateException if the row is missing
      */
     public long highest(Connection connection) throws SQLException {
-        return rowInConnectionSchema().queryHighestToken(connection);
+        return locateRowInConnectionSchema().queryHighestToken(connection);
     }
 }

@@ -6,17 +6,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Guards an object of this process, such as the state of a server, by refusing work under an outdated fencing token.
- * Work under one token runs concurrently; the first work under a larger token waits until that work has ended. The
- * guard forgets its tokens when the process ends: use it only for a resource that is lost then too, or as a fast first
- * check before another guard.
+ * Calls with the same token run concurrently; a call with a larger token waits until they have ended. The guard forgets
+ * its tokens when the process ends: use it only for a resource that is lost then too, or as a fast first check before
+ * another guard.
  */
 public final class MemoryGuard implements FencingGuard {
     /** The lock is fair, so that a steady stream of the old leader's work cannot starve the new leader. */
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock(true);
 
     /**
-     * Lets one thread at a time ask for the write lock, and only while its token is still new. Otherwise a second
-     * thread with the same new token would wait for the first one's work.
+     * Lets one thread at a time ask for the write lock, and only if its token is still larger than {@code highest}.
+     * Otherwise a second thread with the same new token would also ask for the write lock, and would have to wait until
+     * the first thread's work has ended.
      */
     private final ReentrantLock raising = new ReentrantLock();
 

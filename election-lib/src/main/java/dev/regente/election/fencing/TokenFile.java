@@ -9,8 +9,9 @@ import java.nio.file.StandardOpenOption;
 
 /**
  * Reads and writes the token file of a {@link FileGuard}. The file holds two copies of the largest fencing token seen
- * so far, each with a checksum, so far apart that one interrupted write damages only one of them. The second is written
- * only after the first is on disk. So after any crash one copy is intact, and not older than the last finished write.
+ * so far, each with a checksum. The copies lie so far apart that an interrupted write can damage only one of them, and
+ * the second copy is written only after the first is on disk. So after any crash one copy is intact, and not older than
+ * the last finished write.
  */
 final class TokenFile {
     private static final long MAGIC = 0x5245_4746_454e_4345L; // REGFENCE
@@ -23,7 +24,10 @@ final class TokenFile {
     /** The content of a file: the largest readable token, and whether both copies contain it. */
     record Copies(long highest, boolean agree) {}
 
-    /** Reads the file. Not allowed while this process has locked it, because closing the file releases the lock. */
+    /**
+     * Opens and reads the file. Must not be called while this process has locked the file, because closing the file
+     * would release the lock.
+     */
     static Copies read(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             return read(channel);

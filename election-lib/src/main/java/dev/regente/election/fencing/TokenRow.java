@@ -32,7 +32,8 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     }
 
     /**
-     * Adds the row, unless it exists or another node does so at this moment. Returns whether this call added the row.
+     * Adds the row, unless it exists or another node is adding it at this moment. Returns whether this call added the
+     * row.
      */
     boolean addIfMissing(Connection connection) throws SQLException {
         if (exists(connection)) {
@@ -57,29 +58,34 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     /**
      * Locks the row against larger tokens until the transaction ends, or throws if the row already has a larger token.
      */
-    void admit(Connection connection, long token) throws SQLException {
+    void checkTokenAndLock(Connection connection, long token) throws SQLException {
         Dialect dialect = Dialect.of(connection);
-        if (dialect == Dialect.POSTGRESQL ? admitShared(connection, token) : raiseToken(connection, token)) {
+        if (dialect == Dialect.POSTGRESQL
+                ? checkTokenAndLockOnPostgreSql(connection, token)
+                : raiseToken(connection, token)) {
             return;
         }
         throw createStaleTokenException(
                 token,
                 dialect == Dialect.MYSQL
-                        ? lockOnMySql(connection, chooseLatestRowPrefix(connection))
+                        ? lockAndReadTokenOnMySql(connection, chooseLatestRowPrefix(connection))
                         : queryHighestToken(connection));
     }
 
     /**
-     * Checks a token and locks its row on PostgreSQL, where transactions with the same token share the row lock. A new
-     * shared row lock overtakes a waiting update, so a busy old leader could starve the new one. Advisory locks are
-     * granted in order, so they provide the queue, while the row lock provides the fence.
+     * Checks a token and locks its row on PostgreSQL; returns false if the row has a larger token. Transactions with
+     * the same token share the row lock, so they run concurrently.
+     *
+     * <p>The row lock alone would be safe, but PostgreSQL grants a new shared row lock even while an update is waiting.
+     * A busy old leader could therefore keep the new leader waiting for ever. To prevent that, each transaction also
+     * takes an advisory lock, because advisory locks are granted in the order of the requests.
      */
-    private boolean admitShared(Connection connection, long token) throws SQLException {
+    private boolean checkTokenAndLockOnPostgreSql(Connection connection, long token) throws SQLException {
         CRC32 hash = new CRC32();
         hash.update(resource.getBytes(UTF_8));
         int key = (int) hash.getValue();
-        // This locks nothing if the row has an older token. Otherwise two transactions with the new token would
-        // deadlock in the update.
+        // The condition "token >= ?" makes this query lock nothing if the row has an older token. Otherwise two
+        // transactions with the new token would both hold the shared lock, and deadlock in the update below.
         OptionalLong seen = queryFirstLong(
                 connection,
                 "SELECT token, pg_advisory_xact_lock_shared" + LOCK_KEY + " FROM " + table.name()
@@ -101,10 +107,10 @@ record TokenRow(Table table, String resource, int waitSeconds) {
         if (Dialect.of(connection) != Dialect.MYSQL) {
             return update(connection, set + " AND token <= ?", token, resource, token);
         }
-        // The update count cannot be used: with useAffectedRows, the driver does not count a row that had the token
-        // already.
+        // On MySQL, read the token under a lock instead of relying on the update count: with the option
+        // useAffectedRows, the driver does not count a row that had the token already.
         String prefix = chooseLatestRowPrefix(connection);
-        long seen = lockOnMySql(connection, prefix);
+        long seen = lockAndReadTokenOnMySql(connection, prefix);
         if (seen > token) {
             return false;
         }
@@ -130,13 +136,14 @@ record TokenRow(Table table, String resource, int waitSeconds) {
                         return row.next() && "ON".equals(row.getString(2));
                     }
                 });
-        // MariaDB's driver sets its time limit in the same way, and only the inner SET STATEMENT counts.
+        // Repeat the time limit here. MariaDB's driver applies its limit with a SET STATEMENT prefix too, and of two
+        // such prefixes only the inner one, which is this one, takes effect.
         String limit = waitSeconds > 0 ? ", max_statement_time = " + waitSeconds : "";
         return isOn ? "SET STATEMENT innodb_snapshot_isolation = OFF" + limit + " FOR " : "";
     }
 
     /** Locks the row and returns its token. On MySQL only a locking read is sure to return the latest version. */
-    private long lockOnMySql(Connection connection, String prefix) throws SQLException {
+    private long lockAndReadTokenOnMySql(Connection connection, String prefix) throws SQLException {
         return queryToken(connection, prefix + formatSelectToken(connection) + " FOR UPDATE");
     }
 

@@ -73,9 +73,9 @@ public final class AtomicFiles {
     }
 
     /**
-     * Changes the owner of a file to the owner of its directory, because the user who runs a node could not otherwise
-     * open a file that an administrator has written there. Does not follow symbolic links, which that user may have
-     * made.
+     * Changes the owner of a file to the owner of its directory. Otherwise the user who runs a node could not open a
+     * file that an administrator has written into that user's directory. Does not follow symbolic links, because that
+     * user could have made one that points to any file.
      */
     public static void giveToOwnerOfDirectory(Path file) throws IOException {
         UserPrincipal owner = Files.getOwner(file.toAbsolutePath().getParent());
@@ -85,14 +85,19 @@ public final class AtomicFiles {
         }
     }
 
-    /** Replaces a file by another atomically: a reader opens either the old file or the new one. */
+    /**
+     * Renames {@code next} to {@code file}, replacing it atomically: a reader opens either the old file or the new one.
+     */
     public static void replace(Path next, Path file) throws IOException {
         runWithRetries(
                 WINDOWS,
                 () -> Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
     }
 
-    /** Retries an operation. On Windows a file cannot be renamed while a virus scanner or an indexer has it open. */
+    /**
+     * Runs an operation, and retries it for about two seconds if it fails and {@code mayBeHeld} is set. That is needed
+     * on Windows, where a file cannot be renamed while a virus scanner or an indexer holds it open.
+     */
     static void runWithRetries(boolean mayBeHeld, FileOperation operation) throws IOException {
         for (int tries = 1; ; tries++) {
             try {
@@ -111,21 +116,21 @@ public final class AtomicFiles {
     /**
      * Calls fsync on a directory, so that newly created or renamed files survive a power failure. Not every system
      * supports that: Windows cannot open directories (and does not need to), and shared folders of virtual machines
-     * refuse. The first call for a directory finds out whether fsync is supported; a failure after an earlier success
-     * is a disk failure.
+     * refuse the call. If the first call for a directory fails, fsync is taken to be unsupported, and later calls do
+     * nothing. A failure after an earlier success is a disk failure, and is thrown.
      */
     public static void makeDurable(Path directory) throws IOException {
         Boolean forceable = FORCEABLE.get(directory);
         if (forceable == null) {
-            FORCEABLE.put(directory, tryForce(directory));
+            FORCEABLE.put(directory, tryFsyncDirectory(directory));
         } else if (forceable) {
-            force(directory);
+            fsyncDirectory(directory);
         }
     }
 
-    private static boolean tryForce(Path directory) {
+    private static boolean tryFsyncDirectory(Path directory) {
         try {
-            force(directory);
+            fsyncDirectory(directory);
             return true;
         } catch (IOException e) {
             if (!WINDOWS) {
@@ -139,7 +144,7 @@ public final class AtomicFiles {
         }
     }
 
-    private static void force(Path directory) throws IOException {
+    private static void fsyncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }

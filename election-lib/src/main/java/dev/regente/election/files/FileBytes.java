@@ -25,7 +25,7 @@ public final class FileBytes {
         return bytes.flip();
     }
 
-    /** Writes all of these bytes. */
+    /** Writes all remaining bytes of the buffer to the file, starting at {@code position}. */
     public static void write(FileChannel file, long position, ByteBuffer bytes) throws IOException {
         long at = position;
         while (bytes.hasRemaining()) {
@@ -56,7 +56,7 @@ public final class FileBytes {
         return (int) crc.getValue();
     }
 
-    /** Closes a file or a socket, unless it is null, and only logs a failure. */
+    /** Closes a file or a socket, unless it is null. A failure is only logged. */
     public static void close(Closeable file) {
         try {
             if (file != null) {

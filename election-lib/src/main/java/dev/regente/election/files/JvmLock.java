@@ -13,7 +13,10 @@ import java.util.Properties;
  * print all system properties expect text.
  */
 public final class JvmLock {
-    /** Read once, because tests replace and restore the whole properties object. */
+    /**
+     * The system properties. The reference is fetched only once, because tests replace the whole properties object and
+     * later restore it.
+     */
     private static final Properties SHARED = System.getProperties();
 
     private static final long NOBODY = 0;
@@ -26,7 +29,7 @@ public final class JvmLock {
      *
      * @param owner the thread that has the lock; {@link #NOBODY} if it is reserved for a waiting thread
      * @param waiting the number of waiting threads
-     * @param value see {@link JvmLock#value()}
+     * @param value see {@link JvmLock#publishedValue()}
      */
     private record State(long owner, int waiting, long value) {
         static State parse(String text) {
@@ -49,7 +52,7 @@ public final class JvmLock {
         return new JvmLock("regente.lock." + real);
     }
 
-    /** Returns the monitor that guards {@link #value}. Hold it only briefly, and never while you wait for a lock. */
+    /** Returns the monitor that guards {@link #publishedValue}. Hold it only briefly, and never while you wait for a lock. */
     public Object monitor() {
         return name;
     }
@@ -71,7 +74,7 @@ public final class JvmLock {
         return Thread.currentThread().getId();
     }
 
-    /** Takes the lock if it is free. Another thread may unlock it. */
+    /** Takes the lock if it is free, and returns whether it did. The lock may later be released by another thread. */
     public boolean tryLock() {
         synchronized (name) {
             boolean free = readState() == null;
@@ -126,18 +129,21 @@ public final class JvmLock {
     }
 
     /**
-     * Returns the number that the holder of this lock has published with {@link #setValue}, such as a cached value from
+     * Returns the number that the holder of this lock has published with {@link #publishValue}, such as a cached value from
      * the locked file; negative if it has published none.
      */
-    public long value() {
+    public long publishedValue() {
         synchronized (name) {
             State now = readState();
             return now == null ? NO_VALUE : now.value;
         }
     }
 
-    /** Sets {@link #value} for as long as the lock is held; negative for none. */
-    public void setValue(long value) {
+    /**
+     * Sets the number that {@link #publishedValue} returns until the lock is released. A negative number means that there is no
+     * value.
+     */
+    public void publishValue(long value) {
         synchronized (name) {
             State now = readState();
             setState(new State(now.owner, now.waiting, value));

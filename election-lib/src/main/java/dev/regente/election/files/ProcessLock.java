@@ -64,7 +64,10 @@ public final class ProcessLock {
         }
     }
 
-    /** Locks a whole file if nobody else has locked it. The lock ends when the file is closed. */
+    /**
+     * Locks a whole file if nobody else has locked it, and returns whether it did. The lock ends when the file is
+     * closed.
+     */
     @SuppressWarnings("resource") // the lock ends with the channel
     public static boolean tryLock(FileChannel file) throws IOException {
         try {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class BorrowedConnection implements AutoCloseable {
     private static final Log LOG = Log.of(BorrowedConnection.class).alwaysQueued();
     /**
-     * The socket timeout. It is longer than the statement timeout, so that the server cancels a statement before the
-     * socket is given up.
+     * The socket timeout. It is longer than the statement timeout, so that the server cancels a slow statement before
+     * the driver gives up the connection.
      */
     private static final int SOCKET_MILLIS = (TimeLimitedSql.LIMIT_SECONDS + 2) * 1_000;
 
@@ -24,10 +24,12 @@ public final class BorrowedConnection implements AutoCloseable {
     private static final int MAX_BORROWS = 3;
 
     private final Connection connection;
-    /** The settings to restore; null if they are unchanged. */
+    /** The original auto-commit mode, to be restored on closing; null if it was not changed. */
     private @Nullable Boolean autoCommit;
 
+    /** The original socket timeout, to be restored on closing; null if it was not changed. */
     private @Nullable Integer socketMillis;
+
     private Runnable endIdleLimit = () -> {};
     private boolean isInTransaction;
     private boolean sawReadOnlyError;
@@ -49,13 +51,16 @@ public final class BorrowedConnection implements AutoCloseable {
      * @throws SQLException if the database or the work fails, or if the connection belongs to a transaction of the
      *     caller
      */
-    public static <T extends @Nullable Object> T call(DataSource database, Work<T> work) throws SQLException {
+    public static <T extends @Nullable Object> T borrowAndRun(DataSource database, Work<T> work) throws SQLException {
         try (BorrowedConnection borrowed = borrowOutsideTransaction(database)) {
-            return borrowed.run(work);
+            return borrowed.runInAutoCommit(work);
         }
     }
 
-    /** Borrows a connection on a thread of the library, which has no caller with a transaction. */
+    /**
+     * Borrows a connection for one of the library's own threads. Such a thread is never inside a transaction of the
+     * application, so the check for an open transaction is skipped.
+     */
     public static BorrowedConnection borrowOnLibraryThread(DataSource database) throws SQLException {
         return new BorrowedConnection(database);
     }
@@ -68,7 +73,7 @@ public final class BorrowedConnection implements AutoCloseable {
     }
 
     /** Runs the work in auto-commit mode. May be called repeatedly. */
-    public <T extends @Nullable Object> T run(Work<T> work) throws SQLException {
+    public <T extends @Nullable Object> T runInAutoCommit(Work<T> work) throws SQLException {
         try {
             if (socketMillis == null) {
                 socketMillis = connection.getNetworkTimeout();
@@ -91,10 +96,12 @@ public final class BorrowedConnection implements AutoCloseable {
     }
 
     /**
-     * Borrows a connection that is in no transaction. A transaction-aware {@code DataSource} hands out the connection
-     * of the running transaction, which a commit here would end. The test query of a pool without auto-commit may also
-     * leave a transaction open. The pool rolls that transaction back when the connection is returned, so borrowing
-     * again distinguishes the two cases.
+     * Borrows a connection that is in no transaction, or throws. A transaction-aware {@code DataSource} hands out the
+     * connection of the caller's running transaction, which a commit here would end.
+     *
+     * <p>An open transaction can also be harmless: in a pool without auto-commit, the pool's test query may leave one
+     * open. The pool rolls that transaction back when the connection is returned. So this method returns the connection
+     * and borrows again, and fails only if it keeps getting an open transaction.
      */
     static BorrowedConnection borrowOutsideTransaction(DataSource database) throws SQLException {
         for (int attempt = 0; attempt < MAX_BORROWS; attempt++) {
@@ -102,7 +109,7 @@ public final class BorrowedConnection implements AutoCloseable {
             Connection connection = borrowed.connection;
             boolean isFree = false;
             try {
-                isFree = connection.getAutoCommit() || !Dialect.of(connection).hasOpenWork(connection);
+                isFree = connection.getAutoCommit() || !Dialect.of(connection).hasOpenTransaction(connection);
             } finally {
                 if (!isFree) {
                     borrowed.close();
@@ -120,9 +127,10 @@ public final class BorrowedConnection implements AutoCloseable {
     }
 
     /** Begins a transaction, which {@link #close} rolls back unless it is committed. */
-    void begin(@Nullable Duration idleLimit) throws SQLException {
+    void beginTransaction(@Nullable Duration idleLimit) throws SQLException {
         setAutoCommit(false);
-        // Restore auto-commit later even if it was off already, because the work may switch it on.
+        // Always record the original mode (true if the call above had to switch it off, otherwise false). It must be
+        // restored even if it was off already, because the work may switch it on.
         autoCommit = autoCommit != null;
         isInTransaction = true;
         if (idleLimit != null) {
@@ -146,7 +154,7 @@ public final class BorrowedConnection implements AutoCloseable {
     void recordFailure(Throwable failure) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
-            sawReadOnlyError |= cause instanceof SQLException e && Dialect.isReadOnly(e);
+            sawReadOnlyError |= cause instanceof SQLException e && Dialect.isReadOnlyError(e);
             cause = cause.getCause();
         }
     }
@@ -182,8 +190,9 @@ public final class BorrowedConnection implements AutoCloseable {
             if (socketMillis != null) {
                 connection.setNetworkTimeout(Runnable::run, socketMillis);
             }
-            // After a failover the open connections lead to the demoted server, and new ones to the new primary. But a
-            // caller's read-only transaction keeps its connection.
+            // Discard a connection that got a read-only error: after a database failover, open connections still lead
+            // to the demoted server, while new ones lead to the new primary. Keep it only if it is in a read-only
+            // transaction of the caller, which explains the error.
             return !sawReadOnlyError || (!connection.getAutoCommit() && connection.isReadOnly());
         } catch (SQLException e) {
             LOG.debug("discarding a database connection, because its settings cannot be restored", e);
@@ -195,7 +204,8 @@ public final class BorrowedConnection implements AutoCloseable {
         try {
             connection.abort(Runnable::run);
         } finally {
-            // This call fails, which tells the pool that the connection is dead.
+            // This call is meant to fail on the aborted connection. The failure tells the pool that the connection is
+            // dead.
             connection.createStatement().close();
         }
     }

@@ -22,8 +22,8 @@ public enum Dialect {
     static final String ACTIVE_TRANSACTION = "25001";
 
     /**
-     * The SQL states for a missing table, in this order: PostgreSQL, X/Open, three variants of H2 (a similar name
-     * exists, the database is empty, the schema is missing), Db2 and Derby.
+     * The SQL states for a missing table, in this order: PostgreSQL; X/Open; three of H2 (for when a similar name
+     * exists, the database is empty, or the schema is missing); Db2; Derby.
      */
     private static final Set<String> NO_TABLE = Set.of("42P01", "42S02", "42S03", "42S04", "90079", "42704", "42X05");
 
@@ -44,13 +44,16 @@ public enum Dialect {
         };
     }
 
-    /** Returns whether the server is MariaDB, also behind the driver of MySQL. Sends nothing to the database. */
+    /**
+     * Returns whether the server is MariaDB, even if it is accessed through MySQL's driver. Sends nothing to the
+     * database.
+     */
     public static boolean isMariaDb(Connection connection) throws SQLException {
         return String.valueOf(connection.getMetaData().getDatabaseProductVersion())
                 .contains("MariaDB");
     }
 
-    /** Returns a name as an identifier with exactly this spelling. */
+    /** Quotes a name, so that SQL treats it as an identifier with exactly this spelling. */
     String quote(String name) {
         String mark = this == MYSQL ? "`" : "\"";
         return mark + name.replace(mark, mark + mark) + mark;
@@ -87,7 +90,7 @@ public enum Dialect {
      * Returns whether a connection without auto-commit is in a transaction whose work a commit would make durable.
      * Returns false if the database cannot tell. Leaves the transaction as it is.
      */
-    boolean hasOpenWork(Connection connection) throws SQLException {
+    boolean hasOpenTransaction(Connection connection) throws SQLException {
         if (this != MYSQL) {
             return (this == POSTGRESQL || this == H2) && queryTransactionId(connection) != null;
         }
@@ -129,8 +132,8 @@ public enum Dialect {
                 || (e.getSQLState() == null && String.valueOf(e.getMessage()).contains("no such table"));
     }
 
-    /** Returns whether a statement failed because the server or the session takes no writes. */
-    static boolean isReadOnly(SQLException e) {
+    /** Returns whether a statement failed because the server or the session is read-only. */
+    static boolean isReadOnlyError(SQLException e) {
         return "25006".equals(e.getSQLState())
                 || ("HY000".equals(e.getSQLState()) && MYSQL_READ_ONLY.contains(e.getErrorCode()));
     }

@@ -45,10 +45,13 @@ public final class IdleLimit {
     }
 
     /**
-     * Sets the timeout on MySQL or MariaDB, and returns the cleanup. Their settings outlast the transaction, and
-     * Hibernate may return a connection to its pool as part of the commit. So they are restored through the driver's
-     * own connection if necessary. By then the next borrower may have set a limit too; the application's original
-     * values are therefore kept in session variables, so that they are restored in whatever order the cleanups run.
+     * Sets the timeout on MySQL or MariaDB, and returns the cleanup that restores the original settings. A cleanup is
+     * needed because these settings outlast the transaction.
+     *
+     * <p>The cleanup may run after the connection is back in its pool, because Hibernate may return it as part of the
+     * commit. The cleanup then uses the driver's underlying connection. By that time the next borrower may have set a
+     * timeout too. The application's original values are therefore kept in session variables, so that they are restored
+     * in whatever order the cleanups run.
      */
     private static Runnable setInSession(Connection connection, long seconds) throws SQLException {
         List<String> settings = Dialect.isMariaDb(connection) ? MARIADB_SETTINGS : MYSQL_SETTINGS;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record Table(String name) {
     /** Returns the rows of a query. */
     public <T> List<T> query(
-            Connection connection, String sql, TimeLimitedSql.Row<T> reader, @Nullable Object... values)
+            Connection connection, String sql, TimeLimitedSql.RowReader<T> reader, @Nullable Object... values)
             throws SQLException {
         try {
             return TimeLimitedSql.query(connection, withTableName(sql), reader, values);
@@ -24,12 +24,12 @@ public record Table(String name) {
     }
 
     /**
-     * Returns the rows of a query once they are as durable as an acknowledged write. On PostgreSQL, a commit whose wait
-     * for the standby was cancelled is visible without being replicated; this method therefore locks the rows, because
-     * committing that lock waits for the standby again.
+     * Returns the rows of a query, once they are as durable as an acknowledged write. On PostgreSQL, a plain query can
+     * see a commit that was never replicated, because its wait for the standby was cancelled. There, this method locks
+     * the rows with {@code FOR UPDATE}: committing that lock waits for the standby again.
      */
     public <T> List<T> queryReplicated(
-            Connection connection, String sql, TimeLimitedSql.Row<T> reader, @Nullable Object... values)
+            Connection connection, String sql, TimeLimitedSql.RowReader<T> reader, @Nullable Object... values)
             throws SQLException {
         if (Dialect.of(connection) != Dialect.POSTGRESQL) {
             return query(connection, sql, reader, values);
@@ -58,7 +58,10 @@ public record Table(String name) {
         return sql.replace("%s", name);
     }
 
-    /** Returns the error of a statement on this table, with an explanation if the table is gone. */
+    /**
+     * Returns {@code e} itself, or an exception with an explanation for the user if {@code e} says that this table no
+     * longer exists.
+     */
     public SQLException explainIfMissing(SQLException e) {
         return !Dialect.isMissingTable(e)
                 ? e

@@ -1,6 +1,6 @@
 package dev.regente.election.jdbc;
 
-import dev.regente.election.jdbc.Tables.Definition;
+import dev.regente.election.jdbc.TableCache.Definition;
 import dev.regente.election.loop.Log;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,14 +12,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds or creates the tables for one JDBC URL and user of a {@code DataSource}. Blocks; thread-safe.
+ * Finds or creates the tables of one tenant, that is, of one JDBC URL and user of a {@code DataSource}. Blocks;
+ * thread-safe.
  *
  * <p>Each table is looked up only once, in the schemas of the first connection, and is created only then. The reason is
- * that a pool hands out connections in whatever schema the application has left them, and a second, empty table would
- * accept old tokens and repeat scheduled runs.
+ * that a pool hands out connections in whatever schema the application has left them. Looking again could create a
+ * second, empty table in another schema, which would accept old fencing tokens and let scheduled jobs run twice.
  */
 public final class TenantTables {
-    private static final Log LOG = Log.of(Tables.class);
+    private static final Log LOG = Log.of("dev.regente.election.jdbc.Tables");
 
     private final AtomicReference<@Nullable List<String>> searchPath = new AtomicReference<>();
     private final Map<String, Table> found = new ConcurrentHashMap<>();
@@ -48,11 +49,14 @@ public final class TenantTables {
         return known;
     }
 
-    /** Returns a table as {@link Tables#find} does, on a connection in auto-commit mode. */
-    public Table find(Connection connection, TableLocation place, String name, Definition definition)
+    /**
+     * Finds a table, and creates it if it is missing and {@code place} allows that. The result is cached. The
+     * connection must be in auto-commit mode.
+     */
+    public Table findOrCreate(Connection connection, TableLocation place, String name, Definition definition)
             throws SQLException {
         if (!found.containsKey(name)) {
-            Table first = lookUp(connection, place, name, definition);
+            Table first = lookUpOrCreate(connection, place, name, definition);
             if (found.putIfAbsent(name, first) == null) {
                 LOG.info("Regente uses the table {}", first.name());
             }
@@ -60,7 +64,7 @@ public final class TenantTables {
         return found.get(name);
     }
 
-    private Table lookUp(Connection connection, TableLocation place, String name, Definition definition)
+    private Table lookUpOrCreate(Connection connection, TableLocation place, String name, Definition definition)
             throws SQLException {
         Dialect dialect = Dialect.of(connection);
         List<String> present = dialect.querySearchPath(connection);
@@ -98,7 +102,7 @@ public final class TenantTables {
                         "the table " + home + " does not exist, and automatic table creation is turned off" + hint,
                         missing);
             }
-            create(connection, home, definition.formatCreateStatement(home, dialect), hint, missing);
+            createTable(connection, home, definition.formatCreateStatement(home, dialect), hint, missing);
         }
         return new Table(home);
     }
@@ -117,7 +121,7 @@ public final class TenantTables {
         }
     }
 
-    private static void create(
+    private static void createTable(
             Connection connection, String table, String definition, String hint, SQLException missing)
             throws SQLException {
         try {

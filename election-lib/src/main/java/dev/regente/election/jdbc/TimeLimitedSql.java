@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Runs the library's own statements, each with a time limit after which the server cancels it. A limit on the socket
  * alone would leave the session waiting on the server.
  *
- * <p>A cancelled commit that waited for a synchronous standby <em>succeeds</em>, without being replicated. So a write
- * counts as acknowledged only if it ended before its limit and without PostgreSQL's warning.
+ * <p>If a commit is cancelled while it waits for a synchronous standby, the database reports <em>success</em>, although
+ * the commit was not replicated. So a write counts as <i>acknowledged</i> only if it ended before its time limit, and
+ * PostgreSQL did not warn of a cancelled wait.
  */
 public final class TimeLimitedSql {
     /** The time limit of a statement. */
@@ -29,9 +30,9 @@ public final class TimeLimitedSql {
 
     private TimeLimitedSql() {}
 
-    /** Reads the present row of a result. */
+    /** Converts the current row of a result to a value. */
     @FunctionalInterface
-    public interface Row<T> {
+    public interface RowReader<T> {
         /** Converts the current row to a value. */
         T read(ResultSet row) throws SQLException;
     }
@@ -44,17 +45,18 @@ public final class TimeLimitedSql {
     }
 
     /** Returns the rows of a query. */
-    static <T> List<T> query(Connection connection, String sql, Row<T> reader, @Nullable Object... values)
+    static <T> List<T> query(Connection connection, String sql, RowReader<T> reader, @Nullable Object... values)
             throws SQLException {
         return runWithTimeout(connection, LIMIT_SECONDS, sql, values, statement -> readRows(statement, reader));
     }
 
     /**
-     * Returns the rows of a query whose commit must be acknowledged like that of a write.
+     * Returns the rows of a query that locks them, such as {@code SELECT ... FOR UPDATE}. Its commit must be
+     * acknowledged like that of a write.
      *
      * @throws SQLException if the query fails or its commit is not acknowledged
      */
-    static <T> List<T> queryWithLock(Connection connection, String sql, Row<T> reader, @Nullable Object... values)
+    static <T> List<T> queryWithLock(Connection connection, String sql, RowReader<T> reader, @Nullable Object... values)
             throws SQLException {
         return executeAcknowledged(connection, sql, values, statement -> readRows(statement, reader));
     }
@@ -68,7 +70,7 @@ public final class TimeLimitedSql {
         return executeAcknowledged(connection, sql, values, PreparedStatement::executeUpdate);
     }
 
-    private static <T> List<T> readRows(PreparedStatement statement, Row<T> reader) throws SQLException {
+    private static <T> List<T> readRows(PreparedStatement statement, RowReader<T> reader) throws SQLException {
         List<T> all = new ArrayList<>();
         try (ResultSet row = statement.executeQuery()) {
             while (row.next()) {
@@ -131,7 +133,10 @@ public final class TimeLimitedSql {
         }
     }
 
-    /** Sets the parameters of a statement: numbers, texts, and null for no text. */
+    /**
+     * Sets the parameters of a statement. Each value is a {@code Long}, an {@code Integer}, a {@code String}, or null
+     * for a text that is SQL NULL.
+     */
     private static void bind(PreparedStatement statement, @Nullable Object... values) throws SQLException {
         for (int i = 0; i < values.length; i++) {
             if (values[i] instanceof Long number) {

@@ -8,16 +8,19 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the application's work in a transaction that begins with a statement of the library (the <i>claim</i>, which
- * writes or locks a row), and commits only if that same transaction is still open. JDBC does not report when a
- * transaction has ended early: after a caught error, PostgreSQL's {@code commit()} rolls back and returns normally, and
- * after a deadlock or DDL, MySQL continues in a new transaction.
+ * Runs the application's work in a transaction, and commits only if that transaction has not ended early. The
+ * transaction begins with a statement of the library, the <i>claim</i>, which writes or locks a row.
+ *
+ * <p>The check before the commit is needed because JDBC does not report when a transaction has ended early. After a
+ * caught error, PostgreSQL's {@code commit()} rolls back and returns normally. After a deadlock or DDL, MySQL continues
+ * in a new transaction.
  */
 public final class Transaction {
     private static final String SAVEPOINT = "SAVEPOINT regente_transaction";
     private static final String SETTING = "regente.slot_transaction";
     /**
-     * The SQL state "invalid transaction state". It does not invite a retry, because part of the work may be committed.
+     * The SQL state "invalid transaction state". It is chosen because callers do not retry on it: part of the work may
+     * be committed.
      */
     private static final String ENDED = "25000";
 
@@ -56,12 +59,12 @@ public final class Transaction {
      * @throws SQLException if the database fails, the connection belongs to a transaction of the caller, or the
      *     transaction ended during the work
      */
-    public static <T extends @Nullable Object, X extends Exception> T call(
+    public static <T extends @Nullable Object, X extends Exception> T runAndCommit(
             DataSource database, Claim claim, Work<T, X> work) throws SQLException, X {
         try (BorrowedConnection borrowed = BorrowedConnection.borrowOutsideTransaction(database)) {
             try {
                 Connection connection = borrowed.connection();
-                borrowed.begin(claim.prepare(connection));
+                borrowed.beginTransaction(claim.prepare(connection));
                 claim.acquire(connection);
                 BorrowedConnection.Work<Boolean> isSame = markTransaction(connection, claim);
                 T result = work.run(connection);
@@ -76,10 +79,12 @@ public final class Transaction {
     }
 
     /**
-     * Marks a transaction that the application has begun, even if it has written nothing yet. Returns a check that
-     * throws if that transaction has ended. The claim is made only where {@link #needsClaim} says so.
+     * Marks a transaction that the application has begun, even if it has written nothing yet. Returns a check, to be
+     * run before the commit, that throws if that transaction has ended. The claim is made only on databases for which
+     * {@link #needsClaim} returns true.
      */
-    public static BorrowedConnection.Work<Boolean> watch(Connection connection, Claim claim) throws SQLException {
+    public static BorrowedConnection.Work<Boolean> watchForEarlyEnd(Connection connection, Claim claim)
+            throws SQLException {
         if (connection.getAutoCommit()) {
             throw new SQLException("a transaction is required, but the connection is in auto-commit mode", ENDED);
         }
@@ -96,16 +101,20 @@ public final class Transaction {
     }
 
     /**
-     * Returns whether {@link #watch} must write a row. PostgreSQL and SQLite commit nothing implicitly, and there a
-     * write would do harm: it fixes PostgreSQL's snapshot before the work has registered its token with a fencing
-     * guard, and it takes the only write lock of SQLite.
+     * Returns whether {@link #watchForEarlyEnd} must make the claim, which writes a row. On PostgreSQL and SQLite that is
+     * unnecessary, because they commit nothing implicitly. It would also do harm there. On PostgreSQL, it would take
+     * the transaction's snapshot before the work has registered its token with a fencing guard. On SQLite, it would
+     * take the database's only write lock.
      */
     private static boolean needsClaim(Connection connection) throws SQLException {
         Dialect dialect = Dialect.of(connection);
         return dialect != Dialect.POSTGRESQL && dialect != Dialect.SQLITE;
     }
 
-    /** Marks the transaction with a local setting, which ends with it and, unlike a query, takes no snapshot. */
+    /**
+     * Marks a PostgreSQL transaction with a local setting, and returns a test of whether the setting is still there.
+     * The setting ends with the transaction and, unlike a query, does not make the transaction take its snapshot.
+     */
     private static BorrowedConnection.Work<Boolean> markWithSetting(Connection connection) throws SQLException {
         execute(connection, "SET LOCAL " + SETTING + " = 'open'");
         return later -> TimeLimitedSql.query(
@@ -113,7 +122,7 @@ public final class Transaction {
                 .get(0);
     }
 
-    /** Returns a test of whether the connection is still in its present transaction. */
+    /** Marks the current transaction, and returns a test of whether the connection is still in that transaction. */
     private static BorrowedConnection.Work<Boolean> markTransaction(Connection connection, Claim claim)
             throws SQLException {
         Dialect dialect = Dialect.of(connection);

@@ -7,13 +7,13 @@ package dev.regente.election.kernel;
  */
 public sealed interface Event<M> {
 
-    /** Calls the method of {@code handler} that belongs to this kind of event. */
+    /** Calls the method of {@code handler} that handles this kind of event. */
     void dispatch(Handler<M> handler, Host<M> host);
 
     /**
-     * The first event of a process, and of every restart.
+     * The process has started or restarted. This is always its first event.
      *
-     * @param restored the records that earlier processes made durable, which are none in a new data directory
+     * @param restored the records that earlier processes made durable; empty in a new data directory
      * @param identity the random number of this data directory, which never changes (rule R13)
      */
     record Started<M>(Restored restored, long identity) implements Event<M> {
@@ -51,8 +51,8 @@ public sealed interface Event<M> {
     }
 
     /**
-     * The write identified by {@code ticket} failed; whether it is on disk is unknown, and the store takes no more
-     * writes.
+     * The write with this ticket (the number that {@link Host#persist} returned) has failed. Whether it is on disk is
+     * unknown, and its store accepts no more writes.
      */
     record PersistFailed<M>(long ticket, String reason) implements Event<M> {
         @Override
@@ -90,7 +90,10 @@ public sealed interface Event<M> {
         }
     }
 
-    /** Handles events. It has one method for each kind, so that the compiler finds a missing one. */
+    /**
+     * Handles events. It has one method for each kind of event, so that the compiler reports a kind that a kernel does
+     * not handle.
+     */
     interface Handler<M> {
         /** Handles the start of the process ({@link Started}). */
         void started(Restored restored, long identity, Host<M> host);

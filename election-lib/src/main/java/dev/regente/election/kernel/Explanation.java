@@ -6,16 +6,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reason why something was refused, ignored or done: a key and named values, translated when they are displayed.
- * Printed as {@code ignored-vote, term=6, from=n2, barrier=n3, remainingMillis=800}.
+ * The reason why something was refused, ignored or done, as a key with named values. {@link #toString} prints it like
+ * {@code ignored-vote, term=6, from=n2, barrier=n3, remainingMillis=800}, and {@link #toSentence} translates it into
+ * English.
  *
  * @param key what happened, in lower case with hyphens; logs, documents and checkers all use the same key
  * @param details names and values, in the order of printing
  */
 public record Explanation(String key, List<Detail> details) {
-    /** The key of an election that was not started yet. Programs can rely on this key and the following ones. */
+    /**
+     * The key that says that an election was not started yet. Programs can rely on all the key constants of this class.
+     */
     public static final String NOT_STARTED = "not-started";
-    /** The key of an election that was stopped or closed, or whose node has failed. */
+    /** The key that says that an election was stopped or closed, or that its node has failed. */
     public static final String STOPPED = "stopped";
     /** The key that says that a node has left the election because its disk cannot be written. */
     public static final String HALTED = "halted";
@@ -26,29 +29,27 @@ public record Explanation(String key, List<Detail> details) {
      * return.
      */
     public static final String CALLBACK_STUCK = "callback-stuck";
-    /** The key of an election that runs, and knows no leader. */
+    /** The key that says that an election is running, but this node knows no leader. */
     public static final String NO_LEADER = "no-leader";
     /**
-     * The key of the event that a voter may not vote. An explanation of an election's state uses the same string as the
-     * name of the detail that gives the reason.
+     * The key that says that a voter may not vote at present. The same string is also the name of a detail: in an
+     * explanation of an election's state, that detail gives the reason why the node may not vote.
      */
     public static final String NON_VOTING = "mute";
     /**
-     * The key of the event that this node has stopped for good, because its data directory is older than the cluster's
+     * The key that says that this node has stopped for good, because its data directory is older than the cluster's
      * current list of members.
      */
     public static final String STALE_DISK = "stale-disk";
-    /**
-     * The key of the event that this node ignores a peer whose history of membership changes conflicts with its own.
-     */
+    /** The key that says that this node ignores a peer whose history of membership changes conflicts with its own. */
     public static final String OTHER_HISTORY = "other-history";
     /**
-     * The key of the event that a node was asked to replace a lost data directory, although its directory is already in
-     * use for voting.
+     * The key that says that a node was asked to replace a lost data directory, although it can already vote with its
+     * directory.
      */
     public static final String NOTHING_TO_REPLACE = "nothing-to-replace";
 
-    /** One named value. Names of durations end in their unit. */
+    /** One named value. If the value is a duration, the name ends in its unit, as in {@code remainingMillis}. */
     public record Detail(String name, String value) {
         @Override
         public String toString() {

@@ -15,7 +15,10 @@ final class ExplanationSentences {
     private static final String NEW_DISK = "a new disk: ";
     private static final String REPLACE = "'regente node replace'";
 
-    /** The details of an election without a leader that are not an error message of its lease store. */
+    /**
+     * The known details of an election without a leader. Any other detail that does not name a peer is taken to be an
+     * error message of the lease store.
+     */
     private static final List<String> ELECTION_DETAILS = List.of(
             "lastTerm",
             "holder",
@@ -152,7 +155,10 @@ final class ExplanationSentences {
         return describeLeaseStore();
     }
 
-    /** Returns the error of the lease store, taken from the detail that is named after the store. */
+    /**
+     * Says why an election that uses a lease store has no leader. If the store has reported an error, that error is
+     * returned; it is in the detail that is named after the store.
+     */
     private String describeLeaseStore() {
         String text = hasDetail("holder")
                 ? "the lease record is new or was changed by another program, so this node waits for one lease"
@@ -297,7 +303,10 @@ final class ExplanationSentences {
         return result.append(text.substring(copiedUpTo)).toString();
     }
 
-    /** Lists all details but one in parentheses; returns an empty text if there are no others. */
+    /**
+     * Lists the details in parentheses, except for the one named {@code omitted}; returns an empty text if there are no
+     * others.
+     */
     private String formatOtherDetails(String omitted) {
         List<String> others = explanation.details().stream()
                 .filter(detail -> !detail.name().equals(omitted))

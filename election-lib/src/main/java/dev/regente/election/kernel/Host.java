@@ -19,8 +19,8 @@ public interface Host<M> {
     void send(NodeId to, M message);
 
     /**
-     * Starts or restarts the named timer. It fires once, after a delay that the host picks between the two bounds. Use
-     * different bounds for jitter.
+     * Starts or restarts the named timer. It fires once, after a delay that the host picks between the two bounds. Pass
+     * equal bounds for a fixed delay, and different bounds for a random one.
      *
      * @param atLeastNanos the shortest delay; zero or less means as soon as possible
      * @param atMostNanos the longest planned delay; on a busy or paused node the timer fires late

@@ -6,7 +6,10 @@ package dev.regente.election.kernel;
  */
 public interface MessageCodec<M> {
 
-    /** Returns the bytes of a message. The network refuses messages above its frame size, which is 1 MiB unless set. */
+    /**
+     * Returns the bytes of a message. The network refuses messages that are larger than its frame size, which is 1 MiB
+     * by default.
+     */
     byte[] encode(M message);
 
     /**

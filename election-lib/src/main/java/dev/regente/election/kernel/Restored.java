@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * @param stores the records of each store in the order of writing, by the name of the store. A store that keeps only
  *     its last record has at most one
  * @param copy a random number that identifies the last time the data directory was restored from a backup or moved, or
- *     0 if the host knows of no such event. Restored records may be older than the last vote of this node
+ *     0 if no such event is known. After such an event, the records may be older than the last vote of this node
  */
 public record Restored(Map<String, List<Value>> stores, long copy) {
 
@@ -23,7 +23,9 @@ public record Restored(Map<String, List<Value>> stores, long copy) {
         this(stores, 0);
     }
 
-    /** Copies the map and sorts it by name, so that no run depends on the order of a hash map. */
+    /**
+     * Copies the map and sorts it by name, so that a simulated run never depends on the iteration order of a hash map.
+     */
     public Restored {
         TreeMap<String, List<Value>> sorted = new TreeMap<>();
         stores.forEach((name, records) -> sorted.put(name, List.copyOf(records)));

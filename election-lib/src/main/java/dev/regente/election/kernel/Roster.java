@@ -5,9 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a cluster: voters and observers.
+ * The members of a cluster, each with its role and priority.
  *
- * @param members the members in their configured order, which is also the order of a ring; at least one must be a voter
+ * @param members the members in their configured order, which is also their order in the Ring algorithm; at least one
+ *     must have the role {@code VOTER}
  */
 public record Roster(List<Member> members) {
 
@@ -105,8 +106,8 @@ public record Roster(List<Member> members) {
     }
 
     /**
-     * Finds a member, or returns null. This runs for every message, so it first tries the index that the node has if
-     * the members are numbered 1 to n.
+     * Finds a member, or returns null. This runs for every message, so it first tries a shortcut: members are usually
+     * numbered 1 to n in order, which puts node k at index k - 1.
      */
     private @Nullable Member find(NodeId id) {
         long usual = id.number() - 1L;
@@ -134,8 +135,8 @@ public record Roster(List<Member> members) {
     }
 
     /**
-     * Returns whether the roster would still have a node that may lead after calling {@link #with} with
-     * {@code changed}.
+     * Returns whether the roster would still have a node that may lead if {@code changed} replaced the member with the
+     * same id.
      */
     public boolean couldBeLedWith(Member changed) {
         return changed.role() == Role.VOTER
@@ -164,8 +165,8 @@ public record Roster(List<Member> members) {
     }
 
     /**
-     * Returns whether {@code a} is preferred to {@code b} as leader: by priority, then by id. A node that has left
-     * comes last.
+     * Returns whether {@code a} is preferred to {@code b} as leader: the higher priority wins, and then the higher id.
+     * A node that is not a member ranks below all members.
      */
     public boolean outranks(NodeId a, NodeId b) {
         Member one = find(a);

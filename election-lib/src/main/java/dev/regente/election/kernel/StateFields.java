@@ -30,7 +30,7 @@ public final class StateFields {
     /** The saved state, or null when saving. */
     private final Value.@Nullable Rec state;
 
-    /** Lists the fields of one object. */
+    /** Lists the fields of one object, so that they can be saved or restored. */
     @FunctionalInterface
     public interface Part {
         /** Calls a method of {@code state} for each field. */
@@ -59,60 +59,60 @@ public final class StateFields {
     }
 
     /**
-     * Returns whether to save or restore an optional field, which older saved states do not have. When saving, that is
-     * {@code isSet}; when restoring, whether the state has the field.
+     * Returns whether to save or restore an optional field, which a saved state may lack. When saving, returns {@code
+     * isSet}; when restoring, returns whether the saved state has the field.
      */
     public boolean optional(String name, boolean isSet) {
         return saving() ? isSet : state.has(name);
     }
 
-    /** Returns whether the saved state has the field {@code name}. */
+    /** Returns whether the saved state has the field {@code name}. Call this only when restoring. */
     public boolean has(String name) {
         return state.has(name);
     }
 
     /** Saves or restores a number. */
     public long number(String name, long value) {
-        return saving() ? keep(name, new Value.Num(value), value) : state.num(name);
+        return saving() ? storeField(name, new Value.Num(value), value) : state.num(name);
     }
 
     /** Saves or restores a whole number of 32 bits. */
     public int integer(String name, int value) {
-        return saving() ? keep(name, new Value.Num(value), value) : state.integer(name);
+        return saving() ? storeField(name, new Value.Num(value), value) : state.integer(name);
     }
 
     /** Saves or restores a boolean. */
     public boolean flag(String name, boolean value) {
-        return saving() ? keep(name, new Value.Num(value ? 1 : 0), value) : state.flag(name);
+        return saving() ? storeField(name, new Value.Num(value ? 1 : 0), value) : state.flag(name);
     }
 
-    /** Saves or restores a text, never null. */
+    /** Saves or restores a string, which must not be null. */
     public String text(String name, String value) {
-        return saving() ? keep(name, new Value.Text(value), value) : state.text(name);
+        return saving() ? storeField(name, new Value.Text(value), value) : state.text(name);
     }
 
     /** Saves or restores a node or null. */
     public @Nullable NodeId node(String name, @Nullable NodeId value) {
-        return saving() ? keep(name, new Value.Num(value == null ? 0 : value.number()), value) : state.node(name);
+        return saving() ? storeField(name, new Value.Num(value == null ? 0 : value.number()), value) : state.node(name);
     }
 
     /** Saves or restores a constant of an enum, by its name. */
     public <E extends Enum<E>> E constant(String name, E value) {
         return saving()
-                ? keep(name, new Value.Text(value.name()), value)
+                ? storeField(name, new Value.Text(value.name()), value)
                 : Enum.valueOf(value.getDeclaringClass(), state.text(name));
     }
 
     /** Saves or restores any other immutable object. */
     public <T extends @Nullable Object> T value(
             String name, T value, Function<T, Value> toValue, Function<Value, T> fromValue) {
-        return saving() ? keep(name, toValue.apply(value), value) : fromValue.apply(state.get(name));
+        return saving() ? storeField(name, toValue.apply(value), value) : fromValue.apply(state.get(name));
     }
 
     /** Saves or restores the fields of an object. The object itself is not replaced. */
     public void part(String name, Part part) {
         if (saving()) {
-            keep(name, save(name, part), part);
+            storeField(name, save(name, part), part);
         } else {
             restore(state.get(name), part);
         }
@@ -121,7 +121,7 @@ public final class StateFields {
     /** Saves or restores a collection of nodes, which is filled anew when restored. */
     public void nodes(String name, Collection<NodeId> nodes) {
         if (saving()) {
-            keep(name, Value.nodes(nodes), nodes);
+            storeField(name, Value.nodes(nodes), nodes);
         } else {
             nodes.clear();
             nodes.addAll(state.nodes(name));
@@ -132,14 +132,16 @@ public final class StateFields {
     public <T> void items(
             String name, Collection<T> items, Function<T, Value> toValue, Function<Value.Rec, T> fromValue) {
         if (saving()) {
-            keep(name, Value.seq(items, toValue), items);
+            storeField(name, Value.seq(items, toValue), items);
         } else {
             items.clear();
             state.seq(name).forEach(each -> items.add(fromValue.apply((Value.Rec) each)));
         }
     }
 
-    /** Saves or restores the values of a map. Each value determines its key. */
+    /**
+     * Saves or restores a map. Only its values are saved; when restoring, {@code key} computes the key of each value.
+     */
     public <K, T> void values(
             String name,
             Map<K, T> map,
@@ -155,10 +157,13 @@ public final class StateFields {
     }
 
     /**
-     * Saves or restores a value for each node, as records with the node in the field {@code node}.
+     * Saves or restores a map from nodes to values. Each entry is saved as one record, which has the node in its field
+     * {@code node}.
      *
-     * @param item the name of these records
+     * @param name the name of the field that holds the whole map
+     * @param item the name of each entry's record
      * @param fill adds the fields of a value to its record
+     * @param fromValue reads a value back from its record
      */
     public <T> void byNode(
             String name,
@@ -168,7 +173,10 @@ public final class StateFields {
             Function<Value.Rec, T> fromValue) {
         if (saving()) {
             Value.Rec empty = Value.rec(item);
-            keep(name, Value.seq(map.entrySet(), e -> fill.apply(empty.with("node", e.getKey()), e.getValue())), map);
+            storeField(
+                    name,
+                    Value.seq(map.entrySet(), e -> fill.apply(empty.with("node", e.getKey()), e.getValue())),
+                    map);
         } else {
             map.clear();
             state.seq(name)
@@ -176,12 +184,16 @@ public final class StateFields {
         }
     }
 
-    /** Saves or restores a number for each node, in the field {@code field} of records of the name {@code item}. */
+    /**
+     * Saves or restores a map from nodes to numbers. Each entry is saved as a record named {@code item}, which has the
+     * number in the field that {@code field} names.
+     */
     public void byNode(String name, String item, String field, Map<NodeId, Long> map) {
         byNode(name, item, map, (rec, number) -> rec.with(field, number), rec -> rec.num(field));
     }
 
-    private <T extends @Nullable Object> T keep(String name, Value value, T given) {
+    /** Stores {@code value} as the field {@code name}, and returns {@code given} unchanged. */
+    private <T extends @Nullable Object> T storeField(String name, Value value, T given) {
         kept.put(name, value);
         return given;
     }

@@ -73,7 +73,7 @@ public sealed interface Value {
         }
     }
 
-    /** A sequence of values. */
+    /** A sequence (list) of values. */
     record Seq(List<Value> items) implements Value {
         /** Copies the list. */
         public Seq {
@@ -87,7 +87,8 @@ public sealed interface Value {
     }
 
     /**
-     * Named fields, kept in the order of their names so that equal content prints and encodes alike.
+     * A record of named fields. The fields are sorted by name, so that equal content is always printed and encoded in
+     * the same way.
      *
      * @param name what kind of record this is
      * @param fields an unmodifiable map sorted by field name
@@ -142,7 +143,7 @@ public sealed interface Value {
             return ((Num) get(field)).value();
         }
 
-        /** Returns the number in this field, which fits 32 bits. */
+        /** Returns the number in this field as an {@code int}; throws if it does not fit. */
         public int integer(String field) {
             return Math.toIntExact(num(field));
         }
@@ -206,7 +207,7 @@ public sealed interface Value {
         return new Rec(name, Map.of());
     }
 
-    /** Returns the numbers of these nodes, in their order. */
+    /** Returns a sequence of the numbers of these nodes, in their order. */
     static Seq nodes(Iterable<NodeId> nodes) {
         return seq(nodes, node -> of(node.number()));
     }

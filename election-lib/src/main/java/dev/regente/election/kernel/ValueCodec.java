@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The one binary form of a {@link Value}: a tag byte, then variable-length integers (7 bits a byte, zigzag for
- * numbers), UTF-8 texts and nested values. Equal values have equal bytes.
+ * Converts a {@link Value} to and from its only binary form, so that equal values have equal bytes. Each value begins
+ * with a byte that gives its type, followed by variable-length integers, UTF-8 texts and nested values. An integer uses
+ * 7 bits of each byte; signed numbers are first zigzag-encoded, as in Protocol Buffers.
  */
 public final class ValueCodec {
     private static final int NUM = 1;

@@ -1,11 +1,11 @@
 /**
- * The interface between a protocol and its environment. Nothing here, and nothing that is written against it, reads a
+ * The interface between a protocol and its environment. Neither this package nor a protocol that is built on it reads a
  * clock, draws a random number, starts a thread, does I/O or logs.
  *
  * <p>A {@link dev.regente.election.kernel.Kernel} is a deterministic state machine. Its only inputs are {@linkplain
  * dev.regente.election.kernel.Event events}; its only outputs are calls of its {@link
- * dev.regente.election.kernel.Host}. So the same class runs over TCP and disk, in virtual time under faults, and in
- * exhaustive search.
+ * dev.regente.election.kernel.Host}. So the same class runs on a server with real TCP and disks, in a simulation with
+ * virtual time and injected faults, and in an exhaustive search of its states.
  */
 @NullMarked
 package dev.regente.election.kernel;

@@ -18,14 +18,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record Candidate(
         int number, long identity, @Nullable String address, long heartbeats, String settings, String secret) {
-    /** Returns whether both entries belong to the same process. */
+    /**
+     * Returns whether this entry and {@code other} belong to the same process: they have the same number and identity.
+     */
     public boolean isSame(Candidate other) {
         return number == other.number && identity == other.identity;
     }
 
     /** Returns the lease duration that is encoded in the candidate's identity, or zero if none is. */
     public Duration lease() {
-        return Duration.ofNanos(HolderIdentity.leaseNanos(identity));
+        return Duration.ofNanos(HolderIdentity.decodeLeaseNanos(identity));
     }
 
     /** Returns the number and the address. The secret is omitted, because this text appears in logs. */

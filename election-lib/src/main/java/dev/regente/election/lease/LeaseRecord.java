@@ -5,17 +5,18 @@ import java.security.SecureRandom;
 import java.time.Duration;
 
 /**
- * The record that a {@link LeaseStore} (a database or Kubernetes) keeps for one election. It is held by a candidate,
- * free, or held by an unknown process. Every write produces a record that differs from all earlier ones, which makes
- * compare-and-set safe.
+ * The record that a {@link LeaseStore} (a database or Kubernetes) keeps for one election. The record is either free,
+ * held by a candidate, or held by an unknown process. Every write produces a record that differs from all earlier ones,
+ * which makes compare-and-set safe.
  *
- * @param token the fencing token of the holder, or of the last one
+ * @param token the fencing token of the holder; if the record is free, that of the last holder
  * @param holder the number of the candidate that holds the record; 0 if it is free or its holder is unknown
- * @param identity a random number of the holder's process, which includes its {@link #lease}; 0 if the record is free
+ * @param identity a random number that identifies the holder's process, and also encodes its {@linkplain #lease lease
+ *     duration}; 0 if the record is free
  * @param version a number that differs in each record that a process writes
  */
 public record LeaseRecord(long token, int holder, long identity, long version) {
-    /** The record that nobody has ever held. */
+    /** The initial record of an election, before any candidate has held it. */
     public static final LeaseRecord FIRST = new LeaseRecord(0, 0, 0, 0);
 
     /**
@@ -36,6 +37,6 @@ public record LeaseRecord(long token, int holder, long identity, long version) {
 
     /** Returns the holder's lease duration, or zero if the record is free or its identity encodes no duration. */
     public Duration lease() {
-        return Duration.ofNanos(HolderIdentity.leaseNanos(identity));
+        return Duration.ofNanos(HolderIdentity.decodeLeaseNanos(identity));
     }
 }

@@ -13,10 +13,13 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code LeaseStoreContract} in the test kit checks an implementation.
  */
 public interface LeaseStore {
-    /** Opens the records of a cluster for one node. May block. The store, not the session, owns connections. */
+    /**
+     * Opens a session through which one node accesses the records of a cluster. May block. A session is never closed:
+     * any connections belong to the store.
+     */
     Session open(String cluster) throws IOException;
 
-    /** Returns how candidates use this store. */
+    /** Returns the settings that tell candidates how to use this store. */
     default Settings settings() {
         return new Settings("store", false, true, null, Settings.INTERVAL);
     }
@@ -39,20 +42,20 @@ public interface LeaseStore {
 
     /**
      * Returns whether a node may start although the store has thrown {@code failure}. The node is then a follower until
-     * the store answers. The default is false. The result is ignored if the store {@linkplain Settings#keepsKey stores
-     * the shared key} that secures the connections between candidates.
+     * the store answers. The default is false. If the store {@linkplain Settings#keepsKey stores the shared key} that
+     * secures the connections between candidates, the result is ignored.
      */
     default boolean startsDespite(IOException failure) {
         return false;
     }
 
     /**
-     * How candidates use a store.
+     * The settings that tell candidates how to use a store.
      *
      * @param name the noun by which log messages refer to the store, without an article; for example {@code database}
-     * @param keepsKey whether {@link Candidate#secret} may be stored. If not, candidates connect only with a shared key
-     *     of their own
-     * @param hasPort whether this node may listen, and connect to the others
+     * @param keepsKey whether the store may keep the shared key ({@link Candidate#secret}) that secures the connections
+     *     between candidates. If not, candidates connect to each other only if the application gives them a shared key
+     * @param hasPort whether this node may listen on a port, and connect to the other candidates
      * @param address the {@code host:port} at which the other candidates reach this node, or null to derive it from the
      *     address on which this node listens
      * @param interval the time between two calls of {@link Session#renew}
@@ -73,18 +76,19 @@ public interface LeaseStore {
     }
 
     /**
-     * The operations of one node, called by one thread at a time. Each is <b>linearizable</b> and durable: no cache or
-     * replica that may be behind answers it. Each may block, but must end within seconds.
+     * One node's access to the store. Its methods are called by one thread at a time. Each operation must be
+     * <b>linearizable</b> and durable, so it must not be answered by a cache or replica that may be behind. Each may
+     * block, but must end within seconds.
      *
      * <p>An exception means an <b>unknown outcome</b>: a write may have taken effect, or may do so at any later time if
-     * its condition holds then. Regente finds out by reading. The message is shown in {@code explain()}, so it must
-     * contain no secret.
+     * its condition holds then. Regente finds out by reading. The exception's message is shown in {@code explain()}, so
+     * it must contain no secret.
      */
     interface Session {
         /**
-         * Returns the record of an election. If there is none, returns {@link LeaseRecord#FIRST}, but only if no
-         * earlier record can have been deleted; otherwise the store creates a record with an
-         * {@linkplain LeaseRecord#unknown unknown holder}.
+         * Returns the record of an election. If there is none, and no earlier record can have been deleted, returns
+         * {@link LeaseRecord#FIRST}. If an earlier record may have been deleted, the store instead creates and returns
+         * a record with an {@linkplain LeaseRecord#unknown unknown holder}.
          */
         LeaseRecord read(String election) throws IOException;
 
@@ -97,12 +101,12 @@ public interface LeaseStore {
         /** Returns all candidates, in the order of their numbers. */
         List<Candidate> candidates() throws IOException;
 
-        /** Adds a candidate. Returns false if another identity has its number. */
+        /** Adds a candidate to the list. Returns false if its number is taken by a candidate with another identity. */
         boolean join(Candidate candidate) throws IOException;
 
         /**
-         * Stores the heartbeats and the address of a candidate. Returns false if no entry has the candidate's number
-         * and identity.
+         * Updates the heartbeat counter and the address in a candidate's entry, to show that the candidate is alive.
+         * Returns false if no entry has the candidate's number and identity.
          */
         boolean renew(Candidate candidate) throws IOException;
 
@@ -117,9 +121,10 @@ public interface LeaseStore {
         }
 
         /**
-         * Registers lease renewals, which are more urgent than operations on the list of candidates. A session that
-         * needs several requests or attempts for one operation on the list should run the renewals between them. They
-         * may call {@link #read} and {@link #compareAndSet}.
+         * Gives the session a callback that performs pending lease renewals, which are more urgent than operations on
+         * the list of candidates. A session that needs several requests or attempts for one operation on the list
+         * should run the callback between them. The callback may call {@link #read} and {@link #compareAndSet}. By
+         * default it is ignored.
          */
         default void yieldTo(Operations renewals) {}
     }
@@ -132,8 +137,8 @@ public interface LeaseStore {
     }
 
     /**
-     * Thrown if one election cannot use its record until somebody intervenes. Its leader stops at once. Nothing was
-     * written, and other elections go on.
+     * Thrown if the record of one election cannot be used until an operator fixes the problem. The leader of that
+     * election stops leading at once. Nothing was written, and other elections go on.
      */
     final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Compares the rates of the clocks of two nodes, by the times at which one sends and the other receives messages. A
- * node alone cannot detect that it runs fast or slow, if its operating system adjusts all local clocks together. Not
- * thread-safe.
+ * Detects that another node's clock runs faster or slower than this node's, by comparing when that node sends messages
+ * with when this node receives them. A node cannot detect such drift on its own, if its operating system adjusts all
+ * local clocks together. Not thread-safe.
  *
  * <p>Messages can be delayed, so only the least delayed message of each second is used. The network can become slower
  * for a moment, so only a difference that lasts for some seconds is reported.
@@ -42,12 +42,13 @@ public final class ClockDriftDetector {
     }
 
     /**
-     * Adds the times of one message.
+     * Records when one message was sent and received, and returns the drift of the sender's clock if it has been too
+     * large for some seconds.
      *
      * @param sentNanos the time of sending, by the sender's clock
      * @param receivedNanos the time of receipt, by this node's clock
-     * @return by how many parts per million the sender's clock has been slower than this one for some seconds, negative
-     *     if it was faster; 0 if the difference is normal or not known yet
+     * @return by how many parts per million the sender's clock has been slower than this node's clock, negative if it
+     *     was faster; 0 if the difference is normal or not known yet
      */
     public long recordAndMeasureDriftPpm(long sentNanos, long receivedNanos) {
         Message message = new Message(receivedNanos, receivedNanos - sentNanos);

@@ -17,13 +17,15 @@ public final class ClockStopDetector {
     private static final long TOLERANCE_NANOS = 20 * MILLI;
 
     /**
-     * The longest time between two readings of all clocks. In one second, a slow clock correction stays within the
-     * tolerance.
+     * The longest time between two readings of all clocks. A gradual correction of the wall clock adds up to less than
+     * the tolerance in this time, so it is not mistaken for a standstill.
      */
     private static final long INTERVAL_NANOS = 1_000 * MILLI;
 
+    /** Whether the operating system corrects only the wall clock, and leaves the monotonic clock as it is. */
     private static final boolean CORRECTS_WALL_ALONE =
             System.getProperty("os.name", "").startsWith("Windows");
+
     private static final Path LINUX_UPTIME = Path.of("/proc/uptime");
 
     private final Path uptime = Files.exists(LINUX_UPTIME) ? LINUX_UPTIME : null;
@@ -40,8 +42,8 @@ public final class ClockStopDetector {
     }
 
     /**
-     * Returns whether the last detected standstill may have been a suspension of the machine; otherwise the wall clock
-     * was set.
+     * Returns true if the last detected standstill may have been a suspension of the machine, and false if the wall
+     * clock was merely set forward.
      */
     public boolean mayHaveBeenSuspended() {
         return uptime == null || detector.wasSuspended();

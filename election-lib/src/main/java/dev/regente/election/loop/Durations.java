@@ -28,7 +28,7 @@ public final class Durations {
      *
      * @throws IllegalArgumentException if it is not greater than 0, or more than an hour
      */
-    public static void check(Duration duration, String name) {
+    public static void checkSettingRange(Duration duration, String name) {
         if (duration.isNegative() || duration.isZero() || duration.compareTo(LONGEST_SETTING) > 0) {
             throw new IllegalArgumentException(
                     "the " + name + " must be greater than 0 and at most an hour, not " + format(duration));

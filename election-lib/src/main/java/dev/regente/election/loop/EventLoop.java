@@ -12,19 +12,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * A thread that waits for sockets, timers and tasks, and handles one event at a time.
  *
- * <p>After a pause of the process both messages and timers are due. A timer fires only after the sockets were polled
- * later than its time, so that a node does not suspect peers whose heartbeats have already arrived.
+ * <p>After a pause of the process, received messages are waiting and timers are overdue. The loop handles the messages
+ * first: a timer fires only if the sockets have been polled since it became due. So a node does not suspect peers whose
+ * heartbeats have already arrived.
  */
 public final class EventLoop implements Timers {
     private static final long MILLI = 1_000_000L;
 
     /** Handles the events of a channel; attached to its selection key. */
-    public interface Selected {
+    public interface ChannelHandler {
         /** Called when the channel is ready for I/O. Called on the loop. */
         void onReady(SelectionKey key);
     }
 
-    /** The owner of a loop. Called on the loop's thread. */
+    /** Is notified when the loop fails or ends. Its methods are called on the loop's thread. */
     @FunctionalInterface
     public interface Owner {
         /**
@@ -49,7 +50,7 @@ public final class EventLoop implements Timers {
     private final TimerQueue timers = new TimerQueue();
     private final ArrayDeque<Runnable> afterEvent = new ArrayDeque<>();
     private volatile boolean stopped;
-    /** A failure of another thread without which this loop cannot work, or null. */
+    /** The failure that another thread has passed to {@link #reportFailure}, or null. */
     private volatile Throwable reported;
 
     private long now = NanoClock.nanos();
@@ -77,8 +78,8 @@ public final class EventLoop implements Timers {
     }
 
     /**
-     * Fails the loop, because another thread without which it cannot work has failed. Thread-safe, and allocates
-     * nothing.
+     * Makes the loop fail with {@code failure}. Call it when another thread that the loop depends on has failed.
+     * Thread-safe, and allocates nothing.
      */
     public void reportFailure(Throwable failure) {
         reported = failure;
@@ -109,8 +110,8 @@ public final class EventLoop implements Timers {
     }
 
     /**
-     * Returns the monotonic nanoseconds at the start of the event or the last {@link #refreshTime}. Call it on the loop
-     * only.
+     * Returns the monotonic time in nanoseconds, as it was read at the start of the current event or by the last call
+     * of {@link #refreshTime}. Call it on the loop only.
      */
     @Override
     public long now() {
@@ -118,8 +119,8 @@ public final class EventLoop implements Timers {
     }
 
     /**
-     * Reads the clock again. Call it before measuring from the receipt of a message: the process may have been paused
-     * since the start of the event. Call it on the loop only.
+     * Updates {@link #now} from the clock. Call it before using {@code now()} as the time at which a message was
+     * received, because the process may have been paused since the start of the event. Call it on the loop only.
      */
     public void refreshTime() {
         now = NanoClock.nanos();
@@ -130,12 +131,18 @@ public final class EventLoop implements Timers {
         return new LoopTimer(timers, this, action);
     }
 
-    /** Returns the selector for channels, which register with a {@link Selected} as attachment. */
+    /**
+     * Returns the loop's selector. A channel that registers with it must pass a {@link ChannelHandler} as the attachment of
+     * its key.
+     */
     public Selector selector() {
         return selector;
     }
 
-    /** Handles what is due now. Returns false at the end of the loop. */
+    /**
+     * Waits for events, and handles the ready sockets, the queued tasks and the due timers. Returns false once the loop
+     * has been stopped.
+     */
     private boolean runIteration() throws Throwable {
         if (stopped) {
             close();
@@ -176,7 +183,7 @@ public final class EventLoop implements Timers {
     }
 
     private void select() throws IOException {
-        LoopTimer first = timers.findFirstDue();
+        LoopTimer first = timers.cleanUpAndPeek();
         long left = first == null ? Long.MAX_VALUE : first.dueNanos() - NanoClock.nanos();
         if (left <= 0 || !tasks.isEmpty()) {
             selector.selectNow(this::onReady);
@@ -188,7 +195,7 @@ public final class EventLoop implements Timers {
     }
 
     private void onReady(SelectionKey key) {
-        runEvent(() -> ((Selected) key.attachment()).onReady(key));
+        runEvent(() -> ((ChannelHandler) key.attachment()).onReady(key));
     }
 
     private void runTasks() {
@@ -198,16 +205,16 @@ public final class EventLoop implements Timers {
     }
 
     private void fireTimers(long polledNanos) {
-        for (LoopTimer first = timers.findFirstDue();
+        for (LoopTimer first = timers.cleanUpAndPeek();
                 first != null && first.dueNanos() - polledNanos <= 0;
-                first = timers.findFirstDue()) {
+                first = timers.cleanUpAndPeek()) {
             runEvent(first::fire);
         }
     }
 
     private void runEvent(Runnable work) {
-        // Clear the interrupt flag, because an interrupt from the previous event would close the sockets that this one
-        // reads.
+        // Clear the interrupt flag that the previous event may have left, because an interrupted thread closes any
+        // socket that it reads.
         Thread.interrupted();
         refreshTime();
         work.run();

@@ -7,10 +7,11 @@ import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.spi.LocationAwareLogger;
 
 /**
- * A logger that never blocks the threads of a node, although an appender may block, for instance on a full pipe. The
- * lines of a {@link SupervisedThread} are formatted at the call and pass through the {@link LogQueue}. Other threads,
- * such as those that start a node or run a job, log directly, so that their lines keep the thread's name and context.
- * Arguments are those of SLF4J. Thread-safe.
+ * A logger that never blocks the threads of a node, even if an appender blocks, for instance on a full pipe.
+ *
+ * <p>When a {@link SupervisedThread} logs, the line is formatted at once and then written in the background by the
+ * {@link LogQueue}. Other threads, such as those that start a node or run a job, log directly, so that their lines keep
+ * the thread's name and context. Formats and arguments work as in SLF4J. Thread-safe.
  */
 public final class Log {
     private final Logger logger;
@@ -71,7 +72,7 @@ public final class Log {
         FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);
         String text = line.getMessage();
         Throwable cause = line.getThrowable();
-        if (isAlwaysQueued || SupervisedThread.isAnyCurrent()) {
+        if (isAlwaysQueued || SupervisedThread.isCurrentThreadSupervised()) {
             LogQueue.SHARED.add(() -> write(level, text, cause));
         } else {
             write(level, text, cause);

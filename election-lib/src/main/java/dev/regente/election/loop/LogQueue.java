@@ -7,9 +7,9 @@ import java.util.function.LongConsumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes log lines in order, on a thread that exists only while lines wait. A full queue drops new lines, and reports
- * their number at the place in the log where they are missing. A JVM that exits waits for the queue as {@link #flush}
- * does. Thread-safe.
+ * Writes log lines in order on a background thread, which exists only while lines are queued. If the queue is full, new
+ * lines are dropped, and a warning at the place of the gap says how many. When the JVM exits, a shutdown hook calls
+ * {@link #flush} to give the queued lines time to be written. Thread-safe.
  */
 public final class LogQueue {
     /** The queue of this process. */
@@ -20,8 +20,9 @@ public final class LogQueue {
     private static final long NO_MEMORY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /**
-     * A queued log line. Its {@code run} method reports how many lines were dropped after it; the line itself is the
-     * {@link Runnable}, so that the writer's thread need not allocate a lambda when memory is exhausted.
+     * A queued log line. The field {@code write} writes the line, and the method {@code run} reports how many lines
+     * were dropped after it. The class implements {@link Runnable} so that the writer thread need not allocate a lambda
+     * for that report, which could fail when memory is exhausted.
      */
     private final class Line implements Runnable {
         private final Runnable write;
@@ -48,7 +49,12 @@ public final class LogQueue {
     private boolean hasWriter;
     private long lineBeganNanos;
 
-    /** @param capacity the largest number of queued lines; must be at least 2 */
+    /**
+     * Creates an empty queue.
+     *
+     * @param capacity the largest number of queued lines; must be at least 2
+     * @param reportDropped logs how many lines were dropped
+     */
     LogQueue(int capacity, LongConsumer reportDropped) {
         this.capacity = capacity;
         this.reportDropped = reportDropped;
@@ -90,7 +96,10 @@ public final class LogQueue {
         tryRun(0, atEnd);
     }
 
-    /** Returns the line to write, or null if the writer is to end. */
+    /**
+     * Removes the line that was just written, if {@code isFirstWritten} is true, and returns the next line to write.
+     * Returns null if the queue is empty, and the writer thread then ends.
+     */
     private synchronized Line advanceToNextLine(boolean isFirstWritten) {
         if (isFirstWritten) {
             lines.remove();
@@ -101,8 +110,9 @@ public final class LogQueue {
     }
 
     /**
-     * Runs a task, and returns false if it throws. Such a failure cannot be logged: it comes from an appender, from
-     * starting a thread, or from a shutdown hook while the JVM exits.
+     * Runs a task, and returns false if it throws. After an {@code OutOfMemoryError} the task is retried for up to
+     * {@code noMemoryNanos}. A failure is not logged, because logging itself has failed: the exception comes from an
+     * appender, from starting the writer thread, or from changing the shutdown hook while the JVM exits.
      */
     private static boolean tryRun(long noMemoryNanos, Runnable task) {
         try {
@@ -125,7 +135,7 @@ public final class LogQueue {
             last = lines.peekLast();
             blockedMillis = TimeUnit.NANOSECONDS.toMillis(NanoClock.nanos() - lineBeganNanos);
         }
-        if (last != null && !SupervisedThread.isAnyCurrent()) {
+        if (last != null && !SupervisedThread.isCurrentThreadSupervised()) {
             ThreadUtils.await(last.written, FLUSH_MILLIS - blockedMillis);
         }
     }

@@ -8,8 +8,8 @@ public final class LoopTimer {
     private long dueNanos;
     private boolean started;
     /**
-     * The time by which the queue sorts this timer, never after {@link #dueNanos}. The queue owns this field and the
-     * next two.
+     * The time by which the queue sorts this timer. It is earlier than {@link #dueNanos} if the timer was postponed
+     * after it was queued. Only the queue changes this field and the next two.
      */
     long queuedNanos;
 
@@ -23,8 +23,8 @@ public final class LoopTimer {
     }
 
     /**
-     * Starts the timer, which fires once, {@code delayNanos} after the start of the present event. Replaces an earlier
-     * start.
+     * Starts the timer, which fires once, {@code delayNanos} after the start of the current event. If the timer is
+     * already running, its earlier due time is replaced.
      */
     public void start(long delayNanos) {
         dueNanos = timers.now() + Math.max(0, delayNanos);

@@ -19,11 +19,11 @@ public final class PolledTimers implements Timers {
     }
 
     /**
-     * Fires the first timer if it is due. Returns the nanoseconds until the next call is due; {@link Long#MAX_VALUE}
-     * for never.
+     * Fires the earliest timer if it is due. Returns how many nanoseconds the caller may wait before it calls this
+     * method again: 0 if a timer has just fired, and {@link Long#MAX_VALUE} if no timer is running.
      */
     public long fireNext() {
-        LoopTimer first = queue.findFirstDue();
+        LoopTimer first = queue.cleanUpAndPeek();
         long left = first == null ? Long.MAX_VALUE : Math.max(0, first.dueNanos() - now());
         if (left == 0) {
             first.fire();

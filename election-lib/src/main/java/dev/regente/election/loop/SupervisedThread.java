@@ -7,9 +7,10 @@ import java.util.function.Consumer;
  * A daemon thread that survives every exception and {@link Error} of its work, including {@code OutOfMemoryError}, and
  * reports each to a handler.
  *
- * <p>The work is a step that is repeated until it returns false. Whatever a step throws is passed to a handler. The
- * handler may fail too, mostly because there is still no memory; it is then called again until it returns. So it must
- * be able to continue what an earlier call has begun. This class allocates nothing after its creation.
+ * <p>The work is a step that is repeated until it returns false. Whatever a step throws is passed to the handler. The
+ * handler may fail too, mostly because there is still no memory; it is then called again until it returns. So the
+ * handler must be able to finish work that an earlier call of it left half done. This class allocates nothing after its
+ * creation.
  */
 public final class SupervisedThread {
     /** The logger keeps the name that earlier releases gave it, because operators configure loggers by name. */
@@ -44,7 +45,7 @@ public final class SupervisedThread {
     public SupervisedThread(String name, Step step, Consumer<Throwable> onFailure) {
         this.step = step;
         this.onFailure = onFailure;
-        this.thread = new MarkerThread(this::run, name);
+        this.thread = new MarkerThread(this::runStepsUntilDone, name);
         thread.setDaemon(true);
     }
 
@@ -58,12 +59,12 @@ public final class SupervisedThread {
         return Thread.currentThread() == thread;
     }
 
-    /** Returns whether the caller runs on any thread of this class. */
-    static boolean isAnyCurrent() {
+    /** Returns whether the calling thread belongs to any {@code SupervisedThread}. */
+    static boolean isCurrentThreadSupervised() {
         return Thread.currentThread() instanceof MarkerThread;
     }
 
-    /** Ends the pause of a step that waits with {@link LockSupport#park()}. Thread-safe, and allocates nothing. */
+    /** Wakes this thread if its step is waiting in {@link LockSupport#park()}. Thread-safe, and allocates nothing. */
     public void wake() {
         LockSupport.unpark(thread);
     }
@@ -79,7 +80,7 @@ public final class SupervisedThread {
         return thread.getStackTrace();
     }
 
-    private void run() {
+    private void runStepsUntilDone() {
         Throwable failure = null;
         int failuresInARow = 0;
         boolean continues = true;

@@ -1,13 +1,15 @@
 package dev.regente.election.loop;
 
 /**
- * Detects that the machine was suspended: its monotonic clock, which measures leases, may have stopped while other
- * clocks continued. Reads no clock itself. Not thread-safe.
+ * Detects that the machine was suspended. During a suspension the monotonic clock, which measures leases, may stop
+ * while the other clocks continue. This class compares the readings that it is given, and reads no clock itself. Not
+ * thread-safe.
  *
- * <p>A wall clock that is set forward looks the same and is treated the same: this can end a leadership needlessly, but
- * overlooking a real suspension could permit two leaders. A clock that is set back or corrected slowly does not count
- * as a suspension. Linux corrects both clocks together; Windows corrects only the wall clock, which then runs up to 50
- * % faster for minutes.
+ * <p>A wall clock that is set forward looks like a suspension, and is treated as a suspension. This can end a
+ * leadership needlessly, but overlooking a real suspension could permit two leaders.
+ *
+ * <p>A wall clock that is set back or corrected gradually does not count as a suspension. Linux corrects the wall clock
+ * and the monotonic clock together. Windows corrects only the wall clock, which then runs up to 50% faster for minutes.
  */
 public final class SuspensionDetector {
     private final long toleranceNanos;
@@ -20,8 +22,8 @@ public final class SuspensionDetector {
      *
      * @param toleranceNanos the longest standstill of the monotonic clock that is ignored. It should be more than the
      *     resolution of the clocks, and much less than a lease
-     * @param correctsWallAlone whether the system corrects only the wall clock. Readings must then be frequent: up to
-     *     half of the time between them counts as a correction
+     * @param correctsWallAlone whether the system corrects only the wall clock. If so, the wall clock may gain up to
+     *     half of the time between two readings without counting as a suspension, so readings must be frequent
      */
     public SuspensionDetector(long toleranceNanos, boolean correctsWallAlone) {
         this.toleranceNanos = toleranceNanos;
@@ -29,9 +31,10 @@ public final class SuspensionDetector {
     }
 
     /**
-     * Compares a reading with the one before.
+     * Stores a reading of the clocks, and compares it with the previous reading.
      *
-     * @return the estimated time for which the monotonic clock was stopped in between; 0 if it was not
+     * @return the estimated time for which the monotonic clock was stopped between the two readings; 0 if it was not
+     *     stopped
      */
     public long measureStoppedNanos(ClockReading now) {
         ClockReading previous = last;
@@ -54,7 +57,8 @@ public final class SuspensionDetector {
     }
 
     /**
-     * Returns whether the last reading of the uptime proves a suspension; otherwise the wall clock may have been set.
+     * Returns whether the system's uptime, in the last two readings, proves that the machine was suspended. If it does
+     * not, a detected standstill may only mean that the wall clock was set forward.
      */
     public boolean wasSuspended() {
         return suspended;

@@ -16,7 +16,10 @@ final class TimerQueue {
         return byMoment != 0 ? byMoment : Long.compare(a.number, b.number);
     }
 
-    /** Adds a timer that was started or restarted. */
+    /**
+     * Queues a timer that was started or restarted. A timer that is already queued is moved only if it is now due
+     * earlier.
+     */
     void reschedule(LoopTimer timer) {
         if (!timer.queued || timer.dueNanos() - timer.queuedNanos < 0) {
             remove(timer);
@@ -24,8 +27,11 @@ final class TimerQueue {
         }
     }
 
-    /** Returns the timer that is due first, or null. */
-    LoopTimer findFirstDue() {
+    /**
+     * Returns the running timer that is due first, or null if no timer is running. On the way, removes stopped timers
+     * from the front of the queue and moves postponed timers to their correct position.
+     */
+    LoopTimer cleanUpAndPeek() {
         while (!queue.isEmpty()) {
             LoopTimer first = queue.first();
             if (first.isStarted() && first.dueNanos() == first.queuedNanos) {

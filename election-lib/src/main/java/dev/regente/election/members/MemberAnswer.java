@@ -25,7 +25,10 @@ public sealed interface MemberAnswer {
     /** Another node is the leader; the client must send its request to that node. */
     record Redirect(NodeId leader, String address) implements MemberAnswer {}
 
-    /** The answering node is not a member. It returns the addresses of the members that it knows. */
+    /**
+     * The answering node is not a member of the cluster. The answer contains the addresses of the members that the node
+     * knows.
+     */
     record Outside(Map<NodeId, String> addresses) implements MemberAnswer {}
 
     /**
@@ -34,12 +37,12 @@ public sealed interface MemberAnswer {
      * @param behind the voters that have yet to store this list before the next change can begin; empty unless the
      *     answer comes from the leader
      */
-    record Listing(List<Line> members, List<NodeId> behind) implements MemberAnswer {
+    record Listing(List<ListedMember> members, List<NodeId> behind) implements MemberAnswer {
         /** Returns the leader that the node knows. */
         Optional<NodeId> findLeader() {
             return members.stream()
-                    .filter(each -> each.state().startsWith(Line.LEADS))
-                    .map(Line::id)
+                    .filter(each -> each.state().startsWith(ListedMember.LEADS))
+                    .map(ListedMember::id)
                     .findFirst();
         }
     }
@@ -47,9 +50,9 @@ public sealed interface MemberAnswer {
     /**
      * One member in a {@link Listing}.
      *
-     * @param state whether it leads and is connected, in a few words
+     * @param state a few words for the operator that say whether the member leads and whether it is connected
      */
-    record Line(NodeId id, Roster.Role role, String address, String state) {
+    record ListedMember(NodeId id, Roster.Role role, String address, String state) {
         /** The prefix of the leader's state. */
         static final String LEADS = "leads, ";
         /**

@@ -3,7 +3,7 @@ package dev.regente.election.members;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.members.MemberAnswer.Done;
-import dev.regente.election.members.MemberAnswer.Line;
+import dev.regente.election.members.MemberAnswer.ListedMember;
 import dev.regente.election.members.MemberAnswer.Listing;
 import dev.regente.election.members.MemberAnswer.Outside;
 import dev.regente.election.members.MemberAnswer.Redirect;
@@ -44,7 +44,7 @@ public final class MemberClient {
     private final Transport transport;
     private final Map<NodeId, String> given;
     private final Map<NodeId, String> addresses;
-    /** The node that answered last as the leader; it is asked first. */
+    /** The last node that answered as the leader, or null. This node is asked first. */
     private @Nullable NodeId lastLeader;
 
     /**
@@ -59,10 +59,11 @@ public final class MemberClient {
     }
 
     /**
-     * Returns the leader's {@link Listing}. If no leader answers, returns the listing of a node that knows a leader, or
-     * else that of the first member that answers. Returns {@link Refused} if no member answers.
+     * Asks the nodes for the member list, and returns the leader's {@link Listing}. If no leader answers, prefers the
+     * listing of a node that knows a leader, and otherwise returns the listing of the first member that answered.
+     * Returns {@link Refused} if no member answers.
      */
-    public MemberAnswer list() throws InterruptedException {
+    public MemberAnswer listMembers() throws InterruptedException {
         StringBuilder problems = new StringBuilder();
         Set<String> asked = new HashSet<>();
         Deque<NodeId> nodes = new ArrayDeque<>(addresses.keySet());
@@ -71,7 +72,8 @@ public final class MemberClient {
         while (!nodes.isEmpty()) {
             NodeId node = nodes.remove();
             if (asked.contains(describeNode(node)) && given.containsKey(node)) {
-                // The address in the stored member list may be older than the given one.
+                // This node was already asked at its current address. Try the address that the caller gave too, because
+                // the address in the cluster's stored member list may be outdated.
                 addresses.put(node, given.get(node));
             }
             String place = describeNode(node);
@@ -109,7 +111,7 @@ public final class MemberClient {
      * listing gives for it.
      */
     private void queueMembers(Listing listing, Deque<NodeId> nodes) {
-        for (Line each : listing.members()) {
+        for (ListedMember each : listing.members()) {
             if (listing.findLeader().equals(Optional.of(each.id()))) {
                 addresses.put(each.id(), each.address());
                 nodes.addFirst(each.id());
@@ -121,7 +123,8 @@ public final class MemberClient {
     }
 
     /**
-     * Asks the leader for a change until it is {@link Done} or {@link Refused}.
+     * Sends a change request to the leader, and repeats the request until the answer is {@link Done} or {@link
+     * Refused}. Returns that answer.
      *
      * @param progress receives a description of what the change is waiting for, each time the description changes
      */
@@ -129,11 +132,11 @@ public final class MemberClient {
         String lastReported = "";
         boolean knowsLeader = false;
         while (true) {
-            MemberAnswer found = knowsLeader ? null : list();
+            MemberAnswer found = knowsLeader ? null : listMembers();
             if (found instanceof Refused) {
                 return found;
             }
-            if (request instanceof MemberRequest.Add add && !add.force() && probeWhetherNodeCannotJoin(add)) {
+            if (request instanceof MemberRequest.Add add && !add.force() && isNewNodeUnableToVote(add)) {
                 return new Refused(
                         add.id() + " runs as a cluster of its own, or its disk is stale, so it would never vote:"
                                 + " stop it, move its data directory away, and start it with --peers listing the members, and"
@@ -153,12 +156,14 @@ public final class MemberClient {
     }
 
     /**
-     * Returns whether the new node could never vote. That is so if its data directory is outdated. It is also so if the
-     * node is the only voter of its own cluster, because its directory then becomes outdated when it meets this cluster
-     * (rule R15). The leader cannot detect either case, and would count on the new node's vote. Returns false if the
-     * node does not answer, because it may start later or be behind a firewall.
+     * Asks the node that is to be added for its member list, and returns whether that node could never vote in this
+     * cluster. It could never vote if its data directory is outdated, or if it is the only voter of a cluster of its
+     * own, because its directory then becomes outdated when it meets this cluster (rule R15). The leader cannot detect
+     * either case, and would count on the new node's vote.
+     *
+     * <p>Returns false if the node does not answer, because it may start later or be behind a firewall.
      */
-    private boolean probeWhetherNodeCannotJoin(MemberRequest.Add add) throws InterruptedException {
+    private boolean isNewNodeUnableToVote(MemberRequest.Add add) throws InterruptedException {
         if (lastLeader == null || lastLeader.equals(add.id())) {
             return false;
         }
@@ -169,10 +174,10 @@ public final class MemberClient {
             }
             List<NodeId> voters = listing.members().stream()
                     .filter(each -> each.role() != Roster.Role.OBSERVER)
-                    .map(Line::id)
+                    .map(ListedMember::id)
                     .toList();
             return voters.equals(List.of(add.id()))
-                    || listing.members().stream().anyMatch(each -> each.state().equals(Line.STALE));
+                    || listing.members().stream().anyMatch(each -> each.state().equals(ListedMember.STALE));
         } catch (MeshException | IllegalArgumentException e) {
             return false;
         }

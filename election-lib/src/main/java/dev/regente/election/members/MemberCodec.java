@@ -3,7 +3,7 @@ package dev.regente.election.members;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.members.MemberAnswer.Done;
-import dev.regente.election.members.MemberAnswer.Line;
+import dev.regente.election.members.MemberAnswer.ListedMember;
 import dev.regente.election.members.MemberAnswer.Listing;
 import dev.regente.election.members.MemberAnswer.Outside;
 import dev.regente.election.members.MemberAnswer.Redirect;
@@ -75,7 +75,7 @@ final class MemberCodec {
                     .collect(Collectors.joining(",", "outside ", ""));
         } else if (answer instanceof Listing listing) {
             List<String> lines = new ArrayList<>(List.of("members"));
-            for (Line each : listing.members()) {
+            for (ListedMember each : listing.members()) {
                 lines.add(
                         each.id().number() + " " + formatRole(each.role()) + " " + each.address() + " " + each.state());
             }
@@ -110,14 +110,14 @@ final class MemberCodec {
     }
 
     private static Listing parseListing(String lines) {
-        List<Line> members = new ArrayList<>();
+        List<ListedMember> members = new ArrayList<>();
         List<NodeId> behind = new ArrayList<>();
         for (String line : lines.split("\n", -1)) {
             String[] words = line.split(" ", 4);
             if (words.length == 2 && words[0].equals("behind")) {
                 behind.add(parseNode(words[1]));
             } else if (words.length == 4) {
-                members.add(new Line(parseNode(words[0]), parseRole(words[1]), words[2], words[3]));
+                members.add(new ListedMember(parseNode(words[0]), parseRole(words[1]), words[2], words[3]));
             }
         }
         return new Listing(members, behind);

@@ -7,7 +7,7 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.members.MemberAnswer.Done;
-import dev.regente.election.members.MemberAnswer.Line;
+import dev.regente.election.members.MemberAnswer.ListedMember;
 import dev.regente.election.members.MemberAnswer.Listing;
 import dev.regente.election.members.MemberAnswer.Outside;
 import dev.regente.election.members.MemberAnswer.Redirect;
@@ -34,9 +34,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles operators' requests to show or change the cluster's member list. The client repeats a change request. Each
- * time, the leader takes the next step if it can, and answers with what it is waiting for. So a change can be
- * interrupted, repeated, and continued by the next leader. Used on the event loop only.
+ * Handles operators' requests to show or change the cluster's member list.
+ *
+ * <p>A change takes several steps, and the client repeats its request until the change is done. At each request, the
+ * leader takes the next step if it can, and answers with what it is waiting for. So a change can be interrupted,
+ * repeated, and continued by the next leader. Used on the event loop only.
  *
  * <p>The kernel is the election's state machine. A node's "disk" is its data directory, which peers recognize by a
  * random number, its identity.
@@ -80,7 +82,7 @@ public final class MemberService {
     private final NodeLoop loop;
     private final MembershipPermissions rights;
     private final Host host;
-    /** Why the kernel refused the last change; empty if it was begun. */
+    /** Why the kernel refused the last change; empty if the kernel accepted it. */
     private String refused = "";
 
     private @Nullable UnreachableVoters unreachable;
@@ -95,13 +97,16 @@ public final class MemberService {
         this.host = host;
     }
 
-    /** Records the kernel's reason for refusing a change, which is empty if the change has begun. */
+    /**
+     * Records the kernel's answer to the last change: the reason for a refusal, or an empty string if the kernel
+     * accepted the change.
+     */
     public void onChangeEnded(String reason) {
         refused = reason;
     }
 
     /** Decodes a request, handles it, and returns the encoded answer. */
-    public String answer(String question, AdminRequest.Asker asker) {
+    public String answer(String question, AdminRequest.AdminClientIdentity asker) {
         try {
             return MemberCodec.encode(answer(MemberCodec.decodeRequest(question), asker));
         } catch (IllegalArgumentException e) {
@@ -109,14 +114,14 @@ public final class MemberService {
         }
     }
 
-    private MemberAnswer answer(MemberRequest request, AdminRequest.Asker asker) {
+    private MemberAnswer answer(MemberRequest request, AdminRequest.AdminClientIdentity asker) {
         if (findMember(self).isEmpty()) {
             Map<NodeId, String> addresses = new LinkedHashMap<>();
             host.members().forEach(each -> addresses.put(each.id(), each.address()));
             return new Outside(addresses);
         }
         if (!(request instanceof Change change)) {
-            return list();
+            return listMembers();
         }
         if (kernel.token() == 0) {
             return Optional.ofNullable(kernel.leader())
@@ -135,7 +140,7 @@ public final class MemberService {
     }
 
     /** Logs a change request with its sender when it first arrives, and again with its result. */
-    private void logChangeRequest(Change change, AdminRequest.Asker asker, MemberAnswer answer) {
+    private void logChangeRequest(Change change, AdminRequest.AdminClientIdentity asker, MemberAnswer answer) {
         String outcome = answer instanceof Wait ? "" : ": " + MemberCodec.encode(answer);
         String line = TerminalText.replaceUnsafe(asker + " asks to " + MemberCodec.encode(change) + outcome, " ");
         if (!line.equals(lastLogged)) {
@@ -148,12 +153,12 @@ public final class MemberService {
         return host.members().stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
-    private Listing list() {
+    private Listing listMembers() {
         Map<NodeId, String> links = loop.describeLinks();
-        List<Line> lines = new ArrayList<>();
+        List<ListedMember> lines = new ArrayList<>();
         for (Member each : host.members()) {
-            String leads = each.id().equals(kernel.leader()) ? Line.LEADS : "";
-            lines.add(new Line(each.id(), each.role(), each.address(), leads + describeState(each, links)));
+            String leads = each.id().equals(kernel.leader()) ? ListedMember.LEADS : "";
+            lines.add(new ListedMember(each.id(), each.role(), each.address(), leads + describeState(each, links)));
         }
         boolean changes = kernel.token() > 0 && kernel.configuration() != null;
         return new Listing(lines, changes ? List.copyOf(kernel.findVotersAwaitedForChange()) : List.of());
@@ -161,7 +166,7 @@ public final class MemberService {
 
     private String describeState(Member member, Map<NodeId, String> links) {
         if (member.id().equals(self)) {
-            return kernel.isStale() ? Line.STALE : "answers";
+            return kernel.isStale() ? ListedMember.STALE : "answers";
         }
         String link = links.getOrDefault(member.id(), "unknown here");
         boolean isSilent =
@@ -191,23 +196,23 @@ public final class MemberService {
                     + " waiting for " + behind);
         }
         if (change instanceof Add add) {
-            return add(add);
+            return addMember(add);
         }
-        return change instanceof Move move ? move(move) : remove((Remove) change);
+        return change instanceof Move move ? changeMemberAddress(move) : removeMember((Remove) change);
     }
 
     /**
      * Takes the next step to add a node. It joins as an observer, and becomes a voter only once it is connected, so
      * that an absent node does not weaken the majority.
      */
-    private MemberAnswer add(Add add) {
+    private MemberAnswer addMember(Add add) {
         NodeId id = add.id();
         Member present = findMember(id).orElse(null);
         if (present == null) {
             List<Member> members = new ArrayList<>(host.members());
             members.add(new Member(id, Roster.Role.OBSERVER, 0, add.address(), 0));
-            return refuseAddressInUse(add.address())
-                    .or(() -> refuseUnknownDisk(add))
+            return refuseIfAddressInUse(add.address())
+                    .or(() -> refuseIfDiskDiffers(add))
                     .orElseGet(() -> requestChange(members, id + " joins as an observer first"));
         }
         if (!present.address().equals(add.address())) {
@@ -226,21 +231,25 @@ public final class MemberService {
                     id + " must connect before it gets a vote: start it, with itself as /observer in its peers (" + link
                             + ")");
         }
-        long disk = hasUnknownDisk(id) ? loop.getPeerDirectoryId(id) : 0;
+        long disk = hasDifferentDisk(id) ? loop.getPeerDirectoryId(id) : 0;
         List<Member> members = replaceMember(new Member(id, add.role(), present.priority(), add.address(), disk));
-        return refuseUnknownDisk(add)
+        return refuseIfDiskDiffers(add)
                 .or(() -> add.force() ? Optional.empty() : checkMajorityRemains(members, id))
                 .orElseGet(() -> requestChange(members, id + " gets its vote"));
     }
 
-    private boolean hasUnknownDisk(NodeId id) {
+    /**
+     * Returns whether a connected node uses a different data directory from the one that is recorded for its node
+     * number.
+     */
+    private boolean hasDifferentDisk(NodeId id) {
         long known = kernel.findKnownDiskIdentity(id);
         long connected = loop.getPeerDirectoryId(id);
         return known != 0 && connected != 0 && known != connected;
     }
 
-    private Optional<MemberAnswer> refuseUnknownDisk(Add add) {
-        if (add.force() || !hasUnknownDisk(add.id())) {
+    private Optional<MemberAnswer> refuseIfDiskDiffers(Add add) {
+        if (add.force() || !hasDifferentDisk(add.id())) {
             return Optional.empty();
         }
         return Optional.of(new Refused(add.id()
@@ -249,7 +258,7 @@ public final class MemberService {
                 + "gone for good"));
     }
 
-    private MemberAnswer remove(Remove remove) {
+    private MemberAnswer removeMember(Remove remove) {
         NodeId id = remove.id();
         Member leaving = findMember(id).orElse(null);
         if (leaving == null) {
@@ -271,12 +280,12 @@ public final class MemberService {
         return new Wait(self + " is the leader, so it transfers the leadership first; the change follows");
     }
 
-    private MemberAnswer move(Move move) {
+    private MemberAnswer changeMemberAddress(Move move) {
         Member present = findMember(move.id()).orElse(null);
         if (present != null && present.address().equals(move.address())) {
             return new Done();
         }
-        Optional<MemberAnswer> inUse = refuseAddressInUse(move.address());
+        Optional<MemberAnswer> inUse = refuseIfAddressInUse(move.address());
         if (inUse.isPresent() || present == null) {
             return inUse.orElse(new Refused(
                     move.id() + " is not a member: add it with 'regente node add' instead of" + " moving it"));
@@ -285,7 +294,7 @@ public final class MemberService {
         return requestChange(replaceMember(moved), "the other nodes are storing the new address of " + move.id());
     }
 
-    private Optional<MemberAnswer> refuseAddressInUse(String address) {
+    private Optional<MemberAnswer> refuseIfAddressInUse(String address) {
         return host.members().stream()
                 .filter(each -> each.address().equals(address))
                 .findFirst()
@@ -299,7 +308,9 @@ public final class MemberService {
     }
 
     /**
-     * Delays a change after which no majority would be reachable, and refuses it if the voters stay unreachable.
+     * Checks that a majority of the voters in {@code next} is reachable, and returns empty if so. Otherwise returns a
+     * {@code Wait} answer at first, and a {@code Refused} answer once the same voters have been unreachable for the
+     * grace period.
      *
      * @param changed the node that is being removed or made a voter; a new voter cannot have voted yet, so it is not
      *     counted as unreachable

@@ -22,12 +22,14 @@ public record MembershipPermissions(Set<NodeId> named) {
     }
 
     /** Returns why the client may not make this change, or empty if it may. */
-    Optional<String> findRefusalReason(AdminRequest.Asker asker, MemberRequest.Change change, Set<NodeId> removed) {
+    Optional<String> findRefusalReason(
+            AdminRequest.AdminClientIdentity asker, MemberRequest.Change change, Set<NodeId> removed) {
         if (asker.certified().isEmpty()) {
             return Optional.empty();
         }
         Set<NodeId> numbers = new TreeSet<>(asker.certified());
-        // A node that removes itself asks once more afterwards, to learn that a majority has stored the change.
+        // The certificate of a removed node normally has no rights. But a node that removes itself repeats its request
+        // after the removal, to learn that a majority has stored the change, and that request must be allowed.
         boolean endsOwnRemoval = change instanceof MemberRequest.Remove && numbers.contains(change.id());
         if (!endsOwnRemoval) {
             numbers.removeAll(removed);

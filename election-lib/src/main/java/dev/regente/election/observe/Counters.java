@@ -102,6 +102,10 @@ public final class Counters implements ElectionMetrics {
         getOrCreateForLabel(counts, label, new LongAdder()).add(n);
     }
 
+    /**
+     * Returns the value for a label, and stores {@code fresh} if the label is new. Once the map is full, all new labels
+     * share the entry "other".
+     */
     private static <V> V getOrCreateForLabel(Map<String, V> all, String label, V fresh) {
         V present = all.get(label);
         if (present != null) {
@@ -126,7 +130,10 @@ public final class Counters implements ElectionMetrics {
         return sumByLabel(endedLeads);
     }
 
-    /** Returns the number of missed heartbeats of other leaders, by leader. */
+    /**
+     * Returns, for each other node that has been the leader, how many of its heartbeats did not reach this node in
+     * time.
+     */
     public Map<String, Long> heartbeatsMissed() {
         return sumByLabel(missed);
     }

@@ -26,23 +26,23 @@ import java.util.stream.Collectors;
  * A read-only HTTP endpoint for one election, or for a node with many, on the JDK's HTTP server:
  *
  * <ul>
- *   <li>{@code /live}: 200 while the node takes part in the election, else 503; a supervisor can use it to decide on a
- *     restart
- *   <li>{@code /ready}: 200 while a leader is known and this node can vote, else 503
- *   <li>{@code /leader}: the known leader, as JSON
- *   <li>{@code /token}: 200 and the fencing token while this node leads, else 503; for scripts
- *   <li>{@code /explain}: the reason for the present leader, or for having none, as JSON
- *   <li>{@code /metrics}: counters in the Prometheus text form
+ * <li>{@code /live}: 200 while the node takes part in the election, else 503; a supervisor can use it to decide on a
+ * restart
+ * <li>{@code /ready}: 200 while a leader is known and this node can vote, else 503
+ * <li>{@code /leader}: the known leader, as JSON
+ * <li>{@code /token}: 200 and the fencing token while this node leads, else 503; for scripts
+ * <li>{@code /explain}: why the current leader leads, or why there is no leader, as JSON
+ * <li>{@code /metrics}: counters in the Prometheus text format
  * </ul>
  *
- * <p>On a node with many elections, these cover all of them: {@code /ready} requires a leader of each, {@code /leader}
- * and {@code /explain} return lists. {@code ?election=NAME} selects one election; the answer is 404 while it is not
- * open.
+ * <p>On a node with many elections, the paths cover all open elections: {@code /ready} requires that each has a leader,
+ * and {@code /leader} and {@code /explain} return lists. Add {@code ?election=NAME} to select one election; the answer
+ * is 404 while that election is not open.
  *
- * <p>By default it listens on loopback. It has neither authentication nor encryption: to give others access, use a
- * reverse proxy that you trust. Limits: 16 requests at a time, no request bodies. When more arrive, requests that are
- * older than half a second are dropped, the oldest first, so that clients that never finish their requests cannot block
- * other clients. Needs the module {@code jdk.httpserver}.
+ * <p>By default the endpoint listens on loopback. It has neither authentication nor encryption: to give others access,
+ * use a reverse proxy that you trust. It handles 16 requests at a time, and reads no request bodies. When more requests
+ * arrive, it drops the requests that are older than half a second, the oldest first, so that clients that never finish
+ * their requests cannot block other clients. Needs the module {@code jdk.httpserver}.
  */
 public final class ElectionHttp implements AutoCloseable {
     private static final int BACKLOG = 64;
@@ -53,20 +53,21 @@ public final class ElectionHttp implements AutoCloseable {
     /**
      * What the endpoint reports on: a single election, or a node with many elections.
      *
+     * @param isOfMany true for a node with many elections, false for a single election
      * @param elections returns all open elections, in the order of their names
      * @param state returns an explanation of the node's own state, such as running or stopped
      */
-    private record Source(
+    private record MonitoredElections(
             ElectionConfig config, boolean isOfMany, Supplier<List<Election>> elections, Supplier<Explanation> state) {}
 
-    private final Source source;
+    private final MonitoredElections source;
     private final Counters counters;
     private final HttpServer server;
     private final HttpRequestExecutor threads;
 
     private record Answer(int status, String type, String body) {}
 
-    private ElectionHttp(Source source, Counters counters, HttpServer server) {
+    private ElectionHttp(MonitoredElections source, Counters counters, HttpServer server) {
         this.source = source;
         this.counters = counters;
         this.server = server;
@@ -92,7 +93,9 @@ public final class ElectionHttp implements AutoCloseable {
     public static ElectionHttp start(Election election, Counters counters, InetSocketAddress address)
             throws IOException {
         return start(
-                new Source(election.config(), false, () -> List.of(election), election::explain), counters, address);
+                new MonitoredElections(election.config(), false, () -> List.of(election), election::explain),
+                counters,
+                address);
     }
 
     /**
@@ -103,14 +106,16 @@ public final class ElectionHttp implements AutoCloseable {
      */
     public static ElectionHttp start(ElectionNode node, Counters counters, InetSocketAddress address)
             throws IOException {
-        return start(new Source(node.config(), true, node::elections, node::explain), counters, address);
+        return start(new MonitoredElections(node.config(), true, node::elections, node::explain), counters, address);
     }
 
-    private static ElectionHttp start(Source source, Counters counters, InetSocketAddress address) throws IOException {
+    private static ElectionHttp start(MonitoredElections source, Counters counters, InetSocketAddress address)
+            throws IOException {
         ElectionHttp http = new ElectionHttp(source, counters, HttpServer.create(address, BACKLOG));
         http.server.setExecutor(http.threads);
-        http.server.createContext("/", http::handle);
-        // The JDK's thread that accepts requests is created in the group of the thread that calls start().
+        http.server.createContext("/", http::handleRequest);
+        // Start the server from a thread of this group, so that the group can log it if the JDK's thread that accepts
+        // requests dies. That thread inherits the group of the thread that calls start().
         WatchedThreads group = new WatchedThreads(source.config().self().toString());
         CompletableFuture.runAsync(http.server::start, start -> new Thread(group, start, "starter").start())
                 .join();
@@ -122,11 +127,11 @@ public final class ElectionHttp implements AutoCloseable {
         return server.getAddress();
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
+    private void handleRequest(HttpExchange exchange) throws IOException {
         try (exchange) {
             String method = exchange.getRequestMethod();
             Answer answer = method.equals("GET") || method.equals("HEAD")
-                    ? route(exchange.getRequestURI())
+                    ? routeRequest(exchange.getRequestURI())
                     : new Answer(405, TEXT, "only GET and HEAD\n");
             byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", answer.type());
@@ -143,7 +148,7 @@ public final class ElectionHttp implements AutoCloseable {
         }
     }
 
-    private Answer route(URI uri) {
+    private Answer routeRequest(URI uri) {
         List<Election> all = source.elections().get();
         Optional<String> name = parseElectionParameter(uri.getRawQuery());
         if (name.isPresent()) {

@@ -32,7 +32,10 @@ public final class EventJson {
         this.self = self;
     }
 
-    /** Formats an event as one line. */
+    /**
+     * Formats an event as one line of JSON. If the event announces a leader, the formatter also remembers that leader
+     * for later lines.
+     */
     public String line(ElectionEvent event) {
         if (event.kind() == Kind.LEADER) {
             leader = event.node();
@@ -70,7 +73,9 @@ public final class EventJson {
         };
     }
 
-    /** Returns the reason in one line; empty if there is none. */
+    /**
+     * Returns the text of the JSON field {@code reason} for an event, or an empty string if the event has no reason.
+     */
     public static String reason(ElectionEvent event) {
         return switch (event.kind()) {
             case EXPLAIN -> event.explanation().toString();

@@ -19,8 +19,8 @@ public final class Health {
     private Health() {}
 
     /**
-     * Returns why this node does not take part in the election, in which case its process should be restarted; empty if
-     * it does.
+     * Checks liveness. Returns empty if this node takes part in the election. Otherwise returns a sentence that says
+     * why it does not; its process should then be restarted.
      */
     public static Optional<String> whyNotLive(Election election) {
         return whyNotLive(election.explain());
@@ -31,8 +31,8 @@ public final class Health {
     }
 
     /**
-     * Returns why this node is not ready: it cannot vote, knows no leader, is not live, or a callback is stuck. Empty
-     * if it is ready.
+     * Checks readiness. Returns empty if this node is ready. Otherwise returns a sentence with the reason: the node
+     * cannot vote, knows no leader or is not live, or a callback of the application is stuck.
      */
     public static Optional<String> whyNotReady(Election election) {
         Explanation state = election.explain();

@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class HttpRequestExecutor implements Executor {
     static final int LIMIT = 16;
-    /** No request is dropped before it has this age, so a burst of ordinary requests only has to wait. */
+    /**
+     * The minimum age at which a request may be interrupted. Ordinary requests finish sooner, so in a burst they are
+     * only delayed and not dropped.
+     */
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final String name;
@@ -35,7 +38,7 @@ final class HttpRequestExecutor implements Executor {
         while (running.size() >= LIMIT) {
             waitOrInterruptOldest();
         }
-        Thread thread = ThreadUtils.createDaemon(name, () -> run(request));
+        Thread thread = ThreadUtils.createDaemon(name, () -> runRequestAndFreeSlot(request));
         thread.start();
         running.put(thread, NanoClock.nanos());
     }
@@ -56,7 +59,7 @@ final class HttpRequestExecutor implements Executor {
         }
     }
 
-    private void run(Runnable request) {
+    private void runRequestAndFreeSlot(Runnable request) {
         try {
             request.run();
         } finally {

@@ -15,8 +15,9 @@ import jdk.jfr.Timespan;
  * Writes metrics as events of the JDK's flight recorder, in the category Regente. Costs almost nothing without a
  * recording. Needs the module {@code jdk.jfr}, which most JDKs have.
  *
- * <p>{@code Election.builder("orders")....metrics(new JfrMetrics(1))}, then {@code java -XX:StartFlightRecording ...},
- * then {@code jfr print --categories Regente recording.jfr}.
+ * <p>To use it, add {@code .metrics(new JfrMetrics(1))} to the election's builder, and start the application with
+ * {@code java -XX:StartFlightRecording ...}. Then print the events with {@code jfr print --categories Regente
+ * recording.jfr}.
  */
 @SuppressWarnings("UnusedVariable") // the flight recorder reads the fields of its events
 public final class JfrMetrics implements ElectionMetrics {
@@ -90,6 +91,7 @@ public final class JfrMetrics implements ElectionMetrics {
         long slack;
     }
 
+    /** The event for a completed disk write of this node's votes. */
     @Name("dev.regente.RecordDurable")
     @Label("Record Durable")
     static final class RecordDurable extends NodeEvent {
@@ -98,6 +100,7 @@ public final class JfrMetrics implements ElectionMetrics {
         long time;
     }
 
+    /** The event for the round trip of a heartbeat. */
     @Name("dev.regente.Echo")
     @Label("Echo")
     @Description("A peer acknowledged a heartbeat")

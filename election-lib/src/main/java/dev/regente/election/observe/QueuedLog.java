@@ -3,9 +3,11 @@ package dev.regente.election.observe;
 import dev.regente.election.loop.Log;
 
 /**
- * A logger for code that must not wait for a blocked appender, such as {@code onRevoked}. On one of the library's own
- * threads, a line is formatted at the call and passes through the library's bounded queue, which counts the lines that
- * it drops; other threads log directly. Names and arguments are those of SLF4J. Thread-safe.
+ * A logger for code that must not wait for a blocked appender, such as the callback {@code onRevoked}.
+ *
+ * <p>When one of the library's own threads logs, the line is formatted at once, put into a bounded queue, and written
+ * in the background. If the queue is full, lines are dropped and their number is logged. All other threads log
+ * directly. Logger names, formats and arguments work as in SLF4J. Thread-safe.
  */
 public final class QueuedLog {
     private final Log log;

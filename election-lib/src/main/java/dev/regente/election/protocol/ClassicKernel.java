@@ -15,16 +15,16 @@ import dev.regente.election.protocol.ElectionNotice.Reason;
  * The base class of the algorithms of the safety level {@code classic}: a node leads as soon as it considers itself the
  * leader.
  *
- * <p>They are unsafe on purpose, as in courses and papers. There is no term, no majority and no token: a partition, a
- * lost message or a pause gives two leaders, or none for ever. The published events carry the fencing token 0, which no
- * fencing guard accepts.
+ * <p>These algorithms are unsafe on purpose, as they are in courses and papers. They have no terms, majorities or
+ * fencing tokens, so a partition, a lost message or a pause can leave the cluster with two leaders, or permanently
+ * without one. The published events carry the fencing token 0, which no fencing guard accepts.
  */
 public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
-    /** The timer that runs out when the leader is silent. */
+    /** The timer that fires when the leader has been silent for too long. */
     protected static final String LEADER_SILENT = "LEADER-SILENT";
     /** The leader's timer for its next heartbeat. */
     protected static final String HEARTBEAT = "HEARTBEAT";
-    /** There is no lease at this level, so a leadership is given an end 73 years in the future. */
+    /** The duration that is published for a leadership: about 73 years, because there is no lease at this level. */
     private static final long NO_END_NANOS = 1L << 61;
 
     /** This node. */
@@ -107,7 +107,7 @@ public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Ha
         }
     }
 
-    /** Suspects the leader, if that is another node. */
+    /** Forgets the current leader and reports it as suspected to have failed, unless this node is the leader. */
     protected final void suspectLeader(String reason) {
         if (leader != null && !isLeader()) {
             host.publish(new ElectionNotice.Suspected(leader, reason));

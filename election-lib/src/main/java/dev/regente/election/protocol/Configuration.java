@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record Configuration(long term, long version, List<Member> members, History history) {
     /** The maximum number of members. */
     public static final int MOST_MEMBERS = 64;
-    /** The longest address of a member. */
+    /** The maximum length of a member's address. */
     public static final int MOST_ADDRESS_CHARS = 300;
 
     /** Copies the list, and refuses one without a node that may lead. */
@@ -49,8 +49,8 @@ public record Configuration(long term, long version, List<Member> members, Histo
      * One node of the cluster.
      *
      * @param address the address at which the node listens for other nodes
-     * @param identity the identity of the data directory with which the node may vote at once, without the checks for a
-     *     new directory (rule R13); or 0
+     * @param identity the random number of the data directory with which the node may vote at once, without the usual
+     *     checks for a new directory (rule R13); 0 if no directory is named
      */
     public record Member(NodeId id, Role role, int priority, String address, long identity) {
         /** Refuses an address that is too long. */
@@ -101,8 +101,10 @@ public record Configuration(long term, long version, List<Member> members, Histo
     }
 
     /**
-     * Returns the next version.
+     * Returns the next version of this configuration, with the present version added to its history.
      *
+     * @param leadTerm the term of the leader that makes the change
+     * @param changed all members after the change
      * @param earlier the ids of nodes that were members at some time, and may be missing from the history
      */
     public Configuration createNextVersion(long leadTerm, List<Member> changed, Collection<NodeId> earlier) {
@@ -150,7 +152,10 @@ public record Configuration(long term, long version, List<Member> members, Histo
                 voters.size() == 1 ? voters.iterator().next() : null);
     }
 
-    /** Returns the roster for the given node. A node that is no longer a member is added as an observer. */
+    /**
+     * Returns the members as a roster, for use on the node {@code self}. If that node is no longer a member, it is
+     * added as an observer.
+     */
     public Roster toRoster(NodeId self) {
         List<Member> all = new ArrayList<>(members);
         if (member(self).isEmpty()) {
@@ -173,8 +178,8 @@ public record Configuration(long term, long version, List<Member> members, Histo
     }
 
     /**
-     * Returns whether every majority of {@code some} shares a voter with every majority of {@code others}. That is
-     * guaranteed if the two sets differ in at most one voter.
+     * Returns true if the two sets of voters differ in at most one voter. That guarantees that every majority of {@code
+     * some} shares a voter with every majority of {@code others}.
      */
     public static boolean majoritiesOverlap(Set<NodeId> some, Set<NodeId> others) {
         long alone = some.stream().filter(each -> !others.contains(each)).count();

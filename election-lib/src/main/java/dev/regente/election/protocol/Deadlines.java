@@ -10,9 +10,9 @@ import java.util.TreeSet;
  * Adapts the deadlines of an election's steps to slow networks and disks (rule R11).
  *
  * <p>The deadlines are short at first, so that a lost message costs little time. They become long when an answer or a
- * write completes after its deadline, or when campaigns keep overtaking each other. The long deadlines allow for the
- * slowest links and disks under which an election is guaranteed to finish (guarantee L1 in {@code
- * docs/concepts/guarantees.md}), and apply until a leadership has been stable.
+ * write completes after its deadline, or when candidates keep overtaking each other with higher terms. The long
+ * deadlines allow for the slowest links and disks under which an election is guaranteed to finish (guarantee L1 in
+ * {@code docs/concepts/guarantees.md}). They apply until a leadership has been stable for a while.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
@@ -32,14 +32,15 @@ public final class Deadlines {
     private long missedRound;
     /** The newest term whose campaign missed its deadline; 0 if none did. */
     private long missedTerm;
-    /** The number of the newest ring message that each voter did not acknowledge in time. */
+    /** For each voter, the number of the newest ring message that it did not acknowledge in time. */
     private final TreeMap<NodeId, Long> missedHops = new TreeMap<>();
     /** How often other candidates have overtaken this node's campaign with a higher term. */
     private int overtaken;
 
     private long overtakenBy;
     /**
-     * The voters whose last answer to a pre-vote was no. Their next yes may be a second answer, which proves no delay.
+     * The voters whose last answer to a pre-vote was no. Such a voter answers again by itself when its no becomes a
+     * yes, so a late yes from it does not show that the network is slow.
      */
     private final TreeSet<NodeId> saidNo = new TreeSet<>();
 
@@ -87,8 +88,8 @@ public final class Deadlines {
     }
 
     /**
-     * Records a voter's answer in {@code term}, or that this node's own vote is durable. If that is late, the long
-     * deadlines apply.
+     * Records that a voter has answered a vote request for {@code term}, or that this node's own vote in that term is
+     * durable. If the campaign for that term has already timed out, switches to the long deadlines.
      */
     public void recordVoteAnswer(long term) {
         isSlow |= term <= missedTerm;
@@ -105,8 +106,8 @@ public final class Deadlines {
     }
 
     /**
-     * Records that a rival's campaign has overtaken this node's. With steady latencies, two nodes could otherwise
-     * overtake each other for ever.
+     * Records that a rival has overtaken this node's campaign with the given term. The third time, switches to the long
+     * deadlines: with steady latencies, two nodes could otherwise overtake each other for ever.
      */
     public void recordOvertaken(long term) {
         overtaken += term > overtakenBy ? 1 : 0;

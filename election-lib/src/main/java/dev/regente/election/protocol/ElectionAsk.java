@@ -6,16 +6,16 @@ import dev.regente.election.kernel.Roster;
 import java.util.List;
 
 /**
- * A request of the application, or of a protocol that shares the election's connections, to the election on its own
- * node.
+ * A request to the election on this node. It comes from the application, from the program that runs the election (the
+ * <i>host</i>), or from a protocol that shares the election's connections.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 public sealed interface ElectionAsk extends Ask {
 
     /**
-     * Transfers the leadership. Answered by {@link ElectionNotice.HandOffEnded}. It also serves as the application's
-     * consent to {@link ElectionNotice.HandOffWanted}.
+     * Transfers the leadership, and is answered by {@link ElectionNotice.HandOffEnded}. The application also sends this
+     * request to consent to a transfer after {@link ElectionNotice.HandOffWanted}.
      *
      * @param target the next leader, or null for the highest-ranked eligible follower
      */
@@ -27,7 +27,7 @@ public sealed interface ElectionAsk extends Ask {
      */
     record OfferHandOff() implements ElectionAsk {}
 
-    /** Declines {@link ElectionNotice.HandOffWanted}. */
+    /** Refuses the leadership transfer that {@link ElectionNotice.HandOffWanted} has proposed. */
     record DeclineHandOff(NodeId target, String reason) implements ElectionAsk {}
 
     /** Gives up the leadership, if this node has it, and does not campaign for {@code forNanos}. */
@@ -39,7 +39,10 @@ public sealed interface ElectionAsk extends Ask {
      */
     record Eligible(boolean eligible, String reason) implements ElectionAsk {}
 
-    /** Keeps the next term above {@code term}, because the application has durable terms of its own. */
+    /**
+     * Makes this node lead only in terms above {@code term}. An application needs this if it has stored terms of its
+     * own.
+     */
     record TermFloor(long term) implements ElectionAsk {
         /** Refuses a number that is not a term. */
         public TermFloor {
@@ -48,8 +51,8 @@ public sealed interface ElectionAsk extends Ask {
     }
 
     /**
-     * Updates the priority of a peer, and whether it is a voter or a witness, as the peer reports them. Which nodes
-     * vote is configured, and does not change.
+     * Updates the priority of a peer, and whether it is a voter or a witness, to what the peer has reported. This
+     * request cannot change which nodes have a vote.
      */
     record Learn(Roster.Member peer) implements ElectionAsk {}
 
@@ -60,8 +63,8 @@ public sealed interface ElectionAsk extends Ask {
     record ClockGap(long nanos) implements ElectionAsk {}
 
     /**
-     * Ends the leadership that has {@code token}: the application saw its lease run out while the election was
-     * extending it.
+     * Ends the leadership that has {@code token}, because the application has already seen its lease run out. The
+     * election may have been extending the lease at that moment, but an expired leadership must not resume.
      */
     record Expired(long token) implements ElectionAsk {}
 
@@ -69,8 +72,8 @@ public sealed interface ElectionAsk extends Ask {
      * Replaces this node's earlier data directory, which is lost for good, by the current one (rule R13). Answered by
      * {@link ElectionNotice.ReplaceEnded} once every other voter has sent its record of votes.
      *
-     * @param force whether the records of a majority are enough; this node may then contradict a vote from the old
-     *     directory that only the missing nodes know of
+     * @param force whether the records of a majority are enough. This is a risk: if the old directory gave a vote that
+     *     only the missing voters know of, this node may vote against it
      */
     record Replace(boolean force) implements ElectionAsk {}
 
@@ -89,15 +92,16 @@ public sealed interface ElectionAsk extends Ask {
     record TellMembers(NodeId peer) implements ElectionAsk {}
 
     /**
-     * Identifies the process at the other end of a new connection. Sent before its first message (rule R13).
+     * Identifies the process at the other end of a new connection. The host sends this request before it delivers the
+     * first message of that connection (rule R13).
      *
-     * @param number a random number of that process
+     * @param number the random number of that process
      */
     record Session(NodeId peer, long number) implements ElectionAsk {}
 
     /**
-     * Reports that a peer is connected with another live process that has this node's id and a copy of its data
-     * directory (rule R13).
+     * Reports that the peer {@code toldBy} is connected with another live process that has this node's id and a copy of
+     * this node's data directory (rule R13).
      */
     record CloneIsRunning(NodeId toldBy) implements ElectionAsk {}
 

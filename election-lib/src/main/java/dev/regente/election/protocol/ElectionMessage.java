@@ -16,9 +16,12 @@ import java.util.Map;
  * which it has voted. The <i>row</i> is the election's record in a lease store (a database or Kubernetes). The numbered
  * rules are in {@code docs/internals/protocol/confirmation.md}.
  *
+ * <p>Several messages share two fields: {@code toBoot} is the boot number of the node that is being answered, and
+ * {@code barredNanos} is how long the sender's barrier for another node still runs.
+ *
  * @param identity the random number of the sender's data directory
  * @param boot how many times the sender had started; starts at 1
- * @param content the content; {@link Marked} once the member list has been changed
+ * @param content the body of the message; once the member list has been changed, it is wrapped in {@link Marked}
  */
 public record ElectionMessage(long identity, int boot, Body content) {
 
@@ -46,7 +49,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
         return content instanceof Marked marked ? marked.configuration() : Configuration.Id.FIRST;
     }
 
-    /** Returns this message as release 0.3 understands it. */
+    /** Returns this message without the history of membership changes, which nodes of release 0.3 do not understand. */
     public ElectionMessage withoutHistory() {
         if (!(body() instanceof NewMembers news)) {
             return this;
@@ -57,7 +60,8 @@ public record ElectionMessage(long identity, int boot, Body content) {
     }
 
     /**
-     * The content of a message. Answers repeat the {@code boot} of the request; answers to another boot are ignored.
+     * The content of a message. An answer repeats the boot number of the request as {@code toBoot}, so that a node can
+     * ignore answers to requests from before its restart.
      */
     public sealed interface Body {
         /**
@@ -74,7 +78,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
         int toBoot();
     }
 
-    /** The names of the kinds that do not override {@link Body#type}. */
+    /** The type names of the message classes that do not override {@link Body#type}. */
     private static final Map<Class<? extends Body>, String> TYPES = new LinkedHashMap<>();
 
     static {
@@ -143,21 +147,23 @@ public record ElectionMessage(long identity, int boot, Body content) {
     public record Release(NodeId leader, long term) {}
 
     /**
-     * The first message on a new connection. With it a node that starts can follow the leader without waiting.
+     * The first message on a new connection. It lets a node that has just started follow the leader without waiting.
      *
      * @param leader the leader that the sender follows, or null
-     * @param term its term, 0 if none
-     * @param knownIdentity the identity under which the sender knows the receiver, 0 if none yet (rule R13)
-     * @param isNew whether the sender has no record yet, or had none when it formed the cluster with the receiver
+     * @param term the term of that leader, 0 if there is none
+     * @param knownIdentity the identity of the receiver's disk as the sender knows it, 0 if it knows none yet (rule
+     *     R13)
+     * @param isNew whether the sender has no record of votes yet, or had none when it formed the cluster with the
+     *     receiver
      * @param asks whether the sender wants a greeting in return
      */
     public record Greeting(NodeId leader, long term, long promisedTerm, long knownIdentity, boolean isNew, boolean asks)
             implements Body {}
 
     /**
-     * The message that a leader sends regularly to all nodes. Until a majority has acknowledged one, the sender has
-     * only won its term, and {@code active} is false. Traces then call it COORDINATOR, like the message with which the
-     * winner announces itself in Bully.
+     * The message that a leader sends regularly to all nodes. Until a majority has acknowledged a heartbeat, the sender
+     * has only won its term, and {@code active} is false. Traces call such a heartbeat COORDINATOR, like the message
+     * with which the winner announces itself in Bully.
      *
      * @param stampNanos the leader's clock at sending; the answer repeats it
      * @param release the release of the previous leader, or null
@@ -183,13 +189,17 @@ public record ElectionMessage(long identity, int boot, Body content) {
      */
     public record HeartbeatNack(int toBoot, long term, long promisedTerm, long barredNanos) implements VoterAnswer {}
 
-    /** Asks whether the receiver would vote for the sender. Changes nothing at the receiver (rule R9). */
+    /**
+     * A pre-vote: asks whether the receiver would vote for the sender, without binding the receiver (rule R9). A
+     * negative {@code round} marks a probe, which only tests the connection.
+     */
     public record PreCheck(long round, Release release) implements Body {}
 
     /**
      * The answer to a {@link PreCheck}. When a no becomes a yes, the answer is sent again.
      *
-     * @param leader the leader because of which the answer is no, or null
+     * @param leader the leader that the sender still knows, which is why it answers no; or null
+     * @param term the term of that leader
      * @param barredNanos how long the sender's barrier for another node still runs, 0 if there is none
      */
     public record PreCheckAnswer(
@@ -205,7 +215,8 @@ public record ElectionMessage(long identity, int boot, Body content) {
     /**
      * Refuses a vote.
      *
-     * @param barredNanos if positive, only a barrier prevents the vote, and ends after this time; ask again then
+     * @param barredNanos if positive, the only obstacle is a barrier that ends after this time, and the candidate
+     *     should then ask again
      */
     public record VoteRefused(int toBoot, long term, long promisedTerm, NodeId leader, long barredNanos)
             implements VoterAnswer {}
@@ -229,8 +240,8 @@ public record ElectionMessage(long identity, int boot, Body content) {
     /**
      * Tells the other candidates that the holder of the lease store's row has stopped leading.
      *
-     * @param row the row that it writes now
-     * @param target the candidate that is to take the row, or null for any
+     * @param row the row that the former holder is now writing to the store
+     * @param target the candidate that should take the row next, or null for any
      */
     public record ReleasesRow(RegisterRow row, NodeId target) implements Body {}
 
@@ -241,13 +252,19 @@ public record ElectionMessage(long identity, int boot, Body content) {
      */
     public record Introduction(int priority, boolean mayLead, long term) implements Body {}
 
-    /** Bully: asks a node of higher rank whether it campaigns, because there is no leader. */
+    /** In the Bully algorithm, asks a node of higher rank whether it will campaign, because there is no leader. */
     public record Election(long round) implements Body {}
 
-    /** Bully: the sender campaigns, and expects to be the active leader within {@code withinNanos}. */
+    /**
+     * In the Bully algorithm, answers that the sender campaigns, and expects to be the active leader within {@code
+     * withinNanos}.
+     */
     public record Alive(int toBoot, long round, long withinNanos) implements Body {}
 
-    /** Bully and Ring: the sender does not campaign; do not wait for it. */
+    /**
+     * In the Bully and Ring algorithms, answers that the sender will not campaign, so that the receiver does not wait
+     * for it.
+     */
     public record Cannot(int toBoot, long round, String reason) implements Body {}
 
     /**
@@ -269,9 +286,9 @@ public record ElectionMessage(long identity, int boot, Body content) {
         public enum Kind {
             /** Finds the next leader. */
             ELECTION,
-            /** The list ring's announcement. */
+            /** Announces the winner, in the algorithm whose messages collect a list of ids. */
             COORDINATOR,
-            /** The announcement of Chang and Roberts. */
+            /** Announces the winner, in the algorithm of Chang and Roberts. */
             ELECTED
         }
 
@@ -295,14 +312,15 @@ public record ElectionMessage(long identity, int boot, Body content) {
     public record LapId(NodeId initiator, int boot, long seq) {}
 
     /**
-     * The state of one node, which it adds to a lap.
+     * The state of one node, which that node adds to a lap.
      *
-     * @param eligible whether it may be a candidate now
-     * @param yes whether it knows no leader
-     * @param leader the leader because of which it says no, or null
+     * @param eligible whether the node may be a candidate now
+     * @param yes whether the node agrees to an election, because it knows no leader
+     * @param leader the leader that the node still knows, which is why it says no; or null
      * @param term the term of that leader
-     * @param barredNanos how long its barrier for another node still runs
-     * @param proven the voters whose answers it has just received: their links work in both directions
+     * @param barredNanos how long the node's barrier for another node still runs
+     * @param proven the voters whose answers the node has just received, which proves that those links work in both
+     *     directions
      */
     public record LapEntry(
             NodeId node,
@@ -320,7 +338,10 @@ public record ElectionMessage(long identity, int boot, Body content) {
         }
     }
 
-    /** Ring: a message that goes round the ring. Each node forwards it under a number of its own. */
+    /**
+     * A message of the Ring algorithm that goes round the ring. Each node that forwards it gives that transmission a
+     * number of its own, the {@code hop}.
+     */
     public sealed interface Lap extends Body {
         /** Returns the lap that this message belongs to. */
         LapId id();
@@ -341,7 +362,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
         Lap withTimeReducedBy(long waitedNanos);
     }
 
-    /** Ring: collects the state of each node, and returns to its initiator. */
+    /** The first lap of the Ring algorithm: collects the state of each node, and returns to its initiator. */
     public record Nominate(LapId id, long hop, int hopsLeft, long leftNanos, List<LapEntry> entries) implements Lap {
         /** Copies the list of entries. */
         public Nominate {
@@ -368,9 +389,11 @@ public record ElectionMessage(long identity, int boot, Body content) {
     }
 
     /**
-     * Ring: names the candidate (nominee) that a lap has found. That node campaigns, and the others wait for it.
+     * The second lap of the Ring algorithm: names the candidate (nominee) that the first lap has found. That node
+     * campaigns, and the others wait for it.
      *
-     * @param aboveTerm the highest promised term that the lap has found
+     * @param aboveTerm the highest promised term that the first lap has found; the nominee must campaign in a higher
+     *     term
      * @param withinNanos how long to wait until the nominee is active
      */
     public record Nominated(
@@ -387,7 +410,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
         }
     }
 
-    /** Ring: acknowledges the message with the transmission number {@code hop}. */
+    /** Acknowledges the ring message with the transmission number {@code hop}. */
     public record HopAck(int toBoot, long hop) implements Body {}
 
     /** A node of higher rank asks the leader for the leadership. */
@@ -404,15 +427,17 @@ public record ElectionMessage(long identity, int boot, Body content) {
     public record HandOff(long term, long nextTerm) implements Body {}
 
     /**
-     * Asks to replace the disk that the receiver knows under the sender's node id by the sender's new one (rule R13).
+     * Asks the receiver to accept the sender's new disk in place of the disk that the receiver knows under the sender's
+     * node id (rule R13).
      */
     public record ReplaceRequest() implements Body {}
 
     /**
-     * Accepts a new disk: its identity is durable, and votes and acknowledgements of the old one do not count any more.
+     * Accepts a new disk: its identity is durable, and votes and acknowledgements of the old disk do not count any
+     * more.
      *
-     * @param toIdentity the accepted disk. {@code toBoot} alone does not identify it: another new disk under the same
-     *     id is in its first boot too
+     * @param toIdentity the identity of the accepted disk. {@code toBoot} alone would not identify the disk, because
+     *     every new disk starts with the same boot number
      * @param promisedTerm the sender's promised term
      * @param leaseNanos the longest barrier that may still be running at the sender
      */
@@ -421,8 +446,8 @@ public record ElectionMessage(long identity, int boot, Body content) {
     /** Refuses a {@link ReplaceRequest}. With the reason {@link #RETURNED}, it is also sent without a request. */
     public record ReplaceRefused(int toBoot, String reason) implements Body {
         /**
-         * The reason for a receiver that has forgotten a vote or a boot: its disk was restored from an older copy, and
-         * must not vote.
+         * The reason that is sent to a node that has forgotten a vote or a boot. It means that the receiver's disk was
+         * restored from an older copy, and must not vote.
          */
         public static final String RETURNED = "the disk returned from an older copy";
 
@@ -436,8 +461,8 @@ public record ElectionMessage(long identity, int boot, Body content) {
         }
 
         /**
-         * Returns the boot number that the receiver must exceed; 0 if this refusal has another reason, or no number can
-         * exceed it.
+         * Returns the boot number that the receiver must exceed, if this refusal was created by {@link
+         * #forSupersededProcess}. Returns 0 for any other refusal, and for a number that is too large to be exceeded.
          */
         public int parseUsedBoot() {
             try {
@@ -450,12 +475,12 @@ public record ElectionMessage(long identity, int boot, Body content) {
     }
 
     /**
-     * The successor of a leader that gives up. The other voters vote for it in the next term at once, without waiting
-     * for its VOTE.
+     * The successor of a leader that gives up. The other voters vote for the successor in the next term at once,
+     * without waiting for its vote request.
      *
      * @param node the successor
-     * @param boot the boot of that node that the leader knows
-     * @param term the term in which they may vote for it
+     * @param boot the successor's boot number, as the leader knows it
+     * @param term the term in which the voters may vote for the successor
      */
     public record Heir(NodeId node, int boot, long term) {}
 

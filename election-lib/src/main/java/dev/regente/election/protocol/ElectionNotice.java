@@ -36,8 +36,8 @@ public sealed interface ElectionNotice extends Notice {
     record LeadUntil(long token, long untilNanos) implements ElectionNotice {}
 
     /**
-     * A majority has been silent for a while. Unless it answers, the leadership ends at {@code untilNanos} on this
-     * node's clock.
+     * Warns this leader that no majority has answered it for a while. Unless a majority answers, the leadership ends at
+     * {@code untilNanos} on this node's clock.
      */
     record AtRisk(long token, long untilNanos) implements ElectionNotice {}
 
@@ -52,7 +52,10 @@ public sealed interface ElectionNotice extends Notice {
         HANDED_OFF,
         /** The leadership was given up on request. */
         STEPPED_DOWN,
-        /** A follower had voted in a higher term; a new token follows at once. */
+        /**
+         * The leader has moved to a higher term, for example because a follower had voted in one. It goes on leading
+         * with a new token.
+         */
         RENEWED,
         /** The clocks of this node stood still for a while, so that the lease may be over. */
         CLOCK_GAP,
@@ -65,15 +68,19 @@ public sealed interface ElectionNotice extends Notice {
     }
 
     /**
-     * The node {@code target} requests the leadership, and the application wants to be asked first. The application
-     * finishes its work and answers with {@link ElectionAsk.HandOff} or {@link ElectionAsk.DeclineHandOff}.
+     * The leadership is about to be transferred to the node {@code target}, and the application has chosen to be asked
+     * first. The application finishes its work and answers with {@link ElectionAsk.HandOff} or {@link
+     * ElectionAsk.DeclineHandOff}.
      */
     record HandOffWanted(NodeId target, long token) implements ElectionNotice {}
 
-    /** A leadership transfer that was requested on this node has ended: the leadership was given up, or not. */
+    /**
+     * A leadership transfer that was requested on this node has ended. {@code done} is true if this node gave up the
+     * leadership; otherwise {@code reason} says why it did not.
+     */
     record HandOffEnded(NodeId target, boolean done, String reason) implements ElectionNotice {}
 
-    /** The replacement of a lost data directory has either completed or been refused. */
+    /** The replacement of a lost data directory has either completed ({@code done} is true) or been refused. */
     record ReplaceEnded(boolean done, String reason) implements ElectionNotice {}
 
     /**

@@ -12,12 +12,13 @@ import dev.regente.election.kernel.Roster;
  * @param roster the members of the cluster; equal on all nodes
  * @param safety the safety level; equal on all nodes
  * @param preemption whether a higher-ranked node takes over from a lower-ranked leader
- * @param drains whether the application is asked ({@link ElectionNotice.HandOffWanted}) before a leadership transfer
- * @param keepsNothing whether this node has no data directory. Such a node, and no other, has a negative identity (the
- *     random number that otherwise identifies a data directory). It can therefore replace its own earlier processes,
- *     but never a node with a data directory
- * @param staggers whether this node reduces the messages of a failover: it lets higher-ranked nodes try first
- *     ({@link Stagger}), omits unnecessary requests, and does not wait for a slow message round the ring. The value may
+ * @param drains whether the application is asked ({@link ElectionNotice.HandOffWanted}) before a leadership transfer,
+ *     so that it can finish its work
+ * @param keepsNothing whether this node has no data directory. Its identity (the random number that otherwise
+ *     identifies a data directory) is then negative, which no other identity is. This lets the node replace its own
+ *     earlier processes, but never a node with a data directory
+ * @param staggers whether this node reduces the messages of a failover: it lets higher-ranked nodes try first ({@link
+ *     Stagger}), omits unnecessary requests, and does not wait for a slow message to go round the ring. The value may
  *     differ between nodes. If false, the node sends the same messages as release 0.5
  */
 public record ElectionSettings(
@@ -37,9 +38,9 @@ public record ElectionSettings(
      *
      * @param heartbeatNanos the time between two heartbeats of a leader
      * @param timeoutNanos how long a leader may be silent before it is suspected
-     * @param leaseNanos D in rule R4: how long a voter supports the leader that it acknowledged; equal on all voters;
-     *     used at {@link SafetyLevel#LEASED} only
-     * @param driftPpm rho in rule R4, in millionths: clocks run at between (1 - rho) and (1 + rho) times the true rate
+     * @param leaseNanos how long a voter supports the leader that it acknowledged (D in rule R4); equal on all voters,
+     *     and used only at {@link SafetyLevel#LEASED}
+     * @param driftPpm how much faster or slower than real time a clock may run, in parts per million (rho in rule R4)
      * @param marginNanos a fixed safety margin, subtracted from the leader's lease in addition to the drift
      */
     public record Times(long heartbeatNanos, long timeoutNanos, long leaseNanos, long driftPpm, long marginNanos) {
@@ -47,8 +48,8 @@ public record ElectionSettings(
         public static final Times USUAL = new Times(100 * MILLI, 500 * MILLI, 500 * MILLI, 10_000, MILLI);
 
         /**
-         * Returns the leader's own lease by rule R4: D (1 - rho) / (1 + rho) - margin; D is the voters' lease, rho the
-         * drift.
+         * Returns how long the leader itself relies on its lease (rule R4). That is the voters' lease, shortened to
+         * allow for clock drift: {@code lease * (1 - drift) / (1 + drift) - margin}.
          */
         public long ownLeaseNanos() {
             return leaseNanos / (1_000_000 + driftPpm) * (1_000_000 - driftPpm) - marginNanos;
@@ -104,8 +105,8 @@ public record ElectionSettings(
     }
 
     /**
-     * Creates settings with the {@linkplain Times#USUAL default times}, sticky preemption, and leadership transfers
-     * without the application's consent.
+     * Creates settings with the {@linkplain Times#USUAL default times}, in which a healthy leader is never preempted,
+     * and leadership transfers do not need the application's consent.
      */
     public static ElectionSettings of(NodeId self, Roster roster, SafetyLevel safety) {
         return new ElectionSettings(self, roster, safety, Times.USUAL, PreemptionPolicy.sticky(), false, false);
@@ -135,7 +136,10 @@ public record ElectionSettings(
         return new ElectionSettings(self, roster, safety, times, preemption, asksFirst, keepsNothing, staggers);
     }
 
-    /** Returns these settings with another value of {@code staggers}. */
+    /**
+     * Returns these settings with {@code staggers} switched on or off; if it is on, higher-ranked nodes try first after
+     * a failure.
+     */
     public ElectionSettings withStagger(boolean waitsForTurn) {
         return new ElectionSettings(self, roster, safety, times, preemption, drains, keepsNothing, waitsForTurn);
     }

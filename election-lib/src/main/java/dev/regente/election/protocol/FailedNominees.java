@@ -11,10 +11,10 @@ import java.util.TreeMap;
 public final class FailedNominees {
     private static final int MAX_FACTOR = 32;
 
-    private record Entry(long untilNanos, long forNanos) {}
+    private record SkipPeriod(long untilNanos, long forNanos) {}
 
     private final LocalNode localNode;
-    private final TreeMap<NodeId, Entry> nodes = new TreeMap<>();
+    private final TreeMap<NodeId, SkipPeriod> nodes = new TreeMap<>();
 
     /** Creates an empty set. */
     public FailedNominees(LocalNode localNode) {
@@ -22,17 +22,17 @@ public final class FailedNominees {
     }
 
     /** Returns whether the given node is currently skipped. */
-    public boolean contains(NodeId node) {
-        Entry entry = nodes.get(node);
+    public boolean isSkipped(NodeId node) {
+        SkipPeriod entry = nodes.get(node);
         return entry != null && localNode.now() - entry.untilNanos() < 0;
     }
 
     /** Records a failure of the given node. After its first failure, the node is skipped for one timeout. */
-    public void add(NodeId node) {
+    public void recordFailure(NodeId node) {
         long shortest = localNode.settings().timeoutNanos();
-        Entry before = nodes.get(node);
+        SkipPeriod before = nodes.get(node);
         long length = before == null ? shortest : Math.min(before.forNanos() * 2, MAX_FACTOR * shortest);
-        nodes.put(node, new Entry(localNode.now() + length, length));
+        nodes.put(node, new SkipPeriod(localNode.now() + length, length));
         localNode.explain("passed-over", "node", node, "forMillis", length / 1_000_000);
     }
 
@@ -48,6 +48,6 @@ public final class FailedNominees {
                 "passed",
                 nodes,
                 (rec, entry) -> rec.with("untilNanos", entry.untilNanos()).with("forNanos", entry.forNanos()),
-                rec -> new Entry(rec.num("untilNanos"), rec.num("forNanos")));
+                rec -> new SkipPeriod(rec.num("untilNanos"), rec.num("forNanos")));
     }
 }

@@ -23,7 +23,7 @@ public record History(List<Step> steps, List<NodeId> removed) {
     public static final History NONE = new History(List.of(), List.of());
 
     /**
-     * One version of the member list.
+     * A summary of one version of the member list.
      *
      * @param digest a hash of the members
      * @param soleVoter the only voter, or null if there were several

@@ -111,7 +111,7 @@ public final class LocalNode {
         updatePeerLists();
     }
 
-    /** Removes a member that has joined. */
+    /** Removes a member that {@link #addOrUpdateMember} has added. The size of a majority stays the same. */
     public void removeMember(NodeId id) {
         roster = new Roster(roster.members().stream()
                 .filter(member -> !member.id().equals(id))
@@ -237,7 +237,8 @@ public final class LocalNode {
         if (!roster.equals(before)) {
             updatePeerLists();
         }
-        // This field is saved only after a change, so that the hashes of recorded simulations do not change.
+        // These fields are saved only after a membership change, so that the state hashes of recorded simulations stay
+        // the same.
         if (state.optional("storedTerm", !stored.equals(Configuration.Id.FIRST))) {
             stored = new Configuration.Id(
                     state.number("storedTerm", stored.term()), state.number("storedVersion", stored.version()));

@@ -6,26 +6,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A divergence between two membership histories, which can only arise if a data directory was lost or restored (rule
- * R15).
+ * A divergence between two nodes' histories of membership changes: from a common version of the member list, each node
+ * has continued differently. This can only arise if a data directory was lost or restored (rule R15).
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  *
- * @param soleVoter the only voter of the last common version, whose data directory must have forgotten one of the
- *     branches; null if that version had several voters or is not known
+ * @param soleVoter the only voter of the last common version. That node made both changes, so its data directory must
+ *     have forgotten one of them. Null if that version had several voters or is not known
  */
 public record MembershipFork(@Nullable NodeId soleVoter) {
 
     /**
-     * Returns the fork of two versions of the member list; empty if they may belong to one cluster, as far as their
-     * histories show.
+     * Compares the histories of two member lists, and returns their fork if they have diverged. Returns empty if, as
+     * far as the histories show, both lists may belong to one cluster.
      */
     public static Optional<MembershipFork> detect(Configuration a, Configuration b) {
         long lower = Math.min(a.version(), b.version());
         long shared = lower;
         // Find the earliest difference, because two branches may later arrive at the same members again.
         for (long version = lower; version >= lower - History.MOST_STEPS; version--) {
-            shared = differ(a.findHistoryStep(version), b.findHistoryStep(version)) ? version - 1 : shared;
+            shared = areKnownToDiffer(a.findHistoryStep(version), b.findHistoryStep(version)) ? version - 1 : shared;
         }
         if (shared == lower) {
             return Optional.empty();
@@ -39,7 +39,7 @@ public record MembershipFork(@Nullable NodeId soleVoter) {
         return isLostChange ? Optional.empty() : Optional.of(new MembershipFork(soleVoter));
     }
 
-    private static boolean differ(@Nullable Step a, @Nullable Step b) {
+    private static boolean areKnownToDiffer(@Nullable Step a, @Nullable Step b) {
         return a != null && b != null && !a.equals(b);
     }
 }

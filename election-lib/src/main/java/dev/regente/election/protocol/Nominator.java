@@ -5,8 +5,9 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * Finds the node that should try to lead next. A wrong choice is safe, because only durable votes of a majority make a
- * leader. The election's state machine (the <i>kernel</i>) calls it while handling an event.
+ * Finds the node that should try to lead next, by an algorithm such as Bully or Ring. A wrong choice is safe, because
+ * only durable votes of a majority make a leader. The election's state machine (the <i>kernel</i>) calls the
+ * nominator's methods while it handles an event.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
@@ -66,15 +67,19 @@ public interface Nominator {
         String whyIneligible();
 
         /**
-         * Returns whether this node may look for a new leader. False during the wait after a start; true if a leader is
-         * known only from other nodes.
+         * Returns whether this node may look for a new leader, because it neither leads nor hears a leader. That
+         * includes a leader that it knows only from other nodes. Always false just after a start, while the node waits
+         * to hear whether a leader exists.
          */
         boolean maySeekLeader();
 
         /** Returns whether this node campaigns, or has won a term and waits for acknowledgements. */
         boolean isCampaigning();
 
-        /** Returns why this node cannot accept a nomination now, or null if it can or campaigns already. */
+        /**
+         * Returns why this node cannot accept a nomination now. Returns null if it can, or if it is already
+         * campaigning.
+         */
         default String whyNominationDeclined() {
             String why = whyIneligible();
             return why == null && !isCampaigning() && !maySeekLeader() ? "leader-alive" : why;
@@ -93,7 +98,7 @@ public interface Nominator {
             return 0;
         }
 
-        /** Returns this node's answer to its own pre-vote. */
+        /** Returns the answer that this node would give to its own pre-vote. */
         ElectionMessage.PreCheckAnswer ownPreVoteAnswer();
 
         /** Sends a pre-vote to all other voters, together with the last leader's resignation if there is one. */
@@ -105,7 +110,7 @@ public interface Nominator {
         /** Starts a campaign. */
         void campaign();
 
-        /** Ends a campaign in favour of another candidate; no effect once it is won. */
+        /** Ends this node's campaign in favour of another candidate. Has no effect if the campaign is already won. */
         void withdraw();
 
         /** Follows a leader that other nodes report, although its heartbeats do not reach this node. */

@@ -29,7 +29,7 @@ public final class PreVoteRound {
         this.node = confirmation.node();
     }
 
-    /** Starts a new round: asks all other voters. */
+    /** Starts a new round of pre-votes, by asking all other voters. */
     public void begin() {
         round++;
         yes.clear();
@@ -78,7 +78,10 @@ public final class PreVoteRound {
         }
     }
 
-    /** Ends a round that took too long: follows the leader that other nodes named, if any, and backs off. */
+    /**
+     * Ends a round that took too long, and tries again later. If other nodes have named a leader, this node follows
+     * that leader meanwhile.
+     */
     public void giveUp() {
         node.deadlines().recordMissedRound(round);
         if (namedLeader != null) {

@@ -5,12 +5,12 @@ package dev.regente.election.protocol;
  *
  * @param kind the policy
  * @param holdDownNanos the <i>hold-down</i>: for {@link Kind#AFTER_STABLE}, how long the node must have been a
- *     well-connected follower before it asks for the leadership; otherwise 0
+ *     follower, with working links to a majority, before it asks for the leadership; otherwise 0
  */
 public record PreemptionPolicy(Kind kind, long holdDownNanos) {
     /**
      * The longest hold-down (the wait before a takeover), in days. It is limited because {@link Rule#DAMPED_RETURN}
-     * multiplies it, and the product must not overflow.
+     * multiplies the hold-down for a node that keeps failing, and the product must not overflow.
      */
     private static final long MAX_DAYS = 365;
 
@@ -22,7 +22,7 @@ public record PreemptionPolicy(Kind kind, long holdDownNanos) {
         STICKY,
         /** The node asks for the leadership once it has been a stable follower for the hold-down. */
         AFTER_STABLE,
-        /** The node takes the leadership only on request. */
+        /** The higher-ranked node becomes the leader only if a leadership transfer is requested. */
         MANUAL
     }
 

@@ -4,14 +4,15 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 
 /**
- * An election's row in a lease store, such as a database, which changes it only by compare-and-set. No two rows of an
- * election are equal, because a process gives each row that it writes a new version.
+ * An election's row in a lease store, such as a database; the code also calls a lease store a <i>register</i>. The row
+ * is changed only by compare-and-set. The same row never occurs twice in an election, because a process gives each row
+ * that it writes a new version.
  *
- * @param term the token of the holder, or of the last one
+ * @param term the fencing token of the holder; if the row is free, that of the last holder
  * @param holder the node that holds the row, or null if it is free or its holder is unknown
  * @param identity the random number of the holder's process; 0 if the row is free. If the holder is unknown, a number
  *     that no process has
- * @param version a number that is higher than all versions that its writer had seen
+ * @param version a number that is higher than all versions that the row's writer had seen
  */
 public record RegisterRow(long term, NodeId holder, long identity, long version) {
     /** The row that nobody has held yet. */
@@ -27,7 +28,10 @@ public record RegisterRow(long term, NodeId holder, long identity, long version)
         }
     }
 
-    /** Returns whether the row replaces one that was deleted, so that its last holder may still lead. */
+    /**
+     * Returns whether the holder is unknown. That is so if this row replaces a deleted row, whose last holder may still
+     * lead.
+     */
     public boolean isHolderUnknown() {
         return holder == null && identity != 0;
     }

@@ -8,7 +8,7 @@ package dev.regente.election.protocol;
  * <em>disk</em> is a node's data directory. A <em>release</em> is a leader's statement that it has given up its term.
  */
 public enum Rule {
-    /** R1: a candidate's own vote is durable before its first VOTE leaves, and before any vote counts. */
+    /** R1: a candidate's own vote is durable before it sends its first vote request, and before it counts any vote. */
     OWN_PROMISE_FIRST(1),
     /**
      * R1: the term of a campaign is above all terms that were seen, not only above the candidate's own vote. Pre-vote
@@ -22,7 +22,10 @@ public enum Rule {
     PROMISE_ONCE(1),
     /** R1: a voter sends its vote only after the vote is durable. */
     PROMISE_DURABLE(1),
-    /** R1: after a failed write no vote is given any more, because a repeated write may only seem to succeed. */
+    /**
+     * R1: after a failed write a voter gives no more votes, because a repeated write could report success without being
+     * durable.
+     */
     SILENT_AFTER_WRITE_ERROR(1),
     /** R2: no vote is granted while a barrier for another node runs. */
     BARRIER_ON_VOTE(2),
@@ -34,7 +37,10 @@ public enum Rule {
     ACK_RAISES_PROMISE(3),
     /** R3: a voter acknowledges one leader in each term. */
     ONE_ACKED_LEADER(3),
-    /** R3: a process leads in its newest won term only; late acknowledgements of an older one activate nothing. */
+    /**
+     * R3: a process leads only in the newest term that it has won; late acknowledgements cannot make an older term
+     * active.
+     */
     ONE_LEAD_TERM(3),
     /** R4: the lease counts from the time at which the heartbeat was sent, not from the arrival of the answer. */
     LEASE_FROM_SEND(4),
@@ -44,7 +50,10 @@ public enum Rule {
     DRIFT_OFF_THE_LEASE(4),
     /** R5: a restarted voter waits for the end of any barrier that may have been running before the restart. */
     QUARANTINE(5),
-    /** R6: whether a node leads is computed from the clock at each query, not kept in a flag that a timer flips. */
+    /**
+     * R6: whether a node leads is computed from the clock at each query, instead of being read from a flag that a timer
+     * clears.
+     */
     COMPUTED_ANSWER(6),
     /**
      * R7: a leader without a majority stops its heartbeats: if it can send but not receive, it must not prevent
@@ -53,9 +62,9 @@ public enum Rule {
     HEARTBEATS_STOP(7),
     /** R7: the application is warned while the leadership still runs. */
     EARLY_WARNING(7),
-    /** R8: the leadership is over before HANDOFF is sent. */
+    /** R8: a leader ends its leadership before it tells its successor to take over. */
     END_LEASE_BEFORE_HANDOFF(8),
-    /** R8: a release frees only the barrier of exactly its own leader and term. */
+    /** R8: a release ends a barrier only if it names exactly the leader and term that the barrier protects. */
     RELEASE_EXACT_TERM(8),
     /** R8: late acknowledgements never revive a leadership that was given up, or whose lease has run out. */
     ENDED_LEAD_STAYS_ENDED(8),
@@ -63,11 +72,17 @@ public enum Rule {
     PRE_CHECK(9),
     /** R10: a voter does not refuse a candidate because of its rank. */
     PRIORITY_IS_NO_VETO(10),
-    /** R10: a highest-ranked node that took the leadership and did not keep it waits longer before the next time. */
+    /**
+     * R10: a preferred node that took over the leadership and soon lost it must wait longer before it may take over
+     * again.
+     */
     DAMPED_RETURN(10),
     /** R11: the back-off is reset only after a leadership has lasted, not after a term was won. */
     STABLE_BEFORE_RESET(11),
-    /** R12: a leader moves to a higher term if followers have voted in one, instead of losing them. */
+    /**
+     * R12: if followers have voted in a higher term, the leader moves to a still higher term, so that it does not lose
+     * their support.
+     */
     RENEW_FOR_STRAGGLERS(12),
     /** R13: a node with a known id but another disk is not accepted as the same node. */
     KNOWN_IDENTITY(13),

@@ -5,10 +5,10 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * Staggers the <i>nominations</i> (the attempts to find a new candidate) after the loss of a leader, so that the
- * followers start in the order of their rank: by priority, then by id. Each nomination asks all voters, so a failover
- * in which all start together costs a quadratic number of messages. Usually the highest-ranked node has won before the
- * next one's turn comes.
+ * Makes followers take turns after the loss of a leader: they start their <i>nominations</i> (attempts to find a new
+ * candidate) one after another, in the order of their rank, that is, by priority and then by id. Each nomination asks
+ * all voters, so a failover in which all followers start together costs a quadratic number of messages. Usually the
+ * highest-ranked node has won before the next node's turn comes.
  *
  * <p>A waiting node answers and votes as usual, and starts at once if another node asks it to campaign. It waits only
  * once for each lost leader, and for a bounded time, so higher-ranked nodes that cannot win delay it but never stop it.
@@ -20,7 +20,10 @@ public final class Stagger {
     private static final String FIELD = "stagger";
     /** Clusters up to this size do not stagger: at most two nodes remain, so waiting would save few messages. */
     private static final int SMALL_CLUSTER = 3;
-    /** The four highest-ranked nodes have one turn each, and all others share the next. */
+    /**
+     * The position of the last turn, counted from 0. The four highest-ranked nodes have one turn each, and all other
+     * nodes share the fifth turn.
+     */
     private static final int LAST_PLACE = 4;
 
     private static final int TURNS_PER_TIMEOUT = 32;
@@ -29,8 +32,8 @@ public final class Stagger {
         /** Nothing delays a nomination. */
         IDLE,
         /**
-         * A higher-ranked node has sent a pre-vote while this node still follows the leader, and may have noticed a
-         * failure first.
+         * This node still follows the leader, but has received a pre-vote from a higher-ranked node, which may have
+         * noticed a failure first.
          */
         FOREWARNED,
         /** Waiting for the turn of this node. */
@@ -68,9 +71,9 @@ public final class Stagger {
         } else if (place == LAST_PLACE) {
             // Also wait for the lease to expire. With a lease store there are no pre-votes, so this node cannot see
             // that a higher-ranked node is waiting for the lease too.
-            waitFor(Phase.QUEUED, remainingLeaseNanos() + turnsToNanos(place));
+            startWaiting(Phase.QUEUED, remainingLeaseNanos() + turnsToNanos(place));
         } else if (place > 0) {
-            waitFor(Phase.QUEUED, turnsToNanos(place));
+            startWaiting(Phase.QUEUED, turnsToNanos(place));
         }
     }
 
@@ -79,7 +82,8 @@ public final class Stagger {
     }
 
     /**
-     * Gives the first higher-ranked node that sends a pre-vote time to win. Later pre-votes do not prolong the wait.
+     * Handles the pre-vote of another node. If the sender has a higher rank, this node gives it time to win. Only the
+     * first such pre-vote extends the wait.
      */
     public void onPreVote(NodeId from, ElectionMessage.PreCheck preVote) {
         boolean isProbe = preVote.round() < 0;
@@ -99,7 +103,8 @@ public final class Stagger {
     }
 
     private void deferToHigherRanked() {
-        waitFor(Phase.DEFERRING, remainingLeaseNanos() + node.deadlines().answerTimeoutNanos() + turnsToNanos(place));
+        startWaiting(
+                Phase.DEFERRING, remainingLeaseNanos() + node.deadlines().answerTimeoutNanos() + turnsToNanos(place));
     }
 
     private boolean outranksThisNode(NodeId peer) {
@@ -113,7 +118,7 @@ public final class Stagger {
         return confirmation.ownPreVoteAnswer().barredNanos();
     }
 
-    private void waitFor(Phase next, long nanos) {
+    private void startWaiting(Phase next, long nanos) {
         phase = next;
         node.startTimer(TURN, nanos);
     }

@@ -10,9 +10,10 @@ import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.PreVoteRound;
 
 /**
- * Chooses the next candidate for leader by random timeouts, as in Raft. Used as a baseline for Bully and Ring. Each
- * node waits for a random number of short time slots, asks the voters whether they would vote for it, and campaigns.
- * Two nodes that draw the same slot may split the votes; both then back off.
+ * Chooses the next candidate for leader by random timeouts, as in Raft. It serves as a baseline against which Bully and
+ * Ring are compared. Each node waits for a random number of short time slots, asks the voters whether they would vote
+ * for it, and campaigns. Two nodes that draw the same number may split the votes; both then try again after a random
+ * wait.
  */
 public final class RandomNominator implements Nominator {
     private static final String PRECHECK = "PRECHECK";

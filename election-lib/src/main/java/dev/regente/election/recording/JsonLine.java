@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Builds a JSON object on one line. Values are numbers, booleans, texts, lists, maps and other objects. Long texts are
- * cut, except by {@link #withWholeText}.
+ * Builds a JSON object on one line. A value may be a number, a boolean, a text, a list, a map or another {@code
+ * JsonLine}; any other object is written as its text. Texts are cut after 600 characters, unless they are set by {@link
+ * #withWholeText}.
  */
 public final class JsonLine {
     private static final int MAX_TEXT = 600;
 
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
-    private record Whole(String text) {}
+    private record UncutText(String text) {}
 
     /** Sets a field and returns this object; the value may be null. */
     public JsonLine with(String name, Object value) {
@@ -24,7 +25,7 @@ public final class JsonLine {
 
     /** Sets a field to a text of any length and returns this object. */
     public JsonLine withWholeText(String name, String text) {
-        return with(name, new Whole(text));
+        return with(name, new UncutText(text));
     }
 
     /** Appends {@code item} to the list in the field named {@code list}, and creates that list if necessary. */
@@ -75,7 +76,7 @@ public final class JsonLine {
                 before = ",";
             }
             out.append(list.isEmpty() ? "[]" : "]");
-        } else if (value instanceof Whole whole) {
+        } else if (value instanceof UncutText whole) {
             quote(whole.text(), out);
         } else {
             String text = value.toString();

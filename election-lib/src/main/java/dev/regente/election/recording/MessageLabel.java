@@ -68,7 +68,8 @@ public record MessageLabel(String type, String content) {
     }
 
     /**
-     * Returns whether messages of this type are heartbeats or acknowledgements, which textbooks neither draw nor count.
+     * Returns whether messages of this type are routine traffic, such as heartbeats, acknowledgements and pre-votes,
+     * which textbooks neither draw nor count.
      */
     public static boolean isRoutine(String type) {
         String name = type.toUpperCase(Locale.ROOT);

@@ -23,8 +23,8 @@ public final class PublishedRole {
     private NodeId leader;
 
     /**
-     * Restores the role that was published before recording began, as far as the {@linkplain StateFlattener saved state}
-     * contains it.
+     * Takes the role from the node's {@linkplain StateFlattener saved state}, as far as that state contains it. This
+     * recovers a role that was published before the recording began.
      */
     public void restore(NodeId self, Map<String, String> state) {
         for (String path : LEADER_PATHS) {
@@ -41,7 +41,7 @@ public final class PublishedRole {
         return text != null && text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
     }
 
-    /** Updates the role. Returns whether the notice may have changed it. */
+    /** Updates the role from a notice. Returns whether the notice is of a kind that can change the role. */
     public boolean update(Notice notice) {
         if (notice instanceof ElectionNotice.Elected elected) {
             leads = true;
@@ -57,7 +57,9 @@ public final class PublishedRole {
         return true;
     }
 
-    /** Adds the role to a trace event. */
+    /**
+     * Adds the role, the term and the leader to a trace event. If {@code down} is set, the role is written as "down".
+     */
     public void writeTo(JsonLine event, boolean down) {
         event.with("role", down ? "down" : leads ? "leader" : leader != null ? "follower" : "seeking")
                 .with("term", term);

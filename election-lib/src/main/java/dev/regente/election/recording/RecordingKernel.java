@@ -56,7 +56,7 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
     private long leadUntilNanos;
 
     /**
-     * The node and kernel that are recorded.
+     * Describes which node and kernel are recorded, for the header and the lines of the trace.
      *
      * @param node the number of this node
      * @param nodes the numbers of all nodes, in configured order

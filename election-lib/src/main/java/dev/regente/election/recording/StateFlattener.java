@@ -20,18 +20,24 @@ public final class StateFlattener {
 
     private StateFlattener() {}
 
-    /** Returns the lines of a state by path; {@code …} marks an omission. */
-    public static Map<String, String> of(Value state) {
-        return of("", state);
+    /**
+     * Flattens a state to a map from field paths, such as {@code following.term}, to the texts of their values. In the
+     * result, {@code …} marks something that was cut off.
+     */
+    public static Map<String, String> flatten(Value state) {
+        return flatten("", state);
     }
 
-    private static Map<String, String> of(String path, Value state) {
+    private static Map<String, String> flatten(String path, Value state) {
         StateFlattener flat = new StateFlattener();
-        flat.add(path, state);
+        flat.addLines(path, state);
         return flat.lines;
     }
 
-    /** Returns the changes between two states: new texts by path, null for removed ones. */
+    /**
+     * Returns the changes between two flattened states: each changed path with its new text, or with null if the path
+     * was removed.
+     */
     public static Map<String, String> diff(Map<String, String> before, Map<String, String> after) {
         Map<String, String> change = new TreeMap<>();
         before.keySet().forEach(path -> {
@@ -55,12 +61,12 @@ public final class StateFlattener {
         if (!(before instanceof Value.Rec old)
                 || !(after instanceof Value.Rec now)
                 || !old.fields().keySet().equals(now.fields().keySet())) {
-            return diff(of(before), of(after));
+            return diff(flatten(before), flatten(after));
         }
         Map<String, String> change = new TreeMap<>();
         now.fields().forEach((name, part) -> {
             if (!part.equals(old.get(name))) {
-                change.putAll(diff(of(name, old.get(name)), of(name, part)));
+                change.putAll(diff(flatten(name, old.get(name)), flatten(name, part)));
             }
         });
         return change;
@@ -70,28 +76,28 @@ public final class StateFlattener {
         return path.isEmpty() ? name : path + "." + name;
     }
 
-    private void add(String path, Value value) {
+    private void addLines(String path, Value value) {
         if (lines.size() >= MAX_LINES) {
             lines.put("…", "more than " + MAX_LINES + " lines");
         } else if (value instanceof Value.Rec rec && !rec.fields().isEmpty()) {
-            rec.fields().forEach((name, field) -> add(childPath(path, name), field));
+            rec.fields().forEach((name, field) -> addLines(childPath(path, name), field));
         } else if (value instanceof Value.Seq seq && !seq.items().isEmpty()) {
             List<Value> items = seq.items();
             if (fitsOnOneLine(items)) {
-                put(path, items.toString());
+                putLine(path, items.toString());
             } else {
                 for (int i = 0; i < items.size() && lines.size() < MAX_LINES; i++) {
-                    add(path + "[" + i + "]", items.get(i));
+                    addLines(path + "[" + i + "]", items.get(i));
                 }
             }
         } else if (value instanceof Value.Bytes bytes) {
-            put(path, formatHex(bytes));
+            putLine(path, formatHex(bytes));
         } else {
-            put(path, value.toString());
+            putLine(path, value.toString());
         }
     }
 
-    private void put(String path, String text) {
+    private void putLine(String path, String text) {
         lines.put(
                 path.isEmpty() ? "value" : path,
                 text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "… (" + text.length() + ")");

@@ -54,13 +54,12 @@ public final class TraceEventFields {
     }
 
     /**
-     * Adds the state of the kernel after the event.
+     * Adds the state of the kernel after the event: either the whole state, or only what has changed.
      *
-     * @param before the state before the event, in which case only the changes are written; or null to write the whole
-     *     state
+     * @param before the state before the event, to write only the changes; or null to write the whole state
      */
     public static void addState(JsonLine event, Value before, Value after) {
-        Map<String, String> shown = before == null ? StateFlattener.of(after) : StateFlattener.diff(before, after);
+        Map<String, String> shown = before == null ? StateFlattener.flatten(after) : StateFlattener.diff(before, after);
         if (before == null || !shown.isEmpty()) {
             event.with(before == null ? "state" : "change", shown);
         }

@@ -7,24 +7,27 @@ import dev.regente.election.protocol.ElectionMessage.RingMessage.Kind;
 import java.util.List;
 
 /**
- * The ring of E. Chang and R. Roberts, "An improved algorithm for decentralized extrema-finding in circular
- * configurations of processes", Communications of the ACM 22(5), 1979: a node forwards higher ids and drops lower ones;
- * a node whose own id returns has won, and sends ELECTED around the ring.
+ * The ring election of Chang and Roberts. A node forwards ids that are higher than its own, and drops lower ids. A node
+ * whose own id returns has won, and sends ELECTED around the ring. See E. Chang and R. Roberts, "An improved algorithm
+ * for decentralized extrema-finding in circular configurations of processes", Communications of the ACM 22(5), 1979.
  *
  * <p>Textbooks have two variants, which differ in the winner and in the number of messages.
  */
 public final class ChangRoberts extends ClassicRing {
 
-    /** How a node behaves that has not started an election itself. */
+    /** What a node that has not started an election itself does when it receives a lower id. */
     public enum Variant {
-        /** The node replaces a lower id by its own (Coulouris et al.): the highest of all wins. */
+        /** The node sends its own id instead, so the highest id in the ring wins (textbook of Coulouris et al.). */
         ALL_COMPETE,
-        /** The node forwards all messages (Tel): the highest of the starters wins. */
+        /** The node forwards the id, so the highest of the nodes that started an election wins (textbook of Tel). */
         STARTERS_COMPETE
     }
 
     private final Variant variant;
-    /** Whether this node has sent its own id in an election, or forwarded another one. */
+    /**
+     * Whether this node takes part in the running election: it has sent its own id or, in {@code ALL_COMPETE},
+     * forwarded another id.
+     */
     private boolean participant;
 
     /** Creates a node of the ring. */
@@ -45,7 +48,7 @@ public final class ChangRoberts extends ClassicRing {
     }
 
     @Override
-    void handle(RingMessage message) {
+    void handleRingMessage(RingMessage message) {
         NodeId id = message.node();
         if (id == null) {
             return;

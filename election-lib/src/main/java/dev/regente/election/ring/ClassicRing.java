@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The base class of the ring algorithms of the safety level {@code classic}: forwarding of messages, and an optional
- * failure detector.
+ * The base class of the textbook ring algorithms (safety level {@code classic}). It forwards messages round the ring,
+ * skipping nodes that do not answer, and optionally detects a failed leader by heartbeats.
  */
 public abstract class ClassicRing extends ClassicKernel {
     private static final String HOP = "HOP-";
@@ -34,8 +34,8 @@ public abstract class ClassicRing extends ClassicKernel {
     /** Asks a node to hold an election now. */
     public record Start() implements Ask {}
 
-    /** A message that was sent and not acknowledged yet. */
-    private record Pending(RingMessage message, int tried) {
+    /** A message that was sent and not acknowledged yet, with the number of successors that have been tried. */
+    private record PendingMessage(RingMessage message, int tried) {
         Value toValue() {
             return Value.rec("ring-message")
                     .with("kind", message.kind().name())
@@ -46,9 +46,9 @@ public abstract class ClassicRing extends ClassicKernel {
                     .with("tried", tried);
         }
 
-        static Pending from(Value.Rec rec) {
+        static PendingMessage from(Value.Rec rec) {
             RingMessage.Kind kind = RingMessage.Kind.valueOf(rec.text("kind"));
-            return new Pending(
+            return new PendingMessage(
                     new RingMessage(kind, rec.num("hop"), rec.integer("hopsLeft"), rec.node("node"), rec.nodes("ids")),
                     rec.integer("tried"));
         }
@@ -60,9 +60,10 @@ public abstract class ClassicRing extends ClassicKernel {
     private final List<NodeId> successors = new ArrayList<>();
 
     private long lastHop;
-    private final TreeMap<Long, Pending> pending = new TreeMap<>();
+    private final TreeMap<Long, PendingMessage> pending = new TreeMap<>();
     /**
-     * The nodes whose connection has closed, and that were not heard since. Their acknowledgements are not waited for.
+     * The nodes whose connection has closed, and from which nothing has arrived since. This node does not wait for
+     * their acknowledgements.
      */
     private final TreeSet<NodeId> disconnected = new TreeSet<>();
 
@@ -82,7 +83,7 @@ public abstract class ClassicRing extends ClassicKernel {
     abstract void startElection();
 
     /** Handles a message of this ring. */
-    abstract void handle(RingMessage message);
+    abstract void handleRingMessage(RingMessage message);
 
     /** Saves or restores the additional state of an algorithm. */
     void saveOrRestoreOwnFields(StateFields state) {}
@@ -137,7 +138,7 @@ public abstract class ClassicRing extends ClassicKernel {
      */
     final void sendToSuccessor(RingMessage message) {
         if (settings.order().size() == 1) {
-            handle(message);
+            handleRingMessage(message);
         } else if (successors.isEmpty()) {
             explain("not-in-the-ring", "type", message.type());
         } else if (settings.hopNanos() == 0) {
@@ -146,11 +147,11 @@ public abstract class ClassicRing extends ClassicKernel {
             lastHop++;
             RingMessage numbered =
                     new RingMessage(message.kind(), lastHop, message.hopsLeft(), message.node(), message.ids());
-            sendToNextSuccessor(lastHop, new Pending(numbered, 0));
+            sendToNextSuccessor(lastHop, new PendingMessage(numbered, 0));
         }
     }
 
-    private void sendToNextSuccessor(long hop, Pending sent) {
+    private void sendToNextSuccessor(long hop, PendingMessage sent) {
         int tried = sent.tried();
         // Send also to disconnected successors, so that the message count does not depend on what this node knows.
         while (tried < successors.size()) {
@@ -158,7 +159,7 @@ public abstract class ClassicRing extends ClassicKernel {
             tried++;
             send(next, sent.message());
             if (!disconnected.contains(next)) {
-                pending.put(hop, new Pending(sent.message(), tried));
+                pending.put(hop, new PendingMessage(sent.message(), tried));
                 host().startTimer(HOP + hop, settings.hopNanos(), settings.hopNanos());
                 return;
             }
@@ -166,14 +167,14 @@ public abstract class ClassicRing extends ClassicKernel {
         pending.remove(hop);
         if (successors.size() == settings.order().size() - 1) {
             // No other node is alive, so the message returns to this node at once.
-            handle(sent.message());
+            handleRingMessage(sent.message());
         } else {
             explain("ring-broken", "type", sent.message().type(), "tried", successors);
         }
     }
 
     private void skipSilentSuccessor(long hop) {
-        Pending sent = pending.remove(hop);
+        PendingMessage sent = pending.remove(hop);
         if (sent != null) {
             host().stopTimer(HOP + hop);
             explain("skips", "node", successors.get(sent.tried() - 1));
@@ -214,7 +215,7 @@ public abstract class ClassicRing extends ClassicKernel {
         }
     }
 
-    private void suspect(String reason) {
+    private void suspectLeaderAndStartElection(String reason) {
         suspectLeader(reason);
         if (mayLead() && leader() == null) {
             startElectionAndTimeout();
@@ -251,7 +252,7 @@ public abstract class ClassicRing extends ClassicKernel {
             if (ringMessage.hop() != 0) {
                 send(from, new HopAck(message.boot(), ringMessage.hop()));
             }
-            handle(ringMessage);
+            handleRingMessage(ringMessage);
         } else if (body instanceof HopAck ack) {
             if (pending.remove(ack.hop()) != null) {
                 host.stopTimer(HOP + ack.hop());
@@ -269,7 +270,7 @@ public abstract class ClassicRing extends ClassicKernel {
     @Override
     public final void timerFired(String timer, Host<ElectionMessage> host) {
         switch (timer) {
-            case LEADER_SILENT -> suspect("silent");
+            case LEADER_SILENT -> suspectLeaderAndStartElection("silent");
             case HEARTBEAT -> sendHeartbeats();
             default -> skipSilentSuccessor(Long.parseLong(timer.substring(HOP.length())));
         }
@@ -287,13 +288,13 @@ public abstract class ClassicRing extends ClassicKernel {
     public final void linkDown(NodeId peer, Host<ElectionMessage> host) {
         disconnected.add(peer);
         for (long hop : List.copyOf(pending.keySet())) {
-            Pending sent = pending.get(hop);
+            PendingMessage sent = pending.get(hop);
             if (sent != null && successors.get(sent.tried() - 1).equals(peer)) {
                 skipSilentSuccessor(hop);
             }
         }
         if (peer.equals(leader()) && hasFailureDetector()) {
-            suspect("connection-closed");
+            suspectLeaderAndStartElection("connection-closed");
         }
     }
 
@@ -313,7 +314,7 @@ public abstract class ClassicRing extends ClassicKernel {
     protected final void saveOrRestoreFields(StateFields state) {
         lastHop = state.number("lastHop", lastHop);
         state.nodes("gone", disconnected);
-        state.values("pending", pending, Pending::toValue, Pending::from, each -> each.message()
+        state.values("pending", pending, PendingMessage::toValue, PendingMessage::from, each -> each.message()
                 .hop());
         saveOrRestoreOwnFields(state);
     }

@@ -9,14 +9,14 @@ import java.util.List;
  * The settings of a node in a textbook ring election (safety level {@code classic}). Durations are nanoseconds.
  *
  * @param self this node; if it is not listed in {@code order}, it only follows the leader
- * @param order the nodes in the direction of travel, which must be the same on all nodes
- * @param observers nodes outside the ring that hear its leader's heartbeats
+ * @param order the nodes in the order in which messages pass them, which must be the same on all nodes
+ * @param observers nodes outside the ring that receive the leader's heartbeats
  * @param starts whether this node holds an election when its process starts
- * @param mayLead whether it competes in elections, or only forwards messages
- * @param hopNanos how long to wait for a successor's acknowledgement before the next one is tried; 0 for none: messages
- *     are sent once, without acknowledgement
- * @param successors how many of the next nodes are known; they are tried in this order
- * @param hopLimit the hops after which a message is dropped; 0 for never, as in the papers
+ * @param mayLead whether this node competes in elections; if false, it only forwards messages
+ * @param hopNanos how long to wait for a successor's acknowledgement before the next successor is tried; if 0, each
+ *     message is sent once and is not acknowledged
+ * @param successors how many of the following nodes in the ring this node may send to; it tries the nearest first
+ * @param hopLimit the number of hops after which a message is dropped; 0 for no limit, as in the original papers
  * @param heartbeatNanos the time between two heartbeats of a leader; 0 for no failure detector
  * @param timeoutNanos how long a leader may be silent before it is suspected; not used without heartbeats
  */
@@ -50,7 +50,8 @@ public record ClassicRingSettings(
     }
 
     /**
-     * Creates the settings for a real cluster, which detect a failed leader, skip dead successors and limit the hops.
+     * Creates the settings for a real cluster. With them, a node detects a failed leader, skips dead successors and
+     * limits the hops of a message.
      */
     public static ClassicRingSettings of(ElectionSettings settings) {
         return of(settings, false, settings.timeoutNanos() / 4);

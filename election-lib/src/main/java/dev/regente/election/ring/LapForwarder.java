@@ -20,13 +20,13 @@ final class LapForwarder {
     private static final String HOP = "HOP-";
 
     /** A lap that was sent and not acknowledged yet. */
-    private record Pending(Lap lap, NodeId to) {
+    private record PendingHop(Lap lap, NodeId to) {
         Value toValue() {
             return Value.rec("pending").with("lap", LapSerializer.toValue(lap)).with("to", to);
         }
 
-        static Pending from(Value.Rec rec) {
-            return new Pending(LapSerializer.readLap(rec.rec("lap")), rec.node("to"));
+        static PendingHop from(Value.Rec rec) {
+            return new PendingHop(LapSerializer.readLap(rec.rec("lap")), rec.node("to"));
         }
     }
 
@@ -34,7 +34,7 @@ final class LapForwarder {
     private final Consumer<Lap> onReturn;
 
     private long lastHop;
-    private final TreeMap<Long, Pending> pending = new TreeMap<>();
+    private final TreeMap<Long, PendingHop> pending = new TreeMap<>();
 
     /**
      * Creates the forwarder of one node.
@@ -96,7 +96,7 @@ final class LapForwarder {
     }
 
     private void send(NodeId to, Lap lap) {
-        pending.put(lap.hop(), new Pending(lap, to));
+        pending.put(lap.hop(), new PendingHop(lap, to));
         node.startTimer(HOP + lap.hop(), ackTimeoutNanos());
         node.send(to, lap);
     }
@@ -118,7 +118,7 @@ final class LapForwarder {
 
     void onLinkDown(NodeId peer) {
         for (long hop : List.copyOf(pending.keySet())) {
-            Pending sent = pending.get(hop);
+            PendingHop sent = pending.get(hop);
             if (sent != null && sent.to().equals(peer)) {
                 node.stopTimer(HOP + hop);
                 handleUnacknowledgedHop(hop, 0);
@@ -127,7 +127,7 @@ final class LapForwarder {
     }
 
     private void handleUnacknowledgedHop(long hop, long waitedNanos) {
-        Pending sent = pending.remove(hop);
+        PendingHop sent = pending.remove(hop);
         if (sent == null) {
             return;
         }
@@ -135,8 +135,9 @@ final class LapForwarder {
         Lap lap = sent.lap().withTimeReducedBy(waitedNanos);
         NodeId to = sent.to();
         if (waitedNanos > 0 && !to.equals(lap.id().initiator())) {
-            // No missed hop is recorded for the initiator. The lap is sent to it again, so a late acknowledgement of
-            // the first message could not be told from a prompt one of the second.
+            // Record a missed hop, so that a late acknowledgement can reveal a slow network. The initiator is excepted:
+            // the lap is sent to it again, so a late acknowledgement of the first message could not be told from a
+            // prompt acknowledgement of the second.
             node.deadlines().recordMissedHop(to, hop);
         }
         LapId id = lap.id();
@@ -145,7 +146,8 @@ final class LapForwarder {
                 && waitedNanos > 0
                 && lap.leftNanos() > 0
                 && node.connectedPeers().contains(to)) {
-            // No other node is left, so send the lost message again.
+            // The initiator is the last stop of the lap, so no other node is left to try. Send the lap to the initiator
+            // again.
             send(to, lap);
         } else {
             sendToNodeAfter(to, lap);
@@ -155,7 +157,7 @@ final class LapForwarder {
     /** Saves or restores the state of this object; see {@link StateFields}. */
     void saveOrRestoreFields(StateFields state) {
         lastHop = state.number("lastHop", lastHop);
-        state.values("pending", pending, Pending::toValue, Pending::from, each -> each.lap()
+        state.values("pending", pending, PendingHop::toValue, PendingHop::from, each -> each.lap()
                 .hop());
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 
 /**
  * Collects the state of each node that this node's lap (its message round the ring) has visited, and picks the
- * highest-ranked one that can win.
+ * highest-ranked node that can win the election.
  */
 final class LapResult {
     private static final Comparator<LapEntry> RANK =
@@ -65,14 +65,15 @@ final class LapResult {
     LapEntry findBest() {
         return visited.values().stream()
                 .filter(entry -> mayLead(entry.node()) && canWin(entry))
-                .max(Comparator.comparing((LapEntry entry) -> !failedNominees.contains(entry.node()))
+                .max(Comparator.comparing((LapEntry entry) -> !failedNominees.isSkipped(entry.node()))
                         .thenComparing(RANK))
                 .orElse(null);
     }
 
     /**
-     * Returns whether a node that outranks {@code best} may start its own campaign. That is a node that said no to the
-     * lap or missed it, but has since agreed to a pre-vote. Two simultaneous campaigns could split the votes.
+     * Returns whether a node that outranks {@code best} is likely to start its own campaign, in which case nominating
+     * {@code best} could split the votes. That is a node that said no to the lap or missed it, but has since agreed to
+     * a pre-vote.
      */
     boolean hasBetterCandidate(LapEntry best, Predicate<NodeId> agreesNow) {
         return node.roster().voters().stream()
@@ -81,7 +82,7 @@ final class LapResult {
                         && node.roster().outranks(each, best.node())
                         && agreesNow.test(each)
                         && node.connectedPeers().contains(each)
-                        && !failedNominees.contains(each));
+                        && !failedNominees.isSkipped(each));
     }
 
     /**
@@ -92,8 +93,8 @@ final class LapResult {
     }
 
     /**
-     * Returns whether no connected node that may lead outranks this node; nodes that recently failed to win do not
-     * count.
+     * Returns whether this node outranks all connected nodes that may lead, apart from those that recently failed to
+     * win.
      */
     boolean isHighestRankedConnectedNode() {
         return node.roster().members().stream()
@@ -101,7 +102,7 @@ final class LapResult {
                 .noneMatch(each -> mayLead(each)
                         && node.roster().outranks(each, node.self())
                         && node.connectedPeers().contains(each)
-                        && !failedNominees.contains(each));
+                        && !failedNominees.isSkipped(each));
     }
 
     private boolean mayLead(NodeId id) {

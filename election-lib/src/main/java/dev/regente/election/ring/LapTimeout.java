@@ -8,22 +8,26 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Limits how long a node waits for its <i>lap</i>, a message that travels round the ring, to return. A lap takes one
- * link latency for each node and one deadline for each silent node, but the guaranteed election time must not grow with
- * the ring. Direct answers to the pre-vote arrive within one timeout in a ring of any size. So after each timeout, the
- * node checks whether it is its turn to campaign without the lap.
+ * Limits how long a node waits for its <i>lap</i>, a message that travels round the ring, to return. A lap takes longer
+ * the more nodes the ring has, especially if some are silent, but the guaranteed election time must not grow with the
+ * ring. The node also sends a pre-vote directly to all voters, and those answers arrive within one timeout in a ring of
+ * any size. So the node can campaign on the strength of these answers, without the lap.
  *
- * <p>Turns are one timeout apart, which is enough for a higher-ranked node to store its own vote and request the
- * others.
+ * <p>To keep nodes from campaigning at the same time, they take <i>turns</i> in the order of their rank: after each
+ * timeout, the node checks whether its turn has come. One timeout is enough for a higher-ranked node to store its own
+ * vote and request the other votes.
  */
 final class LapTimeout {
     /** The timer of the next check. */
     static final String TIMER = "LAP-LATE";
 
     private static final String FIELD = "lateLap";
-    /** Up to this many voters, the lap's own deadline is short enough. */
+    /** With up to this many voters, the lap's own deadline is short enough, and this class does nothing. */
     private static final int SMALL_RING = 3;
-    /** The two highest-ranked nodes have one turn each, and all others share the next. */
+    /**
+     * The number of the last turn. The two highest-ranked nodes have one turn each, and all other nodes share the
+     * third.
+     */
     private static final int LAST_TURN = 3;
 
     private final Confirmation confirmation;
@@ -32,8 +36,9 @@ final class LapTimeout {
     /** Whether this node has campaigned without waiting for its lap since the last time there was a leader. */
     private boolean hadTurn;
     /**
-     * The higher-ranked nodes that compete with this one. Before this node's turn, these are the nodes that have sent a
-     * pre-vote (ineligible nodes send none). After the turn, they are the nodes that have requested votes since.
+     * The higher-ranked nodes that compete with this node. Before this node has taken its turn, these are the nodes
+     * that have sent a pre-vote (ineligible nodes send none). After that, they are the nodes that have requested votes
+     * since its turn.
      */
     private final TreeSet<NodeId> rivals = new TreeSet<>();
     /** The number of the turn that starts when the timer fires, from 1; 0 while no lap is awaited. */
@@ -53,11 +58,11 @@ final class LapTimeout {
     void onLapSent() {
         if (isEnabled()) {
             promisedTerm = confirmation.ownPreVoteAnswer().promisedTerm();
-            awaitNextTurn();
+            scheduleNextTurn();
         }
     }
 
-    void awaitNextTurn() {
+    void scheduleNextTurn() {
         turn++;
         node.startTimer(TIMER, node.settings().timeoutNanos());
     }
@@ -83,8 +88,8 @@ final class LapTimeout {
     }
 
     /**
-     * Records that this node campaigns. Higher-ranked nodes have missed their turns, so it waits for them again only if
-     * they campaign too.
+     * Records that this node takes its turn and campaigns. The higher-ranked nodes have missed their turns, so from now
+     * on this node waits for such a node only if that node campaigns too.
      */
     void takeTurn() {
         hadTurn = true;
@@ -112,8 +117,9 @@ final class LapTimeout {
     }
 
     /**
-     * Returns whether all rivals have had their turns. A rival that sent a pre-vote but does not answer this node gets
-     * no turn.
+     * Returns whether this node's turn has come, because all rivals have had their turns or this is the last turn.
+     * Until this node has taken a turn, it counts only the rivals in {@code answeredBy}, the voters that have answered
+     * its pre-vote.
      */
     boolean isOwnTurn(Set<NodeId> answeredBy) {
         long ahead = hadTurn

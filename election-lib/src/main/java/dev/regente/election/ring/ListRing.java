@@ -9,12 +9,12 @@ import java.util.List;
 
 /**
  * The ring election algorithm whose message carries a list of ids, as A. S. Tanenbaum and M. van Steen describe it in
- * "Distributed Systems": ELECTION goes round and collects the ids of the live nodes; when it returns to the first node
- * in the list, that node sends COORDINATOR with the highest id once around the ring. Several starters cause several
- * independent rounds.
+ * "Distributed Systems". ELECTION goes round the ring and collects the ids of the live nodes. When it returns to the
+ * node that started it, that node sends COORDINATOR with the highest id once around the ring. If several nodes start an
+ * election, their messages go round independently.
  *
- * <p>A node recognises its own message because it is the first in the list. If the starter has crashed, the list goes
- * round for ever and grows.
+ * <p>A node recognises its own message by its id being the first in the list. If that node has crashed, no node removes
+ * the message, and its list keeps growing until a limit on the hops or on the list's length is reached.
  */
 public final class ListRing extends ClassicRing {
 
@@ -39,7 +39,7 @@ public final class ListRing extends ClassicRing {
     }
 
     @Override
-    void handle(RingMessage message) {
+    void handleRingMessage(RingMessage message) {
         List<NodeId> ids = message.ids();
         boolean mine = !ids.isEmpty() && ids.get(0).equals(self);
         if (message.kind() == Kind.ELECTION) {

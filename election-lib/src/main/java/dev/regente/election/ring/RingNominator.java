@@ -25,18 +25,18 @@ import java.util.TreeSet;
  * the highest-ranked node that can win is then nominated. Based on the algorithms of G. Le Lann (1977), E. Chang and R.
  * Roberts (1979) and the textbooks.
  *
- * <p>The textbooks' lap can fail in many ways. The differences, in the order of {@code
- * docs/internals/protocol/ring.md}:
+ * <p>The textbook algorithm can fail in many ways, so this class differs from it as follows (see {@code
+ * docs/internals/protocol/ring.md}):
  *
  * <ul>
- *   <li>Each hop is acknowledged, and dead successors are skipped.
- *   <li>A lap has a number, a hop limit and a deadline. After the deadline, the node that started the lap starts the
- *       next.
- *   <li>A node handles each lap once.
- *   <li>A node is nominated only if a majority has just answered it.
- *   <li>Voters that the lap did not reach are asked directly.
- *   <li>A nominee that does not become the leader is skipped for a while.
- *   <li>A slow lap is not awaited ({@link LapTimeout}).
+ * <li>Each hop is acknowledged, and dead successors are skipped.
+ * <li>A lap has a number, a hop limit and a deadline. After the deadline, the node that started the lap starts a new
+ * lap.
+ * <li>A node handles each lap once.
+ * <li>A node is nominated only if a majority has just answered it.
+ * <li>Voters that the lap did not reach are asked directly.
+ * <li>A nominee that does not become the leader is skipped for a while.
+ * <li>If a lap is slow, a node may campaign without waiting for it ({@link LapTimeout}).
  * </ul>
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
@@ -65,14 +65,20 @@ public final class RingNominator implements Nominator {
     private final SeenLaps seenLaps = new SeenLaps();
 
     private Phase phase = Phase.IDLE;
-    /** Each lap is accompanied by a pre-vote that goes directly to all voters, and has the same number. */
+    /**
+     * The pre-vote that accompanies each lap. It goes directly to all voters, and its round number is also the number
+     * of the lap.
+     */
     private final PreVoteRound preVote;
     /** The voters that have answered the pre-vote, which proves that their links work in both directions. */
     private final TreeSet<NodeId> answeredBy = new TreeSet<>();
     /** Whether the lap of this node has returned. */
     private boolean lapReturned;
 
-    /** The node that the phase {@code WAITING} waits for; null if that is a candidate for which this node has voted. */
+    /**
+     * In the phase {@code WAITING}, the nominee that this node waits for. Null if this node instead waits for a
+     * candidate for which it has voted.
+     */
     private NodeId nominee;
 
     /** Creates the nominator of one node. */
@@ -151,8 +157,8 @@ public final class RingNominator implements Nominator {
     }
 
     /**
-     * Nominates the best node that can win, if a majority agrees (rule R9). Otherwise gives up, if this is the {@code
-     * last} attempt.
+     * Nominates the best node that can win, if a majority has agreed to an election (rule R9). If there is no such node
+     * yet, gives up when {@code last} is set, and otherwise keeps waiting for answers.
      */
     private void nominateOrGiveUp(boolean last) {
         if (lateLap.hasVotedSinceLapSent()) {
@@ -175,7 +181,8 @@ public final class RingNominator implements Nominator {
     }
 
     /**
-     * Tries to decide from the direct pre-vote answers alone, because the lap has not returned within another timeout.
+     * Handles a lap that has still not returned after one more timeout: tries to decide from the direct answers to the
+     * pre-vote alone.
      */
     private void handleLateLap() {
         if (lateLap.hasVotedSinceLapSent()) {
@@ -186,7 +193,7 @@ public final class RingNominator implements Nominator {
         } else if (lateLap.isLastTurn()) {
             nominateOrGiveUp(true);
         } else {
-            lateLap.awaitNextTurn();
+            lateLap.scheduleNextTurn();
         }
     }
 
@@ -208,7 +215,7 @@ public final class RingNominator implements Nominator {
         if (own) {
             enterPhase(Phase.STANDING);
         } else {
-            waitFor(best, within);
+            waitForNominee(best, within);
         }
         forwarder.forward(
                 new Nominated(currentLapId(), 0, 2 * countVoters(), lapTimeoutNanos(), best, highest, within));
@@ -221,7 +228,7 @@ public final class RingNominator implements Nominator {
         return Math.max(1, Math.min(nanos, 4 * timeoutNanos() + node.settings().barrierNanos()));
     }
 
-    private void waitFor(NodeId other, long withinNanos) {
+    private void waitForNominee(NodeId other, long withinNanos) {
         enterPhase(Phase.WAITING);
         nominee = other;
         node.startTimer(COORDINATOR, withinNanos);
@@ -229,10 +236,10 @@ public final class RingNominator implements Nominator {
 
     /** Gives the candidate for which this node has voted time to win. */
     private void waitForCandidate() {
-        waitFor(null, node.deadlines().nomineeTimeoutNanos());
+        waitForNominee(null, node.deadlines().nomineeTimeoutNanos());
     }
 
-    private void restart() {
+    private void restartNomination() {
         enterPhase(Phase.IDLE);
         String why = confirmation.whyIneligible();
         if (why == null) {
@@ -284,8 +291,8 @@ public final class RingNominator implements Nominator {
         } else if (body instanceof Cannot cannot) {
             boolean mine = cannot.toBoot() == node.boot() && cannot.round() == preVote.number();
             if (mine && phase == Phase.WAITING && from.equals(nominee)) {
-                failedNominees.add(from);
-                restart();
+                failedNominees.recordFailure(from);
+                restartNomination();
             }
         } else {
             return false;
@@ -360,13 +367,13 @@ public final class RingNominator implements Nominator {
                 ? node.roster().outranks(lap.nominee(), node.self())
                 : !confirmation.isCampaigning();
         if (canFollow
-                && !isOvertaken(lap)
+                && !isNominationOutdated(lap)
                 && confirmation.maySeekLeader()
                 && confirmation.whyIneligible() == null
-                && !failedNominees.contains(lap.nominee())) {
+                && !failedNominees.isSkipped(lap.nominee())) {
             // If there are two nominees, the lower-ranked one withdraws, unless it has won already.
             confirmation.withdraw();
-            waitFor(lap.nominee(), clampWait(lap.withinNanos()));
+            waitForNominee(lap.nominee(), clampWait(lap.withinNanos()));
         }
     }
 
@@ -375,7 +382,7 @@ public final class RingNominator implements Nominator {
      * term than the lap found. On slow links the nominee's campaign is long over when the lap arrives. Without this
      * check, all nodes would wait for each other after a split vote.
      */
-    private boolean isOvertaken(Nominated lap) {
+    private boolean isNominationOutdated(Nominated lap) {
         return node.settings().staggers()
                 && node.roster().outranks(node.self(), lap.nominee())
                 && confirmation.ownPreVoteAnswer().promisedTerm() > lap.aboveTerm();
@@ -419,9 +426,9 @@ public final class RingNominator implements Nominator {
             case LapTimeout.TIMER -> handleLateLap();
             case COORDINATOR -> {
                 if (nominee != null) {
-                    failedNominees.add(nominee);
+                    failedNominees.recordFailure(nominee);
                 }
-                restart();
+                restartNomination();
             }
             default -> {
                 return forwarder.handleTimer(timer);
@@ -435,7 +442,7 @@ public final class RingNominator implements Nominator {
         answeredBy.remove(peer);
         forwarder.onLinkDown(peer);
         if (phase == Phase.WAITING && peer.equals(nominee)) {
-            restart();
+            restartNomination();
         }
     }
 

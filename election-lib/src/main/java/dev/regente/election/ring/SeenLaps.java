@@ -12,17 +12,21 @@ import java.util.TreeMap;
  */
 final class SeenLaps {
     /** Orders the messages of one initiator: a nomination comes after the lap that led to it. */
-    private static final Comparator<Seen> ORDER =
-            Comparator.comparingInt(Seen::boot).thenComparingLong(Seen::seq).thenComparing(Seen::nominated);
+    private static final Comparator<SeenLap> ORDER = Comparator.comparingInt(SeenLap::boot)
+            .thenComparingLong(SeenLap::seq)
+            .thenComparing(SeenLap::nominated);
 
-    private final TreeMap<NodeId, Seen> newest = new TreeMap<>();
+    private final TreeMap<NodeId, SeenLap> newest = new TreeMap<>();
 
-    private record Seen(int boot, long seq, boolean nominated) {}
+    private record SeenLap(int boot, long seq, boolean nominated) {}
 
-    /** Records a lap and returns true, unless it is a repetition or another branch of a lap that was already seen. */
+    /**
+     * Records a lap and returns true if it is newer than all that were seen from its initiator. Returns false for an
+     * older lap, and for a second copy of the same lap, which may have arrived by another route.
+     */
     boolean recordIfNew(Lap lap) {
-        Seen news = new Seen(lap.id().boot(), lap.id().seq(), lap instanceof Nominated);
-        Seen before = newest.get(lap.id().initiator());
+        SeenLap news = new SeenLap(lap.id().boot(), lap.id().seq(), lap instanceof Nominated);
+        SeenLap before = newest.get(lap.id().initiator());
         if (before != null && ORDER.compare(before, news) >= 0) {
             return false;
         }
@@ -46,6 +50,6 @@ final class SeenLaps {
                 newest,
                 (rec, lap) ->
                         rec.with("boot", lap.boot()).with("seq", lap.seq()).with("nominated", lap.nominated()),
-                rec -> new Seen(rec.integer("boot"), rec.num("seq"), rec.flag("nominated")));
+                rec -> new SeenLap(rec.integer("boot"), rec.num("seq"), rec.flag("nominated")));
     }
 }

@@ -1,2 +1,5 @@
-/** Rings: a message goes round the nodes and finds the next leader. No clocks, threads or I/O. */
+/**
+ * The ring election algorithms, in which a message passes from node to node to find the next leader. Nothing here reads
+ * a clock, starts a thread or does I/O.
+ */
 package dev.regente.election.ring;

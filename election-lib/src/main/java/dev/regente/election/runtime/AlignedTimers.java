@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Timers with the same period that fire together, so that the heartbeats of many elections travel in one frame. Timers
- * that fire together form a <em>round</em>. A timer never fires early. One round is the <em>main round</em>, which all
- * timers join eventually. Until a timer has joined it, the timer may fire up to an eighth of the period late; from then
- * on it keeps its period exactly. Used on the event loop only.
+ * Timers that have the same period and fire together, so that the heartbeats of many elections can be sent in one
+ * network frame. A set of timers that fire together is a <em>round</em>. All timers eventually join one round, the
+ * <em>main round</em>. To get there, a timer may fire up to an eighth of the period late each time; once it has joined,
+ * it keeps its period exactly. A timer never fires early. Used on the event loop only.
  */
 final class AlignedTimers {
     private static final int STEPS = 8;
@@ -99,7 +99,10 @@ final class AlignedTimers {
             this.action = action;
         }
 
-        /** Fires once, one period from now or up to an eighth of it later; replaces an earlier start. */
+        /**
+         * Starts this timer, so that it fires once, one period from now or up to an eighth of a period later. If the
+         * timer is already running, it is restarted.
+         */
         void start() {
             stop();
             if (firingRound == main) {
@@ -108,7 +111,8 @@ final class AlignedTimers {
                 main.timer.start(period);
                 join(main);
             } else if (main.isDueBetween(Long.MIN_VALUE, period / STEPS)) {
-                // The next firing of the main round is too early: skip it and fire at the one after it.
+                // The main round is about to fire, which is too early for this timer. Skip that firing, and fire with
+                // the following one.
                 skipsNextFiring = true;
                 join(main);
             } else if (main.isDueBetween(period, period + period / STEPS)) {

@@ -20,15 +20,15 @@ import java.util.concurrent.locks.LockSupport;
  * optional} are dropped long before that.
  *
  * <p>One object serves a node across all its restarts. Its thread ends when the node has stopped and the queue is
- * empty, and a new one begins only after that. A callback that was {@linkplain #prepare prepared} needs no memory to be
- * queued and called. Thread-safe.
+ * empty, and a new thread is started only after that. A callback that was {@linkplain #prepare prepared} in advance can
+ * be queued and called without allocating memory, so it works even after an {@code OutOfMemoryError}. Thread-safe.
  */
 public final class CallbackThread {
     private static final Log LOG = Log.of(CallbackThread.class).alwaysQueued();
 
     /**
-     * The queue length above which the node stops. It leaves room for a failure that queues several callbacks for each
-     * election of a node ({@code BundleWriter.MAX_ELECTIONS}).
+     * The queue length above which the node stops. It is high enough for a single failure to queue several callbacks
+     * for each election, even if the node has the maximum number of elections ({@code BundleWriter.MAX_ELECTIONS}).
      */
     private static final int MAX_QUEUED = 262_144;
 
@@ -144,14 +144,14 @@ public final class CallbackThread {
     }
 
     /** Returns whether the caller runs on the callback thread. */
-    public synchronized boolean isCurrent() {
+    public synchronized boolean isCurrentThread() {
         return thread != null && thread.isCurrent();
     }
 
     /**
-     * Waits for the callbacks that are queued now, and logs the one that takes too long. Does not wait if that would be
-     * a deadlock: the caller is a callback, or a callback has called {@code System.exit}, which waits for the shutdown
-     * hook that closes this node.
+     * Waits until the callbacks that are queued now have run. If that takes too long, logs the running callback and
+     * stops waiting. Does not wait at all if that would be a deadlock: the caller is a callback, or a callback has
+     * called {@code System.exit}, which waits for the shutdown hook that closes this node.
      */
     public void awaitQueued() {
         CompletableFuture<Void> done = new CompletableFuture<>();
@@ -186,7 +186,7 @@ public final class CallbackThread {
                 : Optional.empty();
     }
 
-    /** Logs a callback that has run for too long, once. */
+    /** Logs a warning if the current callback has run for too long. Each such callback is logged only once. */
     void logIfStuck() {
         if (!isReported && describeIfStuck().isPresent()) {
             isReported = true;

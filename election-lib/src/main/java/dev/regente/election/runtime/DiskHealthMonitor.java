@@ -27,12 +27,17 @@ final class DiskHealthMonitor {
     private final String hung;
 
     /**
-     * The operation of the disk thread at the last call of {@link #tick}, and for how many ticks it has run. A pause of
-     * the process adds no ticks.
+     * The sequence number of the write or file check that the disk thread was running at the last call of {@link
+     * #checkDisk}; 0 if the thread was idle.
      */
     private long operation;
 
+    /**
+     * The number of ticks for which {@link #operation} has been running. Ticks are counted instead of time, so that a
+     * pause of the whole process is not mistaken for a hanging disk.
+     */
     private long ticks;
+
     private String problem = "";
 
     /** @param onChange receives a description of each new problem, and an empty text when the problem is over */
@@ -51,13 +56,16 @@ final class DiskHealthMonitor {
         return problem.isEmpty() ? Optional.empty() : Optional.of(problem);
     }
 
-    /** Called about once a second. */
-    void tick() {
+    /**
+     * Checks the disk, and reports a problem that has begun, changed or ended since the last call. Called about once a
+     * second; each call is one <em>tick</em>.
+     */
+    void checkDisk() {
         long running = disk.runningOperation();
         ticks = running != 0 && running == operation ? ticks + 1 : 0;
         operation = running;
         if (running == 0) {
-            disk.checkFiles();
+            disk.scheduleFileCheck();
         }
         String found = findProblem();
         if (!found.equals(problem)) {

@@ -20,12 +20,13 @@ import java.util.function.Supplier;
 /**
  * Writes records (the values that a node's protocols save, such as votes) to their stores on disk, on a dedicated
  * thread. Records that were queued while the disk was busy are written as one batch, with one fsync for each file.
- * Never interrupt the thread, because that would close its file channels. An unexpected error, such as an
- * {@code OutOfMemoryError}, fails the event loop, because it is then unknown which records were written.
+ * Never interrupt the thread, because that would close its file channels. An unexpected error, such as an {@code
+ * OutOfMemoryError}, is reported to the event loop and ends the node, because it is then unknown which records were
+ * written.
  *
- * <p>The operating system accepts writes to a deleted file, but they are lost at the next start. So once a file is
- * gone, writes are reported neither as done nor as failed. Reporting them as failed would make a supervisor restart the
- * node with an empty directory.
+ * <p>The operating system accepts writes to a deleted file, but the data is lost at the next start. So once a file is
+ * gone, writes are not reported as done. They are not reported as failed either, because a process supervisor would
+ * then restart the node with an empty data directory.
  */
 final class DiskThread {
     private static final Log LOG = Log.of(DiskThread.class);
@@ -35,7 +36,10 @@ final class DiskThread {
 
     private static final Write END = new Write(null, null, failure -> {});
 
-    /** A record to write. If the store is null, {@code onDone} only waits for the earlier writes. */
+    /**
+     * A record to write, and the callback for the result. An entry whose store is null writes nothing; it only has
+     * {@code onDone} called after all earlier writes.
+     */
     private record Write(Store store, Value record, Consumer<String> onDone) {}
 
     private final LinkedBlockingQueue<Write> queue = new LinkedBlockingQueue<>();
@@ -59,12 +63,15 @@ final class DiskThread {
     private long operations;
 
     /**
-     * Creates the thread without starting it. For {@code findDeletedFile}, see {@link NodeLoop.Owner#findDeletedFile}.
+     * Creates the thread without starting it.
+     *
+     * @param findDeletedFile returns a file of the data directory that was deleted or replaced, or empty if there is
+     *     none
      */
     DiskThread(String name, EventLoop loop, Supplier<Optional<Path>> findDeletedFile) {
         this.findDeletedFile = findDeletedFile;
         this.loop = loop;
-        this.thread = new SupervisedThread(name, this::writeNext, this::handleFailure);
+        this.thread = new SupervisedThread(name, this::writeNextBatch, this::handleFailure);
     }
 
     void start() {
@@ -72,7 +79,7 @@ final class DiskThread {
     }
 
     /**
-     * Writes a record.
+     * Queues a record to be written to the given store, and returns at once.
      *
      * @param onDone called on the event loop, with null when the record is durable, or with the reason why the write
      *     failed
@@ -83,13 +90,13 @@ final class DiskThread {
         return queue.size() <= MAX_QUEUED;
     }
 
-    /** Runs a task on the loop after all earlier writes. */
+    /** Runs a task on the event loop after all writes that were queued earlier have finished. */
     void runAfterWrites(Runnable work) {
         queue.add(new Write(null, null, failure -> work.run()));
     }
 
     /** Schedules a check for deleted files, so that they are noticed even if nothing is written. */
-    void checkFiles() {
+    void scheduleFileCheck() {
         runAfterWrites(() -> {});
     }
 
@@ -137,7 +144,8 @@ final class DiskThread {
         return thread.awaitEnd(millis);
     }
 
-    private boolean writeNext() throws InterruptedException {
+    /** Waits for queued writes and performs them as one batch. Returns false when the thread should end. */
+    private boolean writeNextBatch() throws InterruptedException {
         batch.clear();
         batch.add(queue.take());
         queue.drainTo(batch);
@@ -196,7 +204,10 @@ final class DiskThread {
         }
     }
 
-    /** Writes a batch with one fsync. Returns null, or the reason why the records may not be on disk. */
+    /**
+     * Appends the records to the file with one fsync. Returns null on success, and otherwise the reason why the records
+     * may not be on disk.
+     */
     private static String append(Store file, List<Write> writes) {
         try {
             file.append(writes.stream()

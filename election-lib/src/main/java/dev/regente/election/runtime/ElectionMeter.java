@@ -12,13 +12,14 @@ import dev.regente.election.protocol.ElectionNotice;
  */
 public final class ElectionMeter {
     /**
-     * A timer this late means that the process was paused. On a busy machine timers are only some milliseconds late.
+     * A timer that fires at least this late is taken as a sign that the process was paused. A machine that is merely
+     * busy delays timers by only a few milliseconds.
      */
     private static final long PAUSE_NANOS = 50_000_000L;
 
-    /** Receives the measurements: see {@code ElectionMetrics}. */
+    /** Receives the measurements. All durations are in nanoseconds. */
     public interface Listener {
-        /** Called when a leadership was extended {@code slackNanos} before it would have ended. */
+        /** Called when this node's leadership was renewed, {@code slackNanos} before it would have expired. */
         void onLeadershipExtended(long slackNanos);
 
         /** Called when a write of this node's votes reached the disk {@code nanos} after the kernel requested it. */
@@ -52,8 +53,8 @@ public final class ElectionMeter {
 
     void onMessageReceived(NodeId from, ElectionMessage.Body body, long now) {
         if (body instanceof ElectionMessage.HeartbeatAck ack) {
-            // Ignore an acknowledgement that was meant for an earlier process, because its timestamp is from another
-            // clock.
+            // An acknowledgement repeats the time at which the heartbeat was sent. Ignore one that was meant for this
+            // node before its restart, because that timestamp comes from another process's clock.
             long nanos = now - ack.stampNanos();
             if (ack.term() == leadToken && nanos >= 0) {
                 listener.onHeartbeatAcknowledged(from.number(), nanos);

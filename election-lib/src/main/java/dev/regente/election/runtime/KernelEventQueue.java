@@ -16,7 +16,12 @@ final class KernelEventQueue {
     /** Whether the loop's clock is frozen, so that several kernels see the same time. */
     private boolean clockFrozen;
 
-    /** @param checkClocks called before each event, unless the clock is frozen */
+    /**
+     * Creates an empty queue.
+     *
+     * @param checkClocks detects that the machine was suspended; called before an event is dispatched, unless the clock
+     *     is frozen
+     */
     KernelEventQueue(EventLoop loop, Runnable checkClocks) {
         this.loop = loop;
         this.checkClocks = checkClocks;
@@ -70,6 +75,7 @@ final class KernelEventQueue {
         }
     }
 
+    /** Reads the event loop's clock once, and keeps that time for all events until {@link #unfreezeClock}. */
     void freezeClock() {
         if (!clockFrozen) {
             checkClocks.run();

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * timers and disk writes that it requests. Used on the event loop only, except for {@link #request}.
  *
  * <p>A store is a file in which the kernel saves records, its durable state. A channel is a named stream of messages
- * within a connection.
+ * within a connection. An {@link Ask} is a request from the application to the kernel.
  */
 public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     private static final Log LOG = Log.of(KernelHost.class);
@@ -48,8 +48,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
      * Creates the host of a kernel that has not started.
      *
      * @param channel the number of the channel on which the kernel's messages travel
-     * @param logName the suffix of the name of the logger that receives the reasons that the kernel gives for its
-     *     decisions
+     * @param logName the kernel's explanations of its decisions go to the logger {@code dev.regente.<logName>}
      */
     KernelHost(RunningNode node, KernelSetup<M> setup, int channel, String logName) {
         this.node = node;
@@ -67,8 +66,8 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     }
 
     /**
-     * Returns the state of each peer's connection: {@code connected}, or in a few words why this kernel cannot reach
-     * it.
+     * Describes the connection to each peer: either {@code connected}, or a few words on why this kernel cannot reach
+     * the peer.
      */
     public Map<NodeId, String> describeLinks() {
         return node.mesh.describeLinks();
@@ -77,8 +76,10 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     // --- requests
 
     /**
-     * Sends a request to the kernel. The supplier {@code ask} is called on the event loop, and may return null to send
-     * nothing. Returns false if the node has ended, or too many requests are queued. Thread-safe.
+     * Queues a request for the kernel. May be called from any thread.
+     *
+     * @param ask creates the request; it is called later on the event loop, and may return null to send nothing
+     * @return false if the request was refused, because the node has ended or too many requests are queued
      */
     public boolean request(Supplier<? extends Ask> ask) {
         if (node.ended.isDone() || queuedRequests.get() >= MAX_QUEUED_REQUESTS) {
@@ -95,26 +96,33 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         return true;
     }
 
-    /** Sends a request to the kernel, at once or after the event that is being handled. */
+    /**
+     * Passes a request to the kernel at once, or directly after the current event if one is being handled. Call it on
+     * the event loop.
+     */
     public void requestNow(Ask ask) {
-        deliver(new Event.Asked<>(ask));
+        deliverEvent(new Event.Asked<>(ask));
     }
 
     // --- events
 
+    /**
+     * Starts the kernel with the records that were restored from its stores. {@code identity} is the random number that
+     * identifies this node's data directory.
+     */
     void start(long identity) {
         Map<String, List<Value>> records = new TreeMap<>();
         setup.stores().forEach((name, store) -> records.put(name, store.takeRestored()));
         long copy =
                 setup.stores().values().stream().mapToLong(Store::copyId).max().orElse(0);
-        deliver(new Event.Started<>(new Restored(records, copy), identity));
+        deliverEvent(new Event.Started<>(new Restored(records, copy), identity));
     }
 
-    void deliver(Event<M> event) {
-        node.events.dispatch(() -> handle(event));
+    void deliverEvent(Event<M> event) {
+        node.events.dispatch(() -> passToKernel(event));
     }
 
-    private void handle(Event<M> event) {
+    private void passToKernel(Event<M> event) {
         ElectionMeter meter = setup.meter();
         if (meter != null && event instanceof Event.Received<M> it && it.message() instanceof ElectionMessage message) {
             meter.onMessageReceived(it.from(), message.body(), now());
@@ -122,7 +130,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         try {
             setup.kernel().on(event, this);
         } catch (InvariantBroken e) {
-            node.fail("invariant " + e.invariant() + " is broken in " + name() + ": " + e.getMessage());
+            node.stopWithError("invariant " + e.invariant() + " is broken in " + name() + ": " + e.getMessage());
         }
     }
 
@@ -130,22 +138,22 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         if (setup.meter() != null) {
             setup.meter().onTimerFired(timers.get(timer).dueNanos(), now());
         }
-        deliver(new Event.TimerFired<>(timer));
+        deliverEvent(new Event.TimerFired<>(timer));
     }
 
     private void onWriteFinished(long ticket, long askedNanos, String failure) {
         if (setup.meter() != null && failure == null) {
             setup.meter().onRecordDurable(askedNanos, now());
         }
-        deliver(failure == null ? new Event.Durable<>(ticket) : new Event.PersistFailed<>(ticket, failure));
+        deliverEvent(failure == null ? new Event.Durable<>(ticket) : new Event.PersistFailed<>(ticket, failure));
     }
 
     void onLinkUp(NodeId peer) {
-        deliver(new Event.LinkUp<>(peer));
+        deliverEvent(new Event.LinkUp<>(peer));
     }
 
     void onLinkDown(NodeId peer) {
-        deliver(new Event.LinkDown<>(peer));
+        deliverEvent(new Event.LinkDown<>(peer));
     }
 
     @Override
@@ -160,14 +168,15 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
             warnOfMalformed(from, e.getMessage());
             return;
         } catch (RuntimeException e) {
-            // A codec should not throw this, but no bytes from a peer may stop the node.
+            // A codec should throw only MalformedMessage. Catch other exceptions too, so that bad bytes from a peer can
+            // never stop the node.
             warnOfMalformed(from, e.toString());
             return;
         }
         if (message instanceof ElectionMessage election && election.body() instanceof ElectionMessage.Heartbeat beat) {
             node.watch.onHeartbeat(from, beat.stampNanos());
         }
-        deliver(new Event.Received<>(from, message));
+        deliverEvent(new Event.Received<>(from, message));
     }
 
     private void warnOfMalformed(NodeId from, String reason) {
@@ -187,7 +196,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         timers.values().forEach(LoopTimer::stop);
     }
 
-    // --- effects
+    // --- actions that the kernel requests
 
     @Override
     public long now() {
@@ -215,7 +224,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         if (message instanceof ElectionMessage) {
             node.mesh.send(to, channel, payload);
         } else {
-            node.mesh.sendPaced(to, channel, payload);
+            node.mesh.sendLowPriority(to, channel, payload);
         }
     }
 
@@ -245,7 +254,8 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     }
 
     /**
-     * Queues the record for the disk thread. The kernel then gets {@link Event.Durable} or {@link Event.PersistFailed}.
+     * Queues the record for the disk thread, and returns a number (the <em>ticket</em>) that identifies the write. The
+     * kernel later gets {@link Event.Durable} or {@link Event.PersistFailed} with that ticket.
      */
     @Override
     public long persist(String store, Value record) {
@@ -258,12 +268,15 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         long askedNanos = now();
         boolean keepsUp = node.disk.write(target, record, failure -> onWriteFinished(ticket, askedNanos, failure));
         if (!keepsUp) {
-            node.fail("the disk is too slow, and more than a million writes are queued");
+            node.stopWithError("the disk is too slow, and more than a million writes are queued");
         }
         return ticket;
     }
 
-    /** Returns a random number below {@code n}. */
+    /**
+     * Makes a random choice for the kernel: returns a number from 0 to {@code n - 1}. The label is not used on a real
+     * node.
+     */
     @Override
     public int choose(String label, int n) {
         return node.random.nextInt(n);

@@ -17,14 +17,15 @@ import java.util.Optional;
  * <p>The kernel's notices are the facts that it publishes to its own node. Its explanations say why it did, refused or
  * ignored something. Its stores are the files for its durable state.
  *
- * @param name the name of the kernel and of its channel, which must be unique on the node and the same on all nodes
+ * @param name the name of the kernel and of its channel (its stream of messages within a connection); the name must be
+ *     unique on the node and the same on all nodes
  * @param kernel the protocol, not started yet
  * @param codec encodes and decodes the kernel's messages
  * @param stores the kernel's stores, by the names that the kernel uses for them
  * @param listener receives the kernel's notices and explanations
  * @param meter derives the metrics of an election, or null if nothing is measured
- * @param election the kernel itself if it is an election confirmed by a majority, so that the node can read its state;
- *     else null
+ * @param election the same object as {@code kernel} if the kernel is an election that a majority of voters confirms,
+ *     and otherwise null. The node reads the election's state through this reference
  */
 public record KernelSetup<M>(
         String name,
@@ -57,20 +58,21 @@ public record KernelSetup<M>(
         }
 
         /**
-         * Called when a peer has connected and sent its profile (its role and priority), before the kernel gets {@code
-         * LinkUp}.
+         * Called when a peer has connected and sent its profile (its role and priority), before the kernel is told of
+         * the new connection.
          */
         default void onPeerConnected(NodeId peer, String profile) {}
 
         /**
-         * Called when a peer has refused this node, because another live process with a copy of the same data
-         * directory is connected to that peer.
+         * Called when the peer {@code toldBy} has refused this node's connection, because another running process with
+         * a copy of this node's data directory is already connected to that peer.
          */
         default void onCloneDetected(NodeId toldBy) {}
 
         /**
-         * Called when writes hang or the data directory is gone, with the reason; and with an empty text when the
-         * problem is over.
+         * Called when disk writes hang or the data directory is gone, and again when the problem is over.
+         *
+         * @param reason describes the problem; empty when the problem is over
          */
         default void onDiskProblem(String reason) {}
 
@@ -78,7 +80,7 @@ public record KernelSetup<M>(
          * Answers an operator's request, such as a change of the member list. Returns an empty text if the request is
          * not meant for this kernel.
          */
-        default String answerAdminRequest(String question, AdminRequest.Asker asker) {
+        default String answerAdminRequest(String question, AdminRequest.AdminClientIdentity asker) {
             return "";
         }
 

@@ -33,9 +33,12 @@ final class LeaderLog {
     private static final int MAX_NAMED = 5;
     private static final double PPM_OF_A_PERCENT = 10_000;
 
-    /** The present state of the node. */
-    interface View {
-        /** Returns the link state of each peer: {@link Mesh#CONNECTED}, or in a few words why it cannot vote. */
+    /** Gives the log read access to the current state of the node. */
+    interface NodeStateView {
+        /**
+         * Describes the connection to each peer: either {@link Mesh#CONNECTED}, or a few words on why the peer is
+         * unavailable.
+         */
         Map<NodeId, String> describeLinks();
 
         /** Returns why this node cannot vote although it is a voter; null if it can. */
@@ -44,7 +47,7 @@ final class LeaderLog {
         /** Describes which wall clocks are wrong, and by how much; empty if none is. */
         Optional<String> describeClockProblem();
 
-        /** Says why the lease store cannot be used; empty if it can, or there is none. */
+        /** Says why the lease store cannot be used; empty if the store works, or if the node has no lease store. */
         Optional<String> describeStoreProblem();
 
         /** Says why the lease store has not renewed a lease; empty if there is no lease store. */
@@ -54,26 +57,31 @@ final class LeaderLog {
         Optional<String> describeTimingProblem();
 
         /**
-         * Returns whether this node could become the leader, but must first wait for a lease to expire whose holder it
-         * does not know.
+         * Returns whether this node could become the leader, but must first wait for a lease to expire, and does not
+         * know which node holds that lease.
          */
         boolean waitsForUnknownHolder(String election);
 
-        /** Returns the state of an election that has no leader, as {@code Explanation.toSentence} gives it. */
+        /**
+         * Returns a sentence that explains why the election has no leader. The sentence may begin with "No leader: ".
+         */
         String describeState(String election);
     }
 
     private final NodeId self;
     private Roster roster;
-    /** Whether this node was removed, or not added yet. */
+    /** Whether this node is not a member of the cluster, because it was removed or has not been added yet. */
     private boolean isOutside;
 
     /** Whether this node has known a leader since it started. */
     private boolean hasKnownLeader;
 
     private final long driftPpm;
-    private final View view;
-    /** Logs a line at INFO, with "Node 1" before the given text. {@link #warn} does the same at WARN. */
+    private final NodeStateView view;
+    /**
+     * Logs a line at INFO. The given text is prefixed with this node's name, such as "Node 1". {@link #warn} does the
+     * same at WARN.
+     */
     private final Consumer<String> info;
 
     private final Consumer<String> warn;
@@ -126,7 +134,13 @@ final class LeaderLog {
      * @param driftPpm the permitted drift of a clock in parts per million; a warning is logged if two nodes' clock
      *     rates differ by more than twice this. Pass 0 to turn that check off
      */
-    LeaderLog(NodeId self, Roster roster, long driftPpm, View view, Consumer<String> info, Consumer<String> warn) {
+    LeaderLog(
+            NodeId self,
+            Roster roster,
+            long driftPpm,
+            NodeStateView view,
+            Consumer<String> info,
+            Consumer<String> warn) {
         this.self = self;
         this.roster = roster;
         this.driftPpm = driftPpm;
@@ -177,7 +191,7 @@ final class LeaderLog {
                 + roster.voters().size() + " voters.");
     }
 
-    /** Starts to watch an election. Its name is empty if it is the node's only one. */
+    /** Starts to watch an election. The name {@code election} is empty if the node has only one election. */
     void onElectionOpened(String election, long now) {
         leaderlessSince.put(election, now);
     }
@@ -189,7 +203,10 @@ final class LeaderLog {
         leaders.remove(election);
     }
 
-    /** Queues a notice for {@link #flush}. Returns true if the caller must schedule that call. */
+    /**
+     * Queues a notice to be logged by {@link #flush}, unless notices of its kind are not logged. Returns true if the
+     * notice is the first in the queue, in which case the caller must schedule a call of {@code flush}.
+     */
     boolean queueNotice(String election, ElectionNotice notice, long now) {
         boolean isLogged = notice instanceof ElectionNotice.Elected
                 || notice instanceof ElectionNotice.Revoked
@@ -200,8 +217,8 @@ final class LeaderLog {
     }
 
     /**
-     * Compares the rate of the leader's clock with this node's. {@code sentNanos} is the leader's time when it sent a
-     * heartbeat.
+     * Compares the speed of the leader's clock with that of this node's clock, and warns if they differ too much.
+     * {@code sentNanos} is the time on the leader's clock when it sent the heartbeat.
      */
     void onHeartbeat(NodeId leader, long sentNanos, long now) {
         if (driftPpm == 0) {
@@ -265,7 +282,10 @@ final class LeaderLog {
         };
     }
 
-    /** Returns the target of a leadership transfer. The election names it in a notice that follows the revocation. */
+    /**
+     * Returns the node to which this node has transferred the leadership, or empty if it is not known. The target is
+     * taken from a queued notice, which the election publishes just after the notice that the leadership has ended.
+     */
     private Optional<NodeId> findTransferTarget(String election) {
         for (QueuedNotice each : queuedNotices) {
             if (each.election().equals(election)
@@ -304,7 +324,7 @@ final class LeaderLog {
     }
 
     /** Warns of lasting problems. Called about once a second. */
-    void checkProblems(long now) {
+    void warnOfLastingProblems(long now) {
         flush();
         if (isOutside) {
             return;
@@ -319,9 +339,11 @@ final class LeaderLog {
         if (leaderReminder.updateAndCheckDue(!leaderless.isEmpty(), now)) {
             long since =
                     leaderless.stream().mapToLong(leaderlessSince::get).min().orElse(now);
-            // The nodes of a cluster are seldom started within ten seconds, so a node waits a minute before it warns.
+            // During the first minute, missing peers are logged only at INFO, because the nodes of a cluster are seldom
+            // all started within ten seconds.
             boolean waitsForPeers = now - since < MINUTE && countReachable(links) < roster.quorum();
-            // A new Kubernetes Lease looks like a deleted one, so the first leader must wait for a whole lease.
+            // A Kubernetes Lease object that never existed cannot be told from one that was deleted while in use. So it
+            // is normal that the first leader waits for a whole lease duration.
             boolean waitsForLease = leaderless.stream().allMatch(view::waitsForUnknownHolder);
             boolean isStarting = !hasKnownLeader && (waitsForPeers || waitsForLease);
             (isStarting ? info : warn)
@@ -345,7 +367,8 @@ final class LeaderLog {
         if (storeReminder.updateAndCheckDue(storeProblem.isPresent(), now)) {
             warn.accept(": " + storeProblem.get());
         }
-        // Without a leader, the line about the missing leader already names these problems.
+        // Give the next two warnings only while every election has a leader. Otherwise the line about the missing
+        // leader already names these problems.
         boolean hasLeaders = leaderlessSince.isEmpty();
         if (voteReminder.updateAndCheckDue(hasLeaders && nonVotingReason != null, now)) {
             warn.accept(" cannot vote, so the cluster tolerates one failure fewer: " + nonVotingReason + ".");

@@ -12,17 +12,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Runs one of a node's many named elections over the {@link SharedChannel}. Such an election can be opened and closed
- * while the node runs.
+ * Runs one election of a node that takes part in many named elections. Such an election can be opened and closed while
+ * the node runs.
  *
- * <p>Each election is a kernel (a deterministic state machine), and all of them share one stream of messages to each
- * peer.
+ * <p>Each election is a kernel (a deterministic state machine). All of them send their messages over the {@link
+ * SharedChannel}, which is a single stream of messages to each peer.
  */
 public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     private final SharedChannel channel;
     private final String profile;
     private int number;
-    /** The timers that fire together with those of other elections. */
+    /**
+     * This election's periodic timers, by name. They fire together with the timers of the other elections, so that
+     * their messages can be sent together.
+     */
     private final TreeMap<String, AlignedTimers.Timer> aligned = new TreeMap<>();
     /** The connected peers that have opened this election too. */
     private final Set<NodeId> linked = new TreeSet<>();
@@ -33,7 +36,7 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     /**
      * Creates the host of an election that is not open yet.
      *
-     * @param profile the role and priority of this node in the election, for the peers
+     * @param profile the role and priority of this node in the election, which are sent to the peers
      */
     NamedElectionHost(RunningNode node, KernelSetup<ElectionMessage> setup, String profile) {
         super(node, setup, 0, "election");
@@ -91,6 +94,7 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
         return states;
     }
 
+    /** Returns whether the peer is connected and has opened this election too. */
     boolean isLinked(NodeId peer) {
         return linked.contains(peer);
     }
@@ -118,8 +122,8 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
         stopTimer(timer);
         if (atLeastNanos == atMostNanos && atLeastNanos == channel.timers().periodNanos()) {
-            aligned.computeIfAbsent(
-                            timer, name -> channel.timers().createTimer(() -> deliver(new Event.TimerFired<>(name))))
+            aligned.computeIfAbsent(timer, name -> channel.timers()
+                            .createTimer(() -> deliverEvent(new Event.TimerFired<>(name))))
                     .start();
         } else {
             super.startTimer(timer, atLeastNanos, atMostNanos);

@@ -35,12 +35,13 @@ import java.util.function.Supplier;
  * protocols' state machines) and the network share the event loop; the disk and the lease store have a thread each.
  * Thread-safe, except for the methods that must be called on the event loop.
  *
- * <p>A broken invariant stops the node: no kernel gets another event. After any other failure of the event loop or the
- * disk thread, such as an {@code OutOfMemoryError}, the state of the node may be half changed: the node ends at once,
- * as in a crash of the process, and its owner may start another one with the same stores.
+ * <p>If a kernel finds one of its invariants broken, the node stops and no kernel gets another event. Any other failure
+ * of the event loop or the disk thread, such as an {@code OutOfMemoryError}, may leave the node's state inconsistent.
+ * The node then ends at once, as if the process had crashed, and its {@link Owner} may start a new node with the same
+ * stores.
  *
  * <p>A kernel's stores are the files for its durable state. A channel is a named stream of messages within a
- * connection. A lease store is a database or Kubernetes, when it confirms the leader instead of voters.
+ * connection. A lease store is a database or Kubernetes that confirms the leader in place of voters.
  */
 public final class NodeLoop {
     /**
@@ -54,22 +55,23 @@ public final class NodeLoop {
     /** A channel that carries no messages. A node offers it to signal that it supports changes of the member list. */
     private static final String MEMBERS = "regente-members";
     /**
-     * A channel that carries no messages. A node offers it to signal that it understands messages with the earlier
-     * versions of the member list.
+     * A channel that carries no messages. A node offers it to signal that it understands messages that include the
+     * membership history, which is the list of earlier versions of the member list.
      */
     static final String HISTORY = "regente-history";
 
     /**
-     * A channel that many elections share.
+     * The settings of a channel that many elections share.
      *
-     * @param channel its name, the same on all nodes
-     * @param periodNanos timers with exactly this delay may fire together, up to an eighth of it late
+     * @param channel the name of the channel, which is the same on all nodes
+     * @param periodNanos timers with exactly this delay are grouped so that they fire together; this may make a timer
+     *     late by up to an eighth of the delay
      */
-    public record Sharing(String channel, long periodNanos) {}
+    public record SharedChannelSettings(String channel, long periodNanos) {}
 
     /**
-     * Receives the lifecycle events of a node, and owns its stores. Called on the event loop. If a method throws,
-     * usually for lack of memory, it is called again.
+     * Receives the lifecycle events of a node, and owns its stores. Called on the event loop. A method that throws,
+     * usually for lack of memory, is called again.
      */
     public interface Owner {
 
@@ -77,9 +79,10 @@ public final class NodeLoop {
         default void endLeadershipNow() {}
 
         /**
-         * Called when the node has stopped by itself. Must not block.
+         * Called when the node has stopped without being asked to. Must not block.
          *
-         * @param hasFailed whether the node has failed; otherwise an invariant is broken or a limit is exceeded
+         * @param hasFailed true after an unexpected error, such as an {@code OutOfMemoryError}; false if an invariant
+         *     was broken or a limit was exceeded
          */
         void onStopped(String reason, boolean hasFailed);
 
@@ -108,18 +111,18 @@ public final class NodeLoop {
     /**
      * Creates a node that has not started.
      *
-     * @param config the network configuration; its channels are replaced, by one for each kernel and one to compare
-     *     clocks
+     * @param config the network configuration. Its list of channels is ignored: the node creates one channel for each
+     *     kernel, and some for its own use, such as comparing clocks
      * @param kernels the kernels, in the order in which they are started
      * @param sharing an additional channel, shared by elections that are opened and closed while the node runs; null if
-     *     there are none
+     *     there are no such elections
      * @param callbacks the thread of the application's callbacks; the node stops if its queue grows too long
      * @throws MeshException if the system cannot open a selector
      */
     public NodeLoop(
             MeshConfig config,
             List<KernelSetup<?>> kernels,
-            Sharing sharing,
+            SharedChannelSettings sharing,
             LeaseStoreLink store,
             Owner owner,
             CallbackThread callbacks)
@@ -140,7 +143,7 @@ public final class NodeLoop {
             throw new MeshException("cannot open a selector: " + e.getMessage());
         }
         this.node = new RunningNode(
-                this.config, loop, kernels, sharing, store, callbacks, owner::findDeletedFile, this::fail);
+                this.config, loop, kernels, sharing, store, callbacks, owner::findDeletedFile, this::stopWithError);
         this.shutdown = new NodeShutdown(this.config.logName(), owner, node, this::markEnded);
     }
 
@@ -153,7 +156,7 @@ public final class NodeLoop {
 
         @Override
         public void onEnded() {
-            shutdown.finish();
+            shutdown.finishShutdown();
         }
     }
 
@@ -168,15 +171,19 @@ public final class NodeLoop {
         node.watch.enableLeaderLog(roster, needsMajority, driftPpm, tolerance);
     }
 
-    /** Opens the port, and may block. {@link #start} or {@link #abandon} must follow. */
+    /**
+     * Opens the node's network port. May block. Afterwards the caller must call either {@link #start} or {@link
+     * #abandon}.
+     */
     public void listen() throws MeshException {
         node.mesh.open(node.store.hasPort());
     }
 
     /**
-     * Starts the threads, and the kernels in order. Tasks that were queued before run first.
+     * Starts the threads, and then the kernels in order. Tasks that were queued for the event loop before this call run
+     * before the kernels start.
      *
-     * @param first called on the loop before the kernels start
+     * @param first called on the event loop just before the kernels start
      */
     public void start(Runnable first) {
         node.disk.start();
@@ -212,12 +219,15 @@ public final class NodeLoop {
         return loop.isInEventLoop();
     }
 
-    /** Returns timers that fire on the loop. Start and stop them there. */
+    /** Returns a factory for timers that fire on the event loop. Start and stop these timers only on the event loop. */
     public Timers timers() {
         return loop;
     }
 
-    /** Returns the object that runs a kernel that this node was created with. */
+    /**
+     * Returns the host that runs the given kernel, which must be one of the kernels that were passed to the
+     * constructor.
+     */
     public <M> KernelHost<M> findHost(KernelSetup<M> kernel) {
         return node.findHost(kernel);
     }
@@ -275,14 +285,14 @@ public final class NodeLoop {
     }
 
     /**
-     * Makes this node connect to every missing peer, also to those with higher ids. That is needed if the member list
-     * can change. Call it before the start.
+     * Makes this node open a connection to every peer that is not connected. By default a node connects only to peers
+     * with lower ids, which is not enough if the member list can change. Call it before the start.
      */
     public void dialAllPeers() {
-        node.mesh.dialAllPeers();
+        node.mesh.enableDiallingAllPeers();
     }
 
-    /** Runs a task on the loop. Returns false if the node is not running. */
+    /** Queues a task for the event loop. Returns false, and drops the task, if the node is not running. */
     public boolean runOnLoop(Runnable work) {
         if (!isRunning()) {
             return false;
@@ -292,8 +302,9 @@ public final class NodeLoop {
     }
 
     /**
-     * Runs a task on the loop, unless its future was completed before. The future is empty if the node ends first. Do
-     * not chain actions to the future, because they would run on the event loop.
+     * Queues a task for the event loop, and returns a future for its result. The result is empty if the node ends
+     * before the task runs. The caller can cancel a task that has not begun by completing the future. Do not chain
+     * actions to the future, because they would run on the event loop.
      */
     public <T> CompletableFuture<Optional<T>> submit(Supplier<T> task) {
         CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
@@ -313,10 +324,10 @@ public final class NodeLoop {
     }
 
     /**
-     * Reads state that belongs to the loop. Returns empty if the node is not running or does not answer within a
-     * second.
+     * Calls the supplier on the event loop and waits for its result, so that any thread can read the node's state.
+     * Returns empty if the node is not running or does not answer within a second.
      */
-    public <T> Optional<T> query(Supplier<T> state) {
+    public <T> Optional<T> readOnLoop(Supplier<T> state) {
         if (loop.isInEventLoop() && isRunning()) {
             return Optional.of(state.get());
         }
@@ -327,11 +338,11 @@ public final class NodeLoop {
     }
 
     /**
-     * Returns the link state of each peer: {@code connected}, or in a few words why not. Empty if the node is not
-     * running.
+     * Describes the connection to each peer: either {@code connected}, or a few words on why the peer is not connected.
+     * The map is empty if the node is not running.
      */
     public Map<NodeId, String> describeLinks() {
-        return query(node.mesh::describeLinks).orElse(Map.of());
+        return readOnLoop(node.mesh::describeLinks).orElse(Map.of());
     }
 
     /** Returns the time at which this node's certificate expires; empty if it has none. */
@@ -340,8 +351,8 @@ public final class NodeLoop {
     }
 
     /**
-     * Adds to the description of an election any problem of the lease store, and a note if no other candidate is
-     * connected.
+     * Returns {@code state}, the description of an election, with two additions where they apply: the current problem
+     * of the lease store, and a note that no other candidate is connected.
      */
     public Explanation addStoreDetails(Explanation state, String election, Map<NodeId, String> links) {
         return node.store.addProblemDetails(state, election, !links.isEmpty() && !links.containsValue(Mesh.CONNECTED));
@@ -357,8 +368,8 @@ public final class NodeLoop {
     }
 
     /**
-     * Describes which measured times are too long for these settings, and which setting to raise; empty if all are
-     * short enough. Call it on the event loop.
+     * Checks whether the measured round trips and disk writes are fast enough for these settings. Returns a text that
+     * says what is too slow and which setting to raise, or empty if there is no problem. Call it on the event loop.
      */
     public Optional<String> describeTimingProblem(ElectionSettings settings, Roster roster) {
         return node.watch.describeTimingProblem(settings, roster);
@@ -366,13 +377,14 @@ public final class NodeLoop {
 
     /** Cuts the connections of this node, like a pulled cable, or restores them. For tests and demonstrations. */
     public void isolate(boolean isolated) {
-        loop.execute(() -> node.mesh.isolate(isolated));
+        loop.execute(() -> node.mesh.setIsolated(isolated));
     }
 
     // --- elections that share a channel
 
     /**
-     * Creates an election for the shared channel, which {@link #openElection} opens.
+     * Creates an election that uses the shared channel. The election does not run until it is passed to {@link
+     * #openElection}.
      *
      * @param profile describes this node's role in the election to the peers
      */
@@ -383,7 +395,8 @@ public final class NodeLoop {
     /**
      * Opens an election on the shared channel.
      *
-     * @param first called on the event loop; requests that {@code first} sends reach the election before any others
+     * @param first called on the event loop directly after the election is opened, so that its requests reach the
+     *     election before any others
      */
     public void openElection(NamedElectionHost election, Runnable first) {
         runOnLoop(() -> {
@@ -401,7 +414,7 @@ public final class NodeLoop {
         }
     }
 
-    // --- the end
+    // --- shutdown
 
     /**
      * Begins a graceful shutdown. The kernels handle their last requests and send their messages, then the connections
@@ -433,7 +446,7 @@ public final class NodeLoop {
         pendingTasks.clear();
     }
 
-    private void fail(String reason) {
+    private void stopWithError(String reason) {
         shutdown.stop(reason);
     }
 }

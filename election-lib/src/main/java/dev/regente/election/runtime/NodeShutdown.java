@@ -6,10 +6,11 @@ import dev.regente.election.loop.ThreadUtils;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Ends a node: gracefully, after a broken invariant, or after a failure such as an {@code OutOfMemoryError}. Used on
- * the event loop only. Each method may fail for lack of memory, and continues its work when it is called again.
+ * Shuts a node down, either gracefully, or after a broken invariant, or after a failure such as an {@code
+ * OutOfMemoryError}. Used on the event loop only. Any method may itself run out of memory; calling it again then
+ * continues its work.
  *
- * <p>A lease store is a database or Kubernetes, when it confirms the leader instead of voters.
+ * <p>A lease store is a database or Kubernetes that confirms the leader in place of voters.
  */
 final class NodeShutdown {
     /** The logger keeps its name from earlier releases, because operators configure loggers by name. */
@@ -48,7 +49,7 @@ final class NodeShutdown {
         this.onEnded = onEnded;
     }
 
-    /** Stops the node for good, because an invariant is broken or a limit exceeded. */
+    /** Stops the node permanently, because an invariant is broken or a limit is exceeded. */
     void stop(String why) {
         if (node.isRunning()) {
             // Set the reason first, because the calls below may call this method again.
@@ -59,7 +60,9 @@ final class NodeShutdown {
         }
     }
 
-    /** Closes the connections gracefully, then ends the loop. */
+    /**
+     * Closes the connections gracefully, and then stops the disk thread, the lease store's thread and the event loop.
+     */
     void closeAll() {
         node.mesh.close(() -> {
             node.disk.stop();
@@ -68,7 +71,10 @@ final class NodeShutdown {
         });
     }
 
-    /** Ends the node after a failure, as in a crash of the process: its state may be half changed. */
+    /**
+     * Ends the node abruptly after an unexpected error, as if the process had crashed, because the error may have left
+     * the node's state inconsistent.
+     */
     void handleFailure(Throwable e) {
         // Begin with the steps that need no memory.
         owner.endLeadershipNow();
@@ -76,7 +82,7 @@ final class NodeShutdown {
             node.events.shutDown();
             failure = e;
         }
-        awaitMemory();
+        requireFreeMemory();
         if (failure != null && reason == null) {
             reason = "it has failed: " + failure;
         }
@@ -95,18 +101,19 @@ final class NodeShutdown {
     }
 
     /**
-     * Throws {@code OutOfMemoryError} unless ten test allocations in a row succeed. Nothing else may be tried before
-     * that, because a class whose initialization fails for lack of memory can never be used again.
+     * Checks that memory is available again: throws {@code OutOfMemoryError} unless ten test allocations in a row
+     * succeed. The shutdown must not run code that needs memory before this check passes, because a class whose
+     * initialization fails for lack of memory can never be used again.
      */
-    private void awaitMemory() {
+    private void requireFreeMemory() {
         for (int i = 0; i < MEMORY_PROBES; i++) {
             // The array is passed as an argument, so that the compiler cannot remove the allocation.
             LockSupport.parkNanos(new byte[MEMORY_PROBE_BYTES], MEMORY_PROBE_NANOS);
         }
     }
 
-    /** Closes the node's files after the end of the loop, and tells the owner. */
-    void finish() {
+    /** Completes the shutdown after the event loop has ended: closes the node's files and notifies the node's owner. */
+    void finishShutdown() {
         if (failure == null) {
             awaitLeaseStore();
         }
@@ -135,7 +142,10 @@ final class NodeShutdown {
         }
     }
 
-    /** Waits for the disk thread to end. Returns false if it hangs; the data directory must then stay locked. */
+    /**
+     * Waits for the disk thread to end, and returns true when it has. If a write hangs, a node that has failed keeps
+     * waiting. Any other node gives up after a time limit and returns false; the data directory must then stay locked.
+     */
     private boolean awaitDisk() {
         while (true) {
             try {

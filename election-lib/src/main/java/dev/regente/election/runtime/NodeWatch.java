@@ -20,22 +20,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Monitors a running node: detects jumps of its clock, compares its clock with those of its peers, and feeds the
- * {@link LeaderLog}. Used on the event loop only, except for {@link #compareClocks}.
+ * Monitors a running node: detects jumps of its clock, compares its clock with those of its peers, and passes its
+ * events to the {@link LeaderLog}, which logs who leads or why nobody does. Used on the event loop only, except for
+ * {@link #compareClocks}.
  *
  * <p>Notices are the facts that a kernel (a protocol's state machine) publishes to its own node.
  */
-final class NodeWatch implements LeaderLog.View {
+final class NodeWatch implements LeaderLog.NodeStateView {
     private static final Log LOG = Log.of(NodeWatch.class);
     private static final Log LEADER = Log.of("dev.regente.election.leader");
     /**
-     * The delay before a change of the leader is logged. Writing a line can take as long as an election, so it waits
-     * until the election is over.
+     * The delay before a change of the leader is logged. Writing a log line can take as long as a whole election, so
+     * the line is postponed until the election is over.
      */
     private static final long LOG_AFTER_NANOS = 50_000_000L;
     /**
-     * A disk write counts as recent for this many timeouts, which is longer than any pause between two attempts to
-     * become the leader.
+     * The duration of the last disk write is used to judge the disk's speed for this many election timeouts. That is
+     * longer than any pause between two attempts to become the leader.
      */
     private static final int RECENT_WRITE_TIMEOUTS = 20;
 
@@ -96,10 +97,11 @@ final class NodeWatch implements LeaderLog.View {
         }
     }
 
-    void tick() {
-        peerClocks.tick();
+    /** Refreshes the readings of the peers' clocks, and warns of lasting problems. Called about once a second. */
+    void runPeriodicChecks() {
+        peerClocks.refreshOldReadings();
         if (leaderLog != null && node.isRunning()) {
-            leaderLog.checkProblems(node.loop.now());
+            leaderLog.warnOfLastingProblems(node.loop.now());
         }
     }
 
@@ -114,7 +116,7 @@ final class NodeWatch implements LeaderLog.View {
     // --- clocks
 
     /** Notifies the node's state machines if the monotonic clock stood still, as in a suspended machine. */
-    void checkClocks() {
+    void detectAndReportClockStop() {
         long gap = clocks.measureStoppedNanos();
         if (gap > 0) {
             LOG.warn(
@@ -168,6 +170,7 @@ final class NodeWatch implements LeaderLog.View {
         }
     }
 
+    /** Returns the name of the host's election for log lines; empty if the node has only one election. */
     private String getNameInLog(KernelHost<?> host) {
         return node.shared == null ? "" : host.name();
     }

@@ -19,8 +19,9 @@ import java.util.function.LongSupplier;
  * Asks the connected peers for their wall clocks, and compares them with this node's clock. Used on the event loop
  * only, except for {@link #compare}.
  *
- * <p>Each reading is stored with this node's monotonic time, and is extrapolated from there. So a change of this node's
- * wall clock shows at once, and the clock of a disconnected peer still counts.
+ * <p>Each answer (a <em>reading</em>) is stored together with this node's monotonic time. The peer's current time is
+ * estimated by adding the monotonic time that has passed since then. So a change of this node's wall clock is noticed
+ * at once, and a peer that has disconnected can still be compared.
  */
 final class PeerClocks implements Mesh.Receiver {
     /**
@@ -38,7 +39,10 @@ final class PeerClocks implements Mesh.Receiver {
     /** The error of a reading grows by its age divided by this number, because clocks drift by at most 0.1 %. */
     private static final long DRIFT_DIVISOR = 1_000;
 
-    /** If a peer's clock differs from its extrapolated value by more than this, somebody has set it. */
+    /**
+     * If a new reading differs from the estimate by more than this, beyond the errors of both, the peer's clock is
+     * assumed to have been set.
+     */
     private static final long CLOCK_STEP_MILLIS = 1_000;
 
     private final NodeId self;
@@ -64,7 +68,7 @@ final class PeerClocks implements Mesh.Receiver {
     }
 
     /**
-     * Creates a comparison that knows no peer yet.
+     * Creates an instance that knows no peer yet.
      *
      * @param nanos the monotonic clock of this node
      * @param wallMillis the wall clock of this node
@@ -87,7 +91,9 @@ final class PeerClocks implements Mesh.Receiver {
     }
 
     /**
-     * Returns the latest round-trip time to a majority of the voters, including this node; 0 if too few are connected.
+     * Returns how long it takes until a majority of the voters has answered this node, based on each peer's latest
+     * round-trip time. If this node is a voter, it counts as answering at once. Returns 0 if too few voters are
+     * connected.
      */
     long majorityRoundTripNanos(Roster roster) {
         return roster.voters().stream()
@@ -99,8 +105,11 @@ final class PeerClocks implements Mesh.Receiver {
                 .orElse(0);
     }
 
-    /** Requests the time of each peer whose last reading is due for renewal. Called about once a second. */
-    void tick() {
+    /**
+     * Asks each connected peer for its time again, if it was last asked ten seconds ago or more. Called about once a
+     * second.
+     */
+    void refreshOldReadings() {
         long now = nanos.getAsLong();
         for (NodeId peer : List.copyOf(asked.keySet())) {
             if (now - asked.get(peer) >= INTERVAL_NANOS) {
@@ -152,7 +161,10 @@ final class PeerClocks implements Mesh.Receiver {
         // Ignore other kinds of messages, because they may come from a newer version.
     }
 
-    /** Stores a peer's answer. The peer read its clock at some time between the request and now. */
+    /**
+     * Stores a peer's answer. The peer read its clock at some moment between the request and now, so the middle of that
+     * interval is assumed, and half of the interval is the possible error.
+     */
     private void recordAnswer(NodeId peer, long wall, long sent) {
         long now = nanos.getAsLong();
         roundTripNanos.put(peer, now - sent);

@@ -37,8 +37,8 @@ final class RunningNode implements Mesh.Listener {
     final KernelEventQueue events;
     final NodeWatch watch;
     /**
-     * The channel that named elections share; null if there is none. Its channel number is the next after the last
-     * kernel's.
+     * The channel that the node's named elections share; null if there is none. Its channel number follows those of the
+     * kernels in {@link #hosts}.
      */
     final SharedChannel shared;
     /** Completes when the node has ended. */
@@ -55,15 +55,15 @@ final class RunningNode implements Mesh.Listener {
      *
      * @param config the network configuration. It must list the channels of {@code kernels} in order, then the shared
      *     channel, if any, then {@link PeerClocks#CHANNEL}
-     * @param sharing the channel that elections share, or null
-     * @param deletedFile see {@link NodeLoop.Owner#findDeletedFile}
+     * @param sharing the settings of the channel that elections share, or null
+     * @param deletedFile returns a file of the data directory that was deleted or replaced, or empty if there is none
      * @param onBroken called with the reason when the node must stop
      */
     RunningNode(
             MeshConfig config,
             EventLoop loop,
             List<KernelSetup<?>> kernels,
-            NodeLoop.Sharing sharing,
+            NodeLoop.SharedChannelSettings sharing,
             LeaseStoreLink store,
             CallbackThread callbacks,
             Supplier<Optional<Path>> deletedFile,
@@ -78,7 +78,7 @@ final class RunningNode implements Mesh.Listener {
         this.diskWatch = new DiskHealthMonitor(config, disk, this::reportDiskProblem);
         this.store = store;
         this.watch = new NodeWatch(this, config);
-        this.events = new KernelEventQueue(loop, watch::checkClocks);
+        this.events = new KernelEventQueue(loop, watch::detectAndReportClockStop);
         for (KernelSetup<?> kernel : kernels) {
             KernelHost<?> host = new KernelHost<>(this, kernel, hosts.size() + 1, kernel.name());
             hosts.add(host);
@@ -100,7 +100,7 @@ final class RunningNode implements Mesh.Listener {
         return !events.isShutDown();
     }
 
-    /** Stops all kernels: none gets another event. */
+    /** Stops all kernels, so that none of them receives another event. */
     void stop() {
         events.shutDown();
         hosts.forEach(KernelHost::stopTimers);
@@ -110,19 +110,23 @@ final class RunningNode implements Mesh.Listener {
         watch.stop();
     }
 
-    void fail(String reason) {
+    /** Stops the node permanently, because an invariant is broken or a limit is exceeded. */
+    void stopWithError(String reason) {
         onBroken.accept(reason);
     }
 
-    /** Returns the hosts of the open named elections if they share a channel, and otherwise those of all kernels. */
+    /**
+     * Returns the hosts of the open named elections if this node has a shared channel. Otherwise returns the hosts of
+     * the kernels that were passed to the constructor.
+     */
     Collection<? extends KernelHost<?>> hosts() {
         return shared == null ? hosts : shared.elections();
     }
 
     /**
-     * Returns the host of a kernel with a channel of its own.
+     * Returns the host that runs the given kernel.
      *
-     * @throws IllegalArgumentException if this node was created without it
+     * @throws IllegalArgumentException if the kernel was not passed to this node's constructor
      */
     @SuppressWarnings("unchecked") // the host was created for this kernel
     <M> KernelHost<M> findHost(KernelSetup<M> kernel) {
@@ -183,15 +187,16 @@ final class RunningNode implements Mesh.Listener {
         return disk;
     }
 
+    /** Runs the periodic checks of the disk, the clocks and the application's callbacks. Called about once a second. */
     @Override
     public void tick() {
         if (isRunning()) {
-            diskWatch.tick();
+            diskWatch.checkDisk();
         }
-        watch.tick();
+        watch.runPeriodicChecks();
         callbacks.logIfStuck();
         if (callbacks.isOverloaded()) {
-            fail("a callback of the application has not returned for too long");
+            stopWithError("a callback of the application has not returned for too long");
         }
     }
 
@@ -210,7 +215,7 @@ final class RunningNode implements Mesh.Listener {
     }
 
     @Override
-    public String answerAdminRequest(String question, AdminRequest.Asker asker) {
+    public String answerAdminRequest(String question, AdminRequest.AdminClientIdentity asker) {
         for (KernelHost<?> host : List.copyOf(hosts())) {
             String answer = isRunning() ? host.setup().listener().answerAdminRequest(question, asker) : "";
             if (!answer.isEmpty()) {

@@ -18,11 +18,11 @@ import java.util.TreeMap;
 
 /**
  * Multiplexes many elections over one channel (a stream of messages within each connection). Each election sees only
- * the peers that have opened it too. All messages to one peer in one turn of the loop share a frame; repeated
- * heartbeats and acknowledgements take a few bytes. Used on the event loop only.
+ * the peers that have opened it too. Used on the event loop only.
  *
- * <p>The payload of such a frame is called a bundle. A round is the set of heartbeats, or of their acknowledgements,
- * that many elections send at the same time.
+ * <p>All messages that are sent to one peer in one iteration of the event loop are packed into one network frame, whose
+ * payload is called a <em>bundle</em>. A <em>round</em> is the set of heartbeats, or of their acknowledgements, that
+ * many elections send at the same time. A round that repeats the previous round is encoded in a few bytes.
  */
 final class SharedChannel implements Mesh.Receiver {
     private final RunningNode node;
@@ -38,7 +38,8 @@ final class SharedChannel implements Mesh.Receiver {
      * Creates a channel without elections.
      *
      * @param channel the number of the channel
-     * @param periodNanos timers with exactly this delay may fire together, up to an eighth of it late
+     * @param periodNanos timers with exactly this delay are grouped so that they fire together; this may make a timer
+     *     late by up to an eighth of the delay
      */
     SharedChannel(RunningNode node, int channel, long periodNanos, MeshConfig config) {
         this.node = node;
@@ -61,7 +62,10 @@ final class SharedChannel implements Mesh.Receiver {
 
     // --- opening and closing elections
 
-    /** Opens an election. It starts when all writes of an earlier election of this name are durable. */
+    /**
+     * Opens an election. The election starts only after all queued disk writes have finished, because some of them may
+     * belong to a closed election with the same name.
+     */
     void open(NamedElectionHost host) {
         int number = usedNumbers.nextClearBit(0);
         if (elections.containsKey(host.name()) || number >= BundleWriter.MAX_ELECTIONS) {
@@ -82,7 +86,7 @@ final class SharedChannel implements Mesh.Receiver {
             host.start(identity);
             for (Connection connection : connections.values()) {
                 if (connection.up) {
-                    connection.announce(host);
+                    connection.announceElection(host);
                     connection.linkIfOpened(host);
                 }
             }
@@ -104,7 +108,7 @@ final class SharedChannel implements Mesh.Receiver {
         node.watch.onElectionClosed(host.name());
     }
 
-    /** Stops the timers and sends the last messages, when the node stops. */
+    /** Stops the timers of all elections and sends the messages that are still queued. Called when the node stops. */
     void stop() {
         elections.values().forEach(NamedElectionHost::stopTimers);
         flush();
@@ -116,7 +120,7 @@ final class SharedChannel implements Mesh.Receiver {
         // Peers may join while the node runs.
         Connection connection = connections.computeIfAbsent(peer, Connection::new);
         connection.reset(true);
-        elections.values().stream().filter(NamedElectionHost::isStarted).forEach(connection::announce);
+        elections.values().stream().filter(NamedElectionHost::isStarted).forEach(connection::announceElection);
     }
 
     void onLinkDown(NodeId peer) {
@@ -206,7 +210,8 @@ final class SharedChannel implements Mesh.Receiver {
             byNumber.clear();
         }
 
-        void announce(NamedElectionHost host) {
+        /** Tells the peer that this node has opened the election. */
+        void announceElection(NamedElectionHost host) {
             out.writeElectionOpened(host.number(), host.name(), host.profile());
             scheduleFlush();
         }
@@ -257,7 +262,7 @@ final class SharedChannel implements Mesh.Receiver {
         public void onMessage(int number, ElectionMessage message) {
             NamedElectionHost host = byNumber.get(number);
             if (host != null) {
-                host.deliver(new Event.Received<>(peer, message));
+                host.deliverEvent(new Event.Received<>(peer, message));
             }
         }
     }

@@ -4,8 +4,9 @@ import dev.regente.election.protocol.ElectionSettings;
 import java.util.Optional;
 
 /**
- * Checks whether the network and the disk are fast enough for the configured timeout and lease. The bounds are those
- * of the liveness guarantee L1 in {@code docs/concepts/guarantees.md}.
+ * Checks whether the network and the disk are fast enough for the configured timeout and lease. A heartbeat interval, a
+ * round trip and a disk write together must take less than the timeout, and less than the time for which a lease lets
+ * the leader act. These are conditions of the liveness guarantee L1 in {@code docs/concepts/guarantees.md}.
  */
 final class TimingCheck {
     private static final long MILLI = 1_000_000;
@@ -14,7 +15,8 @@ final class TimingCheck {
     private TimingCheck() {}
 
     /**
-     * Says which times are too long, and which settings to raise; empty if the settings allow for them.
+     * Returns a text that says what is too slow and which settings to raise; empty if the network and the disk are fast
+     * enough.
      *
      * @param roundTripNanos the time until a majority of the voters has answered this node
      * @param writeNanos the duration of a recent disk write, which an acknowledgement may have to wait for
@@ -29,8 +31,9 @@ final class TimingCheck {
         String timeout = "the timeout (" + settings.timeoutNanos() / MILLI + " ms)";
         String lease = "the lease (" + settings.barrierNanos() / MILLI + " ms)";
         String tooShort = !exceedsLease ? timeout : exceedsTimeout ? timeout + " and " + lease : lease;
-        // The liveness guarantee allows a disk write half of the timeout or lease. The heartbeat and the round trip get
-        // a margin of 50 % for clock drift and jitter.
+        // The advised value is twice the disk write, because the liveness guarantee requires a write to take at most
+        // half of the timeout or lease, plus 1.5 times the heartbeat interval and the round trip, as a margin for clock
+        // drift and jitter. It is rounded up to the next 100 ms.
         long advisedMillis = ((needed * 3 + writeNanos) / 2 / MILLI / STEP_MILLIS + 1) * STEP_MILLIS;
         return Optional.of("a round trip to a majority takes " + roundTripNanos / MILLI + " ms"
                 + (writeNanos < MILLI ? "" : " and a disk write " + writeNanos / MILLI + " ms")

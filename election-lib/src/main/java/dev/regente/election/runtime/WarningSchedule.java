@@ -9,9 +9,10 @@ final class WarningSchedule {
     private long nextNanos;
 
     /**
-     * Creates a reminder for a problem that has not occurred yet.
+     * Creates a schedule for a problem that has not occurred yet.
      *
-     * @param delaysNanos the delays before the first warning, the second and so on; the last one is repeated
+     * @param delaysNanos the delay from the start of the problem to the first warning, then the delay from the first
+     *     warning to the second, and so on; the last delay applies to all further warnings
      */
     WarningSchedule(long... delaysNanos) {
         this.delaysNanos = delaysNanos.clone();
@@ -41,6 +42,7 @@ final class WarningSchedule {
         return warnings > 0;
     }
 
+    /** Returns the time at which the problem last began or ended. */
     long sinceNanos() {
         return sinceNanos;
     }

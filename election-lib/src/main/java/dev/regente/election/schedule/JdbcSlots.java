@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.jdbc.Table;
+import dev.regente.election.jdbc.TableCache;
 import dev.regente.election.jdbc.TableLocation;
-import dev.regente.election.jdbc.Tables;
 import dev.regente.election.jdbc.Transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,13 +19,14 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the last scheduled run (<em>slot</em>) of each job in a database table, with a few rows for each job. The
- * table is looked up, and created if it is missing, at the first use of the {@code DataSource}. The settings of a store
- * are immutable, and the store is thread-safe.
+ * Stores the last scheduled run (<em>slot</em>) of each job in a database table. A job also keeps a few auxiliary rows
+ * there, such as its lock. The table is looked up, and created if it is missing, at the first use of the {@code
+ * DataSource}. The store is thread-safe, and its settings are immutable: methods such as {@link #inTable} return a
+ * copy.
  */
 public final class JdbcSlots implements SlotStore {
     /** The name of the table unless another is given. */
-    public static final String TABLE = Tables.SLOTS;
+    public static final String TABLE = TableCache.SLOTS;
 
     private final DataSource database;
     private final String table;
@@ -56,7 +57,10 @@ public final class JdbcSlots implements SlotStore {
         return new JdbcSlots(database, name, place, prefix);
     }
 
-    /** Returns a store whose table is in the given schema (on MySQL: database), whatever schema a connection has. */
+    /**
+     * Returns a copy of this store whose table is in the given schema, regardless of the default schema of the
+     * connections. On MySQL, the schema is the database.
+     */
     public JdbcSlots inSchema(String schema) {
         return new JdbcSlots(database, table, place.inSchema(schema), prefix);
     }
@@ -69,14 +73,15 @@ public final class JdbcSlots implements SlotStore {
         return new JdbcSlots(database, table, place.withFallbackSchema(schema), prefix);
     }
 
-    /** Returns a store that fails if its table is missing. */
+    /** Returns a copy of this store that fails if its table is missing, instead of creating the table. */
     public JdbcSlots neverCreateTables() {
         return new JdbcSlots(database, table, place.withoutTableCreation(), prefix);
     }
 
     /**
-     * Returns a store for the jobs of one cluster. Use it if several clusters share the database, because their jobs
-     * may have the same names. A store without a cluster does not see these jobs.
+     * Returns a copy of this store that keeps the jobs of one cluster separate from all other jobs in the table. Use it
+     * if several clusters share the database, because their jobs may have the same names. A store for which no cluster
+     * was set does not see these jobs.
      *
      * @param cluster the name that was passed to {@link dev.regente.election.Election#builder}
      */
@@ -99,22 +104,23 @@ public final class JdbcSlots implements SlotStore {
 
     /** Returns the statement that creates the table, for applications that create their tables themselves. */
     public String tableDefinition() {
-        return Tables.formatSlotsDefinition(place.qualify(table));
+        return TableCache.formatSlotsDefinition(place.qualify(table));
     }
 
-    /** Returns the names of the jobs that were created with this object. */
+    /** Returns the mutable set of the names of the jobs that this process has created with this store object. */
     Set<String> localJobs() {
         return localJobs;
     }
 
     private Table findOrCreateTable() throws SQLException {
-        return Tables.find(database, place, table, (name, dialect) -> Tables.formatSlotsDefinition(name));
+        return TableCache.findOrCreate(
+                database, place, table, (name, dialect) -> TableCache.formatSlotsDefinition(name));
     }
 
     @Override
     public Optional<Slot> read(String job) throws SQLException {
         Table slotsTable = findOrCreateTable();
-        return BorrowedConnection.call(database, connection -> read(connection, slotsTable, job));
+        return BorrowedConnection.borrowAndRun(database, connection -> read(connection, slotsTable, job));
     }
 
     private Optional<Slot> read(Connection connection, Table slotsTable, String job) throws SQLException {
@@ -131,7 +137,7 @@ public final class JdbcSlots implements SlotStore {
     /** Returns the names of this store's rows that have the given fencing token. Reads the whole table. */
     List<String> findNamesWithToken(long token) throws SQLException {
         Table slotsTable = findOrCreateTable();
-        List<String> keys = BorrowedConnection.call(
+        List<String> keys = BorrowedConnection.borrowAndRun(
                 database,
                 connection -> slotsTable.query(
                         connection, "SELECT job FROM %s WHERE token = ? ORDER BY job", row -> row.getString(1), token));
@@ -144,7 +150,7 @@ public final class JdbcSlots implements SlotStore {
     @Override
     public boolean replace(String job, @Nullable Slot expected, Slot slot) throws SQLException {
         Table slotsTable = findOrCreateTable();
-        return BorrowedConnection.call(
+        return BorrowedConnection.borrowAndRun(
                 database,
                 connection -> expected == null
                         ? insert(connection, slotsTable, job, slot)
@@ -152,7 +158,7 @@ public final class JdbcSlots implements SlotStore {
     }
 
     /**
-     * Replaces the last slot and does work in one transaction.
+     * Replaces the job's last slot if it is still {@code expected}, and runs {@code work} in the same transaction.
      *
      * @return false if another node has changed the row first, in which case the work was not started
      */
@@ -173,7 +179,7 @@ public final class JdbcSlots implements SlotStore {
             }
         };
         try {
-            return Transaction.call(database, claim, work);
+            return Transaction.runAndCommit(database, claim, work);
         } catch (ClaimLostException e) {
             return false;
         }
@@ -200,7 +206,7 @@ public final class JdbcSlots implements SlotStore {
     }
 
     void delete(String job) throws SQLException {
-        BorrowedConnection.call(database, connection -> {
+        BorrowedConnection.borrowAndRun(database, connection -> {
             deleteInTransaction(connection, job);
             return true;
         });
@@ -219,7 +225,8 @@ public final class JdbcSlots implements SlotStore {
                 expected.time().toEpochMilli(),
                 expected.token(),
                 expected.done() ? 1 : 0);
-        // MySQL's driver with useAffectedRows does not count a row that had these values already.
+        // With the option useAffectedRows, MySQL's driver reports 0 changed rows if the row already had the new values.
+        // In that case, read the row to find out whether it matched.
         return changed == 1
                 || (slot.equals(expected)
                         && read(connection, slotsTable, job)
@@ -238,7 +245,9 @@ public final class JdbcSlots implements SlotStore {
                             slot.done() ? 1 : 0,
                             toRowKey(job));
         } catch (SQLException e) {
-            // Unless the error is a duplicate key, an equal row may be the one that this statement wrote.
+            // If a row exists now, another node usually inserted it first, so return false. But if the row equals ours
+            // and the error is not a duplicate key, our own insert may have succeeded. The outcome is then unknown, so
+            // throw.
             boolean isDuplicate = e.getSQLState() == null || e.getSQLState().startsWith("23");
             if (read(connection, slotsTable, job)
                     .filter(row -> isDuplicate || !row.equals(slot))

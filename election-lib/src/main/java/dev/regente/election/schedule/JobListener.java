@@ -30,8 +30,8 @@ public interface JobListener {
     default void missed(String job, int count) {}
 
     /**
-     * Called when the number of {@linkplain ScheduledJob#overdueSlots overdue runs} changes, on nodes that have the job
-     * and do not lead.
+     * Called on a node that has the job but is not the leader, when the number of {@linkplain ScheduledJob#overdueSlots
+     * overdue runs} changes. A run is overdue if no node has started it in time.
      *
      * @param count the number of overdue runs, which is 0 once the job runs again
      */

@@ -49,7 +49,7 @@ public final class JobLock {
 
     /** Sets how long the lock stays valid without a heartbeat; see {@link ScheduledJob#silenceLimit}. */
     public JobLock silenceLimit(Duration limit) {
-        storedLock.setLimit(limit);
+        storedLock.setHeartbeatTimeout(limit);
         return this;
     }
 
@@ -81,9 +81,11 @@ public final class JobLock {
     }
 
     /**
-     * Does the work on this thread if no other run is in progress, and does not wait otherwise. To take over the lock
-     * from a node that has stopped sending heartbeats, call this method about once a second, because the time between
-     * two calls counts for at most a third of the {@linkplain #silenceLimit heartbeat timeout}.
+     * Does the work on this thread if no other run is in progress. Otherwise returns false without waiting.
+     *
+     * <p>Call this method about once a second, so that it notices in time when the lock's holder has stopped sending
+     * heartbeats. With rare calls, taking over the lock takes longer, because the time between two calls counts for at
+     * most a third of the {@linkplain #silenceLimit heartbeat timeout}.
      *
      * @return false if another run is in progress; the work has not begun
      * @throws SQLException if a database store fails; the work has not begun

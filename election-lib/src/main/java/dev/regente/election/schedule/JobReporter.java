@@ -54,6 +54,7 @@ final class JobReporter implements JobEventListener {
         notifyListener(it -> it.added(job));
     }
 
+    /** Sets the test for exceptions that other code logs, and that this class therefore does not log as errors. */
     void setLoggedElsewhere(Predicate<Throwable> predicate) {
         isLoggedElsewhere = predicate;
     }
@@ -219,8 +220,8 @@ final class JobReporter implements JobEventListener {
     }
 
     /**
-     * Warns if a job that is new in the store may be a renamed one. A rename cannot be distinguished from a job with
-     * the same schedule that only other instances have.
+     * Warns if a job that is new in the store has the same schedule as another stored job, because the job may have
+     * been renamed. The warning can be a false alarm: the other job may still exist on other instances.
      */
     void warnIfRenamed(JobRows rows) {
         try {
@@ -239,7 +240,10 @@ final class JobReporter implements JobEventListener {
         }
     }
 
-    /** Warns of a run that may hang. The heartbeat thread calls this, so the line is queued instead of written. */
+    /**
+     * Warns that a run is taking so long that it may hang. The log line is queued instead of written directly, because
+     * the caller is the heartbeat thread, which must not block.
+     */
     void warnOfOverrun(Instant slot, long millis) {
         LOG.alwaysQueued()
                 .warn(
@@ -257,8 +261,9 @@ final class JobReporter implements JobEventListener {
     }
 
     /**
-     * Warns if the previous leader had this job's schedule, but in another time zone. Any other difference comes from a
-     * new release, and needs no warning.
+     * Called when the previous leader's schedule has another hash ({@code fingerprint}) than this node's. Warns if that
+     * leader had the same schedule in another time zone, which this method finds out by trying all zones. Any other
+     * difference comes from a new release, and needs no warning.
      */
     @Override
     public void onScheduleMismatch(long fingerprint) {
@@ -268,7 +273,7 @@ final class JobReporter implements JobEventListener {
         comparedFingerprint = fingerprint;
         Set<List<ZoneOffset>> tried = new HashSet<>();
         Set<String> names = new TreeSet<>(ZoneId.getAvailableZoneIds());
-        // UTC is the usual zone of a container, and this name for it sorts first.
+        // Add UTC under a name that sorts first, so that it is tried first: it is the usual zone of a container.
         names.add("+00:00");
         for (String name : names) {
             ZoneId zone = ZoneId.of(name).normalized();

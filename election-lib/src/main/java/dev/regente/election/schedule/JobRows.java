@@ -17,9 +17,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the rows of one job in a {@link SlotStore}. A store has only the three columns of a {@link Slot};
- * this class names each kind of row and maps it to those columns. Existing installations have stored these names and
- * this mapping, so neither may change. Thread-safe.
+ * Reads and writes the rows of one job in a {@link SlotStore}. A job has several kinds of rows, such as its last run
+ * and its lock, but a store can hold only the three fields of a {@link Slot} under a name. This class gives each kind
+ * of row a name, and encodes its content in those three fields. Existing installations have stored these names and
+ * encodings, so neither may change. Thread-safe.
  *
  * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due. A leader <em>claims</em>
  * a slot by writing it into a row before the run. A <em>gap</em> is a range of slots that a leader has skipped, for
@@ -41,7 +42,10 @@ final class JobRows {
         this.store = store;
     }
 
-    /** Records that this process has the job, so that it is not mistaken for the former name of another one. */
+    /**
+     * Records that this process has the job. The check for renamed jobs then knows that this job still exists, and does
+     * not take its name for the former name of a new job.
+     */
     void registerLocally() {
         if (store instanceof JdbcSlots database) {
             database.localJobs().add(job);
@@ -124,7 +128,7 @@ final class JobRows {
      * Performs the read or write that the job's state machine has requested, and passes the result to the step's
      * callback.
      */
-    void perform(Step step) throws IOException, SQLException {
+    void performStep(Step step) throws IOException, SQLException {
         if (step instanceof Step.Read read) {
             read.answer().accept(read(read.key()));
         } else if (step instanceof Step.Replace write) {
@@ -133,8 +137,9 @@ final class JobRows {
     }
 
     /**
-     * Returns the last slots of the other jobs whose schedule has the hash {@code fingerprint}, by name. Only a
-     * database can list them.
+     * Finds the jobs that this process does not have, and whose schedule has the hash {@code fingerprint}. Returns the
+     * time of each job's last run, by job name. The result is empty unless the store is a database, because other
+     * stores cannot list their jobs.
      */
     Map<String, Instant> findOtherJobsWithSchedule(long fingerprint) throws IOException, SQLException {
         Map<String, Instant> others = new TreeMap<>();
@@ -153,8 +158,8 @@ final class JobRows {
     }
 
     /**
-     * Reads the last scheduled run that was claimed. If {@code now} lies in a gap, returns the last run that was
-     * claimed within that range.
+     * Reads the time of the last slot that was claimed; empty if the job never ran. If {@code now} lies in a gap,
+     * returns the last slot that was claimed within that gap instead.
      */
     Optional<Instant> readLastSlotAt(Instant now) throws IOException, SQLException {
         Run last = (Run) read(RowKey.LAST);

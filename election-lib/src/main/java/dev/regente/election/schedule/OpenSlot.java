@@ -55,11 +55,12 @@ public final class OpenSlot {
 
     /**
      * Starts to watch the transaction of {@code connection}, so that {@link #markDone} notices if the database has
-     * ended it early, as after a deadlock.
+     * ended that transaction early, for example after a deadlock. Call this at the start of the transaction.
      */
     public void begin(Connection connection) throws SQLException {
-        checkTransaction = Transaction.watch(connection, new Transaction.Claim() {
-            // Each attempt has a new name. Otherwise a paused leader's lock on the row would block its successor.
+        checkTransaction = Transaction.watchForEarlyEnd(connection, new Transaction.Claim() {
+            // Each attempt uses a new name for the marker row. Otherwise a paused leader's database lock on that row
+            // would block the next leader.
             private final String name = "regente-attempt-" + UUID.randomUUID();
 
             @Override
@@ -127,17 +128,21 @@ public final class OpenSlot {
         isMarked = true;
     }
 
-    /** Restores the idle timeout that the connection had before {@link #markDone}. */
+    /**
+     * Restores the idle timeout that the connection had before {@link #markDone}. Call this after the commit or
+     * rollback, before the connection is used again.
+     */
     public void end() {
         endIdleLimit.run();
         endIdleLimit = () -> {};
     }
 
-    boolean isLost() {
+    /** Returns whether {@link #markDone} found that another node has taken over this run. */
+    boolean wasTakenOverByOtherNode() {
         return isLost;
     }
 
-    boolean isMarked() {
+    boolean isMarkedDone() {
         return isMarked;
     }
 }

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a follower count the scheduled runs (<em>slots</em>) of a job that no node has run in time. The leader cannot
- * always report them, because it may be an instance that does not have this job. Reads the store once at the start, and
- * then only when a slot should have been started. Used by one thread at a time.
+ * always report them, because the leader may be an instance that does not have this job. The counter reads the store
+ * once at the start, and afterwards only when a slot should have been started. Used by one thread at a time.
  */
 final class OverdueSlotCounter {
     private static final Log LOG = Log.of(ScheduledJob.class);
-    /** How late a slot may be before it counts. This is longer than a failover with the default lease. */
+    /** How late a slot may be before it counts as overdue. This is longer than a failover with the default lease. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
     private static final Duration BETWEEN_READS = Duration.ofSeconds(5);
@@ -27,7 +27,9 @@ final class OverdueSlotCounter {
     private final JobRows rows;
     private final RunLockDriver lock;
     private final JobReporter reports;
-    /** Whether slots also count while they wait for an earlier run, as those of exactly-once jobs do. */
+    /**
+     * Whether late slots count as overdue even while an earlier run is still in progress. True for exactly-once jobs.
+     */
     private final boolean countsDuringRuns;
     /** The time of the last read; null before the first. */
     private @Nullable Instant readAt;
@@ -61,6 +63,10 @@ final class OverdueSlotCounter {
         setCount(0);
     }
 
+    /**
+     * Recounts the overdue slots from the store. Does nothing if the store was read recently, or no slot can be overdue
+     * yet.
+     */
     void update(Instant now) {
         boolean isQuiet = readAt != null
                 && !now.isBefore(readAt)
@@ -74,7 +80,8 @@ final class OverdueSlotCounter {
             if (isFirst && reports.dependsOnZone() && rows.read(RowKey.SCHEDULE) instanceof ScheduleVersion stored) {
                 reports.onScheduleMismatch(stored.fingerprint());
             }
-            // Slots from before this job's creation may belong to another schedule or a former name.
+            // Count only slots after this process created the job. Earlier times may have been covered by another
+            // schedule, or by the job's former name.
             Instant from = rows.readLastSlotAt(now).filter(createdAt::isBefore).orElse(createdAt);
             Instant next = slots.nextSlotAfter(from);
             quietUntil = next == null ? Instant.MAX : next.plus(GRACE);

@@ -18,8 +18,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@link RunLock}, the state machine that keeps two runs of a job from overlapping, against the real store and
- * clock, and sends its heartbeats on a background thread. Used by one thread at a time.
+ * Drives a {@link RunLock}, the state machine that keeps two runs of a job from overlapping. This class performs the
+ * lock's reads and writes on the real store, supplies the time, and sends the lock's heartbeats on a background thread.
+ * Used by one thread at a time.
  */
 final class RunLockDriver {
     private static final Log LOG = Log.of(ScheduledJob.class);
@@ -49,15 +50,16 @@ final class RunLockDriver {
         return kernel;
     }
 
-    Duration limit() {
+    /** Returns how long the lock stays valid without a heartbeat. */
+    Duration heartbeatTimeout() {
         return limit;
     }
 
-    long limitMillis() {
+    long heartbeatTimeoutMillis() {
         return limit.toMillis();
     }
 
-    void setLimit(Duration newLimit) {
+    void setHeartbeatTimeout(Duration newLimit) {
         if (newLimit.compareTo(Duration.ofMillis(1)) < 0) {
             throw new IllegalArgumentException("the silence limit of a job must be at least 1 ms, not " + newLimit);
         }
@@ -66,20 +68,21 @@ final class RunLockDriver {
 
     /** Takes the lock. Returns false if another node's run is in progress. */
     boolean acquire() throws IOException, SQLException {
-        performSteps(() -> kernel.isHeld() ? null : kernel.acquire(limitMillis(), monotonicMillis()));
+        performSteps(
+                () -> kernel.isHeld() ? null : kernel.nextAcquireStep(heartbeatTimeoutMillis(), monotonicMillis()));
         return kernel.isHeld();
     }
 
     /** Releases the lock. If this throws, the caller should try again later. */
     void release() throws IOException, SQLException {
         abandon();
-        performSteps(kernel::release);
+        performSteps(kernel::nextReleaseStep);
     }
 
     private void performSteps(Supplier<@Nullable Step> steps) throws IOException, SQLException {
         try {
             for (Step step; (step = steps.get()) != null; ) {
-                rows.perform(step);
+                rows.performStep(step);
             }
             startOrStopHeartbeats();
         } catch (IOException | SQLException e) {
@@ -91,7 +94,7 @@ final class RunLockDriver {
     /** Reads the lock's row, and returns whether another node holds the lock and its heartbeats have not timed out. */
     boolean observeOtherRun() throws IOException, SQLException {
         return rows.supportsRunLock()
-                && kernel.observeOtherRun((Lock) rows.read(RowKey.LOCK), limitMillis(), monotonicMillis());
+                && kernel.observeOtherRun((Lock) rows.read(RowKey.LOCK), heartbeatTimeoutMillis(), monotonicMillis());
     }
 
     /** Stops the heartbeats without releasing the lock in the store. */
@@ -116,7 +119,7 @@ final class RunLockDriver {
 
     private void sendHeartbeats(CountDownLatch stop) {
         try {
-            while (!stop.await(Math.max(1, limitMillis() / HEARTBEATS_PER_LIMIT), TimeUnit.MILLISECONDS)) {
+            while (!stop.await(Math.max(1, heartbeatTimeoutMillis() / HEARTBEATS_PER_LIMIT), TimeUnit.MILLISECONDS)) {
                 if (!sendHeartbeat()) {
                     return;
                 }

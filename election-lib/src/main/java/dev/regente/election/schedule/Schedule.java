@@ -20,9 +20,9 @@ public interface Schedule {
     Instant next(Instant after);
 
     /**
-     * Returns this schedule as it is on a node with another default time zone. A schedule that depends on the default
-     * zone overrides this, so that the job can warn if the nodes have different zones and would run it at different
-     * times.
+     * Returns the schedule that a node would have if its default time zone were {@code zone}. The default
+     * implementation returns this schedule. Override the method if the schedule depends on the default zone, so that
+     * the job can warn when the nodes have different zones and would run it at different times.
      */
     default Schedule inDefaultZone(ZoneId zone) {
         return this;

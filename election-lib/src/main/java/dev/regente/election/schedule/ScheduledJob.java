@@ -66,7 +66,8 @@ public final class ScheduledJob {
     private final OverdueSlotCounter overdue;
     private final SlotClock clock;
     /**
-     * Held during a poll (one call of {@link #runDue}). It guards the state machines of the slots and of the run lock.
+     * Held during a poll, which is one call of {@link #runDue}. It protects {@code kernel} and {@code lock} from
+     * concurrent use.
      */
     private final ReentrantLock polling = new ReentrantLock();
 
@@ -79,17 +80,18 @@ public final class ScheduledJob {
     private volatile boolean waitsUntilLate;
     private volatile int maxCatchUp;
     private volatile BooleanSupplier condition = () -> true;
-    private volatile @Nullable Running running;
+    private volatile @Nullable RunInProgress running;
     /** The last run that was logged as taking too long. */
-    private volatile @Nullable Running lastOverrun;
+    private volatile @Nullable RunInProgress lastOverrun;
 
-    private record Running(Instant slot, long beganMillis) {
+    /** The run that is in progress: its slot, and when it began by the monotonic clock. */
+    private record RunInProgress(Instant slot, long beganMillis) {
         long elapsedMillis() {
             return RunLockDriver.monotonicMillis() - beganMillis;
         }
     }
 
-    /** The work of a slot. */
+    /** The application's code that runs for each slot. */
     @FunctionalInterface
     public interface Work {
         /**
@@ -101,7 +103,7 @@ public final class ScheduledJob {
         void run(Instant slot, long token) throws Exception;
     }
 
-    /** The work of a slot in a transaction. */
+    /** The application's code that runs for each slot, inside a transaction that the job begins and commits. */
     @FunctionalInterface
     public interface TransactionWork {
         /**
@@ -111,7 +113,7 @@ public final class ScheduledJob {
         void run(Instant slot, Connection connection) throws Exception;
     }
 
-    /** The work of a slot in a transaction that it begins and commits itself. */
+    /** The application's code that runs for each slot, and that begins and commits its own transaction. */
     @FunctionalInterface
     public interface CommittingWork {
         /**
@@ -170,9 +172,9 @@ public final class ScheduledJob {
     }
 
     /**
-     * Makes the next leader repeat an interrupted run instead of skipping it. The old leader may only be paused, and
-     * still finish that run. A run that fails with a {@link dev.regente.election.fencing.StaleTokenException}, also as
-     * a cause, is repeated too.
+     * Makes the next leader repeat an interrupted run instead of skipping it. The work may then be done twice, because
+     * the old leader may only be paused and still finish its run. A run is also repeated if it fails with a {@link
+     * dev.regente.election.fencing.StaleTokenException}, or with an exception caused by one.
      */
     public ScheduledJob repeatsInterrupted() {
         repeatInterrupted = true;
@@ -180,15 +182,17 @@ public final class ScheduledJob {
     }
 
     /**
-     * Sets how long the next run waits for a run whose node has stopped sending heartbeats; default 30 s. A running
-     * node writes six heartbeats to the store in this period, so the limit does not restrict how long a run may take.
-     * It is the delay after a crash, and also the longest pause or loss of connection that cannot lead to two runs at
-     * once. It has no effect with a {@link SlotStore} of your own.
+     * Sets the heartbeat timeout: how long the next run waits for a run whose node has stopped sending heartbeats. The
+     * default is 30 s. The limit does not restrict how long a run may take, because a running node writes six
+     * heartbeats to the store in this period.
+     *
+     * <p>After a crash, the next run is delayed by this time. If a node is paused or cut off from the store for longer
+     * than this time, two runs may overlap. The setting has no effect with a {@link SlotStore} of your own.
      *
      * @param limit at least 1 ms
      */
     public ScheduledJob silenceLimit(Duration limit) {
-        lock.setLimit(limit);
+        lock.setHeartbeatTimeout(limit);
         return this;
     }
 
@@ -206,8 +210,8 @@ public final class ScheduledJob {
     }
 
     /**
-     * Sets a condition that is checked before each slot. While it is false, no slot is claimed; the newest ones are
-     * caught up later.
+     * Sets a condition that is checked before each slot. While it is false, no slot is claimed. When it becomes true
+     * again, the newest of the missed slots are run, up to the {@linkplain #catchesUp catch-up limit}.
      */
     public ScheduledJob runsWhile(BooleanSupplier mayRun) {
         condition = Objects.requireNonNull(mayRun, "runsWhile");
@@ -237,10 +241,10 @@ public final class ScheduledJob {
     }
 
     /**
-     * Prepares the job for a rolling deployment that moves it to this election from another one, whose tokens are
-     * unrelated. While the other leader has the larger token, this election's leader takes over only when a slot is
-     * late. Otherwise the two leaders would take the job from each other every few seconds, each time by requesting a
-     * larger token.
+     * Makes this election's leader wait until a slot is late before it takes the job over from a leader with a larger
+     * token. Use this during a rolling deployment that moves the job from another election to this one. Both elections
+     * then have a leader, and their tokens are unrelated. Without this setting, the two leaders would take the job from
+     * each other every few seconds, each time by requesting a larger token.
      */
     public ScheduledJob takesOverWhenLate() {
         waitsUntilLate = true;
@@ -270,7 +274,7 @@ public final class ScheduledJob {
         if (stoppedBecause != null) {
             return Optional.of(stoppedBecause);
         }
-        Running run = isExactlyOnce() ? findOverrun() : null;
+        RunInProgress run = isExactlyOnce() ? findOverrun() : null;
         return run == null
                 ? Optional.ofNullable(reports.blockingProblem())
                 : Optional.of("the run scheduled for " + run.slot() + " has been running for "
@@ -281,14 +285,15 @@ public final class ScheduledJob {
      * Returns the current run if it may be hanging, which means that it has lasted longer than the heartbeat timeout
      * and the next slot is due. Returns null otherwise.
      */
-    private @Nullable Running findOverrun() {
-        Running run = running;
-        Instant next = run != null && run.elapsedMillis() > lock.limitMillis() ? schedule.next(run.slot()) : null;
+    private @Nullable RunInProgress findOverrun() {
+        RunInProgress run = running;
+        Instant next =
+                run != null && run.elapsedMillis() > lock.heartbeatTimeoutMillis() ? schedule.next(run.slot()) : null;
         return next != null && next.isBefore(clock.now()) ? run : null;
     }
 
     private void warnOfOverrun() {
-        Running run = findOverrun();
+        RunInProgress run = findOverrun();
         if (run != null && !run.equals(lastOverrun)) {
             lastOverrun = run;
             reports.warnOfOverrun(run.slot(), run.elapsedMillis());
@@ -301,8 +306,10 @@ public final class ScheduledJob {
 
     /**
      * Returns how many slots are more than ten seconds late while no run is in progress, for example because the leader
-     * lacks this job. Slots of an exactly-once job also count while they wait for an earlier run. {@link #runDue}
-     * updates the count on followers, from the creation of this job on; on the leader it is 0. Does not block.
+     * lacks this job. Slots of an exactly-once job also count while they wait for an earlier run. Slots from before
+     * this object was created do not count.
+     *
+     * <p>{@link #runDue} updates the count on followers; on the leader it is 0. Does not block.
      */
     public int overdueSlots() {
         return overdue.count();
@@ -321,7 +328,7 @@ public final class ScheduledJob {
         }
         Poll poll = new Poll(election);
         try {
-            poll.run();
+            poll.performSteps();
         } catch (Throwable e) {
             poll.handleFailure(e); // also an OutOfMemoryError
         } finally {
@@ -350,7 +357,7 @@ public final class ScheduledJob {
             this.election = election;
         }
 
-        void run() {
+        void performSteps() {
             if (failures.isPausing(beganMillis) && election.isLeader()) {
                 return;
             }
@@ -359,18 +366,19 @@ public final class ScheduledJob {
                     work.mode(),
                     repeatInterrupted,
                     maxCatchUp,
-                    lock.limitMillis(),
+                    lock.heartbeatTimeoutMillis(),
                     rows.hasFormerName(),
                     waitsUntilLate);
             kernel.beginPoll(settings, now);
             reports.setElection(election);
             for (Step step;
-                    (step = kernel.nextStep(findTokenForNextStep(now), RunLockDriver.monotonicMillis())) != null; ) {
+                    (step = kernel.nextStep(checkLeadershipAndUpdateOverdueCount(now), RunLockDriver.monotonicMillis()))
+                            != null; ) {
                 lock.startOrStopHeartbeats();
                 if (step instanceof Step.Work slot) {
                     doWork(slot);
                 } else {
-                    callStore(step);
+                    performStoreStep(step);
                 }
             }
             if (trouble == null && kernel.failedSlot() != null) {
@@ -386,9 +394,13 @@ public final class ScheduledJob {
             }
         }
 
-        private long findTokenForNextStep(Instant now) {
-            // Clear the interrupt until the poll ends. A pool or a file would refuse an interrupted thread, and this
-            // node must still release its claim and its lock.
+        /**
+         * Returns this node's fencing token, or {@code NO_TOKEN} if this poll must not start another run. If this node
+         * turns out to be a follower, also updates the count of overdue slots.
+         */
+        private long checkLeadershipAndUpdateOverdueCount(Instant now) {
+            // Clear the interrupt until the poll ends. A connection pool or a file channel would refuse an interrupted
+            // thread, and this node must still release its claim and its lock.
             wasInterrupted |= Thread.interrupted();
             boolean mustYield = isExactlyOnce()
                     && ran > 0
@@ -409,8 +421,9 @@ public final class ScheduledJob {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
-            running = new Running(slot.run().slot(), RunLockDriver.monotonicMillis());
-            SlotWorkRunner.Result result = work.run(rows.toRowName(slot.key()), slot, lock.limit(), repeatInterrupted);
+            running = new RunInProgress(slot.run().slot(), RunLockDriver.monotonicMillis());
+            SlotWorkRunner.Result result =
+                    work.runWork(rows.toRowName(slot.key()), slot, lock.heartbeatTimeout(), repeatInterrupted);
             running = null;
             kernel.onWorkEnded(result.outcome(), result.time());
             if (result.outcome() == Outcome.ENDED || result.outcome() == Outcome.COMMITTED) {
@@ -427,9 +440,9 @@ public final class ScheduledJob {
             }
         }
 
-        private void callStore(Step step) {
+        private void performStoreStep(Step step) {
             try {
-                rows.perform(step);
+                rows.performStep(step);
                 if (work.mode() != Mode.PLAIN && isJobCreation(step)) {
                     reports.warnIfRenamed(rows);
                 }

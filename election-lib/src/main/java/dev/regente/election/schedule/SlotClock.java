@@ -10,7 +10,7 @@ import java.time.temporal.ChronoUnit;
 /** The clock by which a job runs: this node's own, or the cluster's time if this node's clock is wrong. */
 final class SlotClock {
     private static final Log LOG = Log.of(ScheduledJob.class);
-    /** A larger offset from the other nodes cannot be explained by network delays. */
+    /** The largest tolerated difference from the other nodes' clocks. Network delays cannot explain a larger one. */
     private static final Duration TOLERATED = Duration.ofSeconds(10);
 
     private final String job;

@@ -1,6 +1,6 @@
 package dev.regente.election.schedule;
 
-import dev.regente.election.jdbc.Tables;
+import dev.regente.election.jdbc.TableCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -10,15 +10,16 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the last scheduled run (<em>slot</em>) that a leader has claimed (reserved for itself) for each job. All nodes
- * of a cluster use the same store. Thread-safe; methods block.
+ * Stores, for each job, the last scheduled run (<em>slot</em>) that a leader has claimed. A leader claims a slot by
+ * writing it to this store before the run, so that no other node runs the same slot. All nodes of a cluster use the
+ * same store. Thread-safe; methods block.
  *
  * @see #inDatabase
  * @see #inFiles
  */
 public interface SlotStore {
     /** The longest name of a job, in characters. */
-    int LONGEST_NAME = Tables.LONGEST_JOB_NAME;
+    int LONGEST_NAME = TableCache.LONGEST_JOB_NAME;
 
     /**
      * The last slot of a job.
@@ -45,7 +46,7 @@ public interface SlotStore {
      * additional row {@code JOB/running}, and updates it from a second thread.
      */
     default boolean keepsRunsApart() {
-        return this instanceof JdbcSlots || this instanceof FileSlots;
+        return this instanceof JdbcSlots || this instanceof FileSlotStore;
     }
 
     /** Creates a store in the table {@link JdbcSlots#TABLE} of a relational database. */
@@ -59,6 +60,6 @@ public interface SlotStore {
      * @param directory the directory, which must be the same for all nodes; it is created if it does not exist
      */
     static SlotStore inFiles(Path directory) {
-        return new FileSlots(directory);
+        return new FileSlotStore(directory);
     }
 }

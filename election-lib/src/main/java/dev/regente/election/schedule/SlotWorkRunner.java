@@ -15,16 +15,17 @@ import org.jspecify.annotations.Nullable;
  * Calls the application's work for a scheduled run (<em>slot</em>) in one of the three {@linkplain Mode modes}, and
  * translates its result or exception into an {@link Outcome} for the job's state machine.
  */
-record SlotWorkRunner(Mode mode, Call call) {
+record SlotWorkRunner(Mode mode, WorkInvoker call) {
     private static final Log LOG = Log.of(ScheduledJob.class);
     private static final int MAX_CAUSES = 20;
 
-    /** One call of the application's work. */
+    /** Does the work for one slot. */
     @FunctionalInterface
-    interface Call {
-        Outcome run(String row, Step.Work slot, Duration silenceLimit) throws Exception;
+    interface WorkInvoker {
+        Outcome invokeWork(String row, Step.Work slot, Duration silenceLimit) throws Exception;
     }
 
+    /** How a call of the work ended, how long it took, and the exception to report, if any. */
     record Result(Outcome outcome, Duration time, @Nullable Throwable thrown) {}
 
     static SlotWorkRunner createPlain(ScheduledJob.Work work) {
@@ -61,7 +62,7 @@ record SlotWorkRunner(Mode mode, Call call) {
                     PartialCommitException partial = new PartialCommitException(open.time());
                     partial.addSuppressed(e);
                     throw partial;
-                } else if (!open.isLost()) {
+                } else if (!open.wasTakenOverByOtherNode()) {
                     throw e;
                 }
                 LOG.warn(
@@ -71,7 +72,7 @@ record SlotWorkRunner(Mode mode, Call call) {
                         open.time());
                 return Outcome.UNFINISHED;
             }
-            if (!open.isMarked()) {
+            if (!open.isMarkedDone()) {
                 throw new IllegalStateException(
                         "the work of an exactly-once job returned without calling OpenSlot.markDone: call it"
                                 + " before the commit");
@@ -80,12 +81,19 @@ record SlotWorkRunner(Mode mode, Call call) {
         });
     }
 
-    Result run(String row, Step.Work slot, Duration silenceLimit, boolean repeatsInterrupted) {
+    /**
+     * Calls the work and returns its result. An exception of the work is caught and becomes part of the result.
+     *
+     * @param row the name of the row in which the slot is stored
+     * @param silenceLimit the job's heartbeat timeout
+     * @param repeatsInterrupted whether the job repeats interrupted runs
+     */
+    Result runWork(String row, Step.Work slot, Duration silenceLimit, boolean repeatsInterrupted) {
         long began = NanoClock.nanos();
         Outcome outcome;
         Throwable thrown = null;
         try {
-            outcome = call.run(row, slot, silenceLimit);
+            outcome = call.invokeWork(row, slot, silenceLimit);
         } catch (InterruptedException e) {
             // The slot of interrupted work stays unfinished in the store, and the leader that finds it logs a warning.
             Thread.currentThread().interrupt();

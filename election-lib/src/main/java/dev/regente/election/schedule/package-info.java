@@ -2,10 +2,10 @@
  * Jobs that run on the current leader, once for each time at which they are due. Such a scheduled run is called a
  * <em>slot</em>.
  *
- * <p>Checking {@code isLeader()} when the job is due is not enough. No node runs the job if the leader fails at that
- * moment, and two nodes do if leadership moves between nodes whose clocks differ.
- * {@link dev.regente.election.schedule.ScheduledJob} therefore stores the last slot that was claimed, with the fencing
- * token of the leader that claimed it.
+ * <p>Checking {@code isLeader()} when the job is due is not enough. If the leader fails at that moment, no node runs
+ * the job. If leadership moves between nodes whose clocks differ, two nodes run it. With {@link
+ * dev.regente.election.schedule.ScheduledJob}, a leader therefore records each slot and its own fencing token in a
+ * shared store before it runs the slot.
  */
 @NullMarked
 package dev.regente.election.schedule;

@@ -21,8 +21,9 @@ public record CertificateExpiry(Instant end, String what) {
     private static final Comparator<X509Certificate> BY_END = Comparator.comparing(X509Certificate::getNotAfter);
 
     /**
-     * Finds the earliest expiry on the path from a certificate to its authority. Unrelated certificates in {@code own}
-     * and {@code authorities} are ignored, and so is the old certificate of an issuer that was renewed.
+     * Finds the earliest expiry on the path from a certificate to its authority. Certificates in {@code own} and {@code
+     * authorities} that are not on this path are ignored. If an issuer has several certificates because it was renewed,
+     * only the one that expires last counts.
      */
     public static CertificateExpiry of(OwnCertificate own, List<X509Certificate> authorities) {
         List<X509Certificate> candidates = new ArrayList<>(own.chain());
@@ -63,8 +64,8 @@ public record CertificateExpiry(Instant end, String what) {
     }
 
     /**
-     * Returns a warning if the certificate expires within 14 days or has expired. Its text changes once a day, in the
-     * last hour, and on expiry.
+     * Returns a warning if the certificate expires within 14 days or has expired. The text changes once a day, when the
+     * last hour begins, and on expiry. A caller can therefore limit repetition by logging it only when it changes.
      */
     public Optional<String> formatWarningIfDue(Instant now) {
         Duration left = Duration.between(now, end);

@@ -20,8 +20,8 @@ public final class CertificateNodeName {
 
     private CertificateNodeName() {}
 
-    /** Returns the name of a node. */
-    public static String of(String cluster, NodeId node) {
+    /** Returns the URI that names the node in its certificate, such as {@code regente://sales/1}. */
+    public static String formatUri(String cluster, NodeId node) {
         return formatPrefix(cluster) + node.number();
     }
 

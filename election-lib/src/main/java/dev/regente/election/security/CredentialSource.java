@@ -4,7 +4,7 @@ import dev.regente.election.kernel.NodeId;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The files with which a node authenticates itself. */
+/** The source from which a node loads its keys or its certificate, usually a set of files. */
 public interface CredentialSource {
     /** Returns whether connections with these credentials are encrypted. */
     boolean encrypts();

@@ -5,16 +5,16 @@ import java.security.Security;
 
 /**
  * Detects a Java runtime without support for elliptic curves. Up to Java 21 that support is in a module which {@code
- * jlink} omits by default, and valid keys then look damaged.
+ * jlink} omits by default. Without this check, valid keys would be reported as damaged on such a runtime.
  */
 final class EllipticCurveSupport {
-    /** What is wrong with such a runtime, and what to do. */
+    /** The error text for a runtime without elliptic curves, which says what to do. */
     static final String MISSING =
             "this Java runtime lacks the module jdk.crypto.ec, which elliptic curves need: add it to --add-modules of jlink";
 
     private EllipticCurveSupport() {}
 
-    static boolean areMissing() {
+    static boolean isMissing() {
         return Security.getProviders("KeyFactory.EC") == null;
     }
 
@@ -22,8 +22,8 @@ final class EllipticCurveSupport {
      * Throws if {@code key} cannot be used because this runtime lacks elliptic curves. {@code name} identifies the
      * key's file in the error message.
      */
-    static void requireFor(PublicKey key, String name) throws CredentialException {
-        if (areMissing() && Security.getProviders("KeyFactory." + key.getAlgorithm()) == null) {
+    static void requireSupportForKey(PublicKey key, String name) throws CredentialException {
+        if (isMissing() && Security.getProviders("KeyFactory." + key.getAlgorithm()) == null) {
             throw new CredentialException("the key in " + name + " cannot be used, because " + MISSING);
         }
     }

@@ -6,8 +6,9 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
 /**
- * A TLS handshake without a network. It detects problems before the first connection, and loads the many classes of TLS
- * before time limits apply.
+ * Performs a TLS handshake between two engines in this process, without a network. This detects problems with a
+ * certificate before the first real connection. It also loads the JDK's many TLS classes early, so that loading them
+ * does not count against the time limit of a real handshake.
  */
 public final class HandshakeInMemory {
     private static final int MAX_STEPS = 200;
@@ -15,7 +16,7 @@ public final class HandshakeInMemory {
     private HandshakeInMemory() {}
 
     /** Runs the handshake between two engines. Call {@link SSLEngine#beginHandshake} on both first. */
-    public static void run(SSLEngine client, SSLEngine server) throws SSLException {
+    public static void performHandshake(SSLEngine client, SSLEngine server) throws SSLException {
         ByteBuffer toServer = ByteBuffer.allocate(4 * client.getSession().getPacketBufferSize());
         ByteBuffer toClient = ByteBuffer.allocate(toServer.capacity());
         for (int step = 0; step < MAX_STEPS; step++) {

@@ -1,8 +1,8 @@
 package dev.regente.election.security;
 
 /**
- * Thrown if the other side cannot authenticate itself. The message is for the logs of both sides and contains no
- * secret.
+ * Thrown if the other side of a connection cannot authenticate itself. The message contains no secret, because it is
+ * logged on both sides.
  */
 public final class HandshakeRefusedException extends Exception {
     private static final long serialVersionUID = 1L;

@@ -5,7 +5,10 @@ import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The key derivation of RFC 5869 with HMAC-SHA256, for outputs of one block. */
+/**
+ * HKDF, the key derivation function of RFC 5869, with HMAC-SHA256. It derives several keys of 32 bytes (one HMAC block)
+ * from one secret. Longer outputs are not supported.
+ */
 final class Hkdf {
     private static final String ALGORITHM = "HmacSHA256";
 
@@ -22,7 +25,10 @@ final class Hkdf {
         this.context = context.clone();
     }
 
-    /** Runs the expand step of the RFC for 32 bytes; {@code info} is the purpose followed by the context. */
+    /**
+     * Derives the 32-byte key for the given purpose. This is the expand step of the RFC, whose {@code info} input is
+     * the purpose followed by the context.
+     */
     byte[] expand(String purpose) {
         return computeHmac(pseudoRandomKey, purpose.getBytes(StandardCharsets.UTF_8), context, new byte[] {1});
     }

@@ -89,20 +89,21 @@ public final class KeyHandshake {
                 .writeText(cluster)
                 .writeNode(self)
                 .writeNode(peer);
-        out.writeBytes(nonce).writeUnsigned(keys.ids().size());
-        keys.ids().forEach(out::writeText);
+        out.writeBytes(nonce).writeUnsigned(keys.keyNames().size());
+        keys.keyNames().forEach(out::writeText);
         opening = out.toByteArray();
         return opening.clone();
     }
 
     /**
-     * Handles the next payload of the other side on the control channel.
+     * Handles the next handshake message from the other side.
      *
-     * @return the payload of the answer, or null for none
+     * @param payload the bytes of the message
+     * @return the message to send in reply, or null if there is none
      * @throws MalformedMessage if the payload is not the handshake message that is expected next
-     * @throws HandshakeRefusedException if the proof is not valid; the handshake has then failed
+     * @throws HandshakeRefusedException if the other side cannot be authenticated; the handshake has then failed
      */
-    public byte[] handle(byte[] payload) throws MalformedMessage, HandshakeRefusedException {
+    public byte[] handleMessage(byte[] payload) throws MalformedMessage, HandshakeRefusedException {
         ByteReader in = new ByteReader(payload);
         int kind = in.readByte();
         Phase before = phase;
@@ -158,7 +159,7 @@ public final class KeyHandshake {
         }
         if (key == null) {
             throw new HandshakeRefusedException("no shared key: the connecting node has the keys " + offered + ", but "
-                    + self + " has " + keys.ids() + ". Copy the same key file to all nodes");
+                    + self + " has " + keys.keyNames() + ". Copy the same key file to all nodes");
         }
         byte[] choice = encodeKeyChoice(key.id(), nonce);
         Hkdf derived = deriveKeys(payload, choice);
@@ -205,7 +206,8 @@ public final class KeyHandshake {
 
     private Hkdf deriveKeys(byte[] opening, byte[] choice) {
         try {
-            // OPEN contains its own lengths, so two different handshakes never concatenate to the same bytes.
+            // OPEN encodes the length of each of its fields, so hashing it together with the choice is unambiguous: two
+            // different handshakes never produce the same bytes.
             MessageDigest transcript = MessageDigest.getInstance("SHA-256");
             transcript.update(opening);
             Hkdf derived = new Hkdf(SALT, key.secret(), transcript.digest(choice));

@@ -23,27 +23,28 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * A certificate with its private key.
+ * The certificate with which this process identifies itself, together with its private key.
  *
- * @param name the file of the certificate, for messages
- * @param key the private key of the first certificate
+ * @param name the name of the certificate's file, for use in error messages
+ * @param key the private key of the first certificate in {@code chain}
  * @param chain the certificate itself, followed by the intermediate certificates up to its authority
  */
 public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> chain) {
     private static final char[] IN_MEMORY = "in-memory".toCharArray();
 
     /**
-     * Reads a certificate and its key: in PEM with the key in a separate file, or both in one PKCS #12 file, whose
-     * password is the first line of another file.
+     * Reads a certificate and its private key. They are either in two PEM files, or together in one PKCS #12 file. The
+     * password of a PKCS #12 file is the first line of a separate file.
      *
-     * @param certificate the certificate, or a PKCS #12 file
+     * @param certificate the certificate in PEM, or a PKCS #12 file
      * @param key the private key in PEM; null with PKCS #12
      * @param password the file with the password of the PKCS #12 file; null with PEM
-     * @throws CredentialException if they cannot be read, do not belong together, or are not valid now
+     * @throws CredentialException if the certificate and the key cannot be read or do not belong together, or the
+     *     certificate is not valid now
      */
     public static OwnCertificate read(Path certificate, Path key, Path password) throws CredentialException {
         OwnCertificate read = key == null ? readPkcs12(certificate, password) : readPem(certificate, key);
-        read.checkKey();
+        read.checkKeyMatchesCertificate();
         read.checkValidity();
         return read;
     }
@@ -53,7 +54,13 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
         return Pem.parseCertificates(SecretFile.read("the CA certificate file", file), file.toString());
     }
 
-    /** Creates the TLS context of a client from PEM texts; see {@code ServerTls.forClient}. */
+    /**
+     * Creates the TLS context of a client from PEM texts.
+     *
+     * @param authorities the certificates of the authorities to trust; null for those that the JDK trusts
+     * @param certificate the client's certificate; null if it has none
+     * @param key the private key of that certificate
+     */
     public static SSLContext createClientContext(byte[] authorities, byte[] certificate, byte[] key)
             throws CredentialException, GeneralSecurityException, IOException {
         TrustManager[] trust =
@@ -125,7 +132,8 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
             store.load(new ByteArrayInputStream(bytes), passwordChars);
             for (String alias : Collections.list(store.aliases())) {
                 if (store.isKeyEntry(alias) && store.getCertificate(alias) != null) {
-                    EllipticCurveSupport.requireFor(store.getCertificate(alias).getPublicKey(), file.toString());
+                    EllipticCurveSupport.requireSupportForKey(
+                            store.getCertificate(alias).getPublicKey(), file.toString());
                 }
                 if (store.getKey(alias, passwordChars) instanceof PrivateKey found) {
                     List<X509Certificate> chain = Arrays.stream(store.getCertificateChain(alias))
@@ -146,7 +154,7 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
     }
 
     /** Checks that the key belongs to the certificate, by signing and verifying a text. */
-    private void checkKey() throws CredentialException {
+    private void checkKeyMatchesCertificate() throws CredentialException {
         String algorithm = key.getAlgorithm();
         String signing =
                 switch (algorithm) {

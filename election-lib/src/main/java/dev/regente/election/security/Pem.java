@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads certificates and private keys in PEM, for nodes, servers and the Kubernetes client alike. */
+/** Parses certificates and private keys in the PEM format (Base64 text between BEGIN and END lines). */
 final class Pem {
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]+)-----END");
 
@@ -45,7 +45,7 @@ final class Pem {
         try {
             for (Block block : parseBlocks(bytes)) {
                 if (block.label().matches("(X509 )?CERTIFICATE")) {
-                    found.addAll(parse(decode(block, name)));
+                    found.addAll(parseEncodedCertificates(decodeBase64Block(block, name)));
                 }
             }
         } catch (CertificateException e) {
@@ -53,7 +53,7 @@ final class Pem {
         }
         String none = name + " holds no certificate (a block that begins with -----BEGIN CERTIFICATE-----)";
         try {
-            found = found.isEmpty() ? parse(bytes) : found;
+            found = found.isEmpty() ? parseEncodedCertificates(bytes) : found;
         } catch (CertificateException e) {
             // Omit the cause, because the file may contain a private key, which the cause might quote.
             throw new CredentialException(none);
@@ -64,7 +64,7 @@ final class Pem {
         return found;
     }
 
-    private static List<X509Certificate> parse(byte[] encoded) throws CertificateException {
+    private static List<X509Certificate> parseEncodedCertificates(byte[] encoded) throws CertificateException {
         return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(encoded)).stream()
                 .map(X509Certificate.class::cast)
                 .toList();
@@ -75,7 +75,7 @@ final class Pem {
      * in the older RSA or EC format.
      */
     static PrivateKey parsePrivateKey(byte[] bytes, PublicKey publicKey, String name) throws CredentialException {
-        EllipticCurveSupport.requireFor(publicKey, name);
+        EllipticCurveSupport.requireSupportForKey(publicKey, name);
         String problem = "no private key (a block that begins with -----BEGIN PRIVATE KEY-----)";
         for (Block block : parseBlocks(bytes)) {
             if (KEYS.contains(block.label())) {
@@ -89,12 +89,12 @@ final class Pem {
     }
 
     /**
-     * Decodes a private key. The JDK reads only PKCS #8, so the RSA and EC formats that kubeadm, kind and k3s write
-     * are first wrapped in a PKCS #8 envelope.
+     * Decodes a private key. The JDK reads only PKCS #8, so a key in the older RSA or EC format is first wrapped in a
+     * PKCS #8 envelope. Kubernetes tools such as kubeadm, kind and k3s write those older formats.
      */
     private static PrivateKey parsePrivateKey(Block block, PublicKey publicKey, String name)
             throws CredentialException {
-        byte[] der = decode(block, name);
+        byte[] der = decodeBase64Block(block, name);
         if (!block.label().equals("PRIVATE KEY")) {
             byte[] version = {0x02, 0x01, 0x00};
             der = encodeDerElement(0x30, version, extractAlgorithm(publicKey), encodeDerElement(0x04, der));
@@ -130,7 +130,7 @@ final class Pem {
         return out.toByteArray();
     }
 
-    private static byte[] decode(Block block, String name) throws CredentialException {
+    private static byte[] decodeBase64Block(Block block, String name) throws CredentialException {
         try {
             return Base64.getMimeDecoder().decode(block.base64());
         } catch (IllegalArgumentException e) {

@@ -23,7 +23,7 @@ public final class SecretFile {
     /**
      * Reads a password: the first line of a file that other users must not be able to read.
      *
-     * @param what the kind of file for messages, such as {@code "the password"}
+     * @param what how error messages refer to the file, such as {@code "the password"}
      */
     public static String readFirstLine(String what, Path file) throws CredentialException {
         return new String(readPrivate(what, file), StandardCharsets.UTF_8)
@@ -33,9 +33,9 @@ public final class SecretFile {
     }
 
     /**
-     * Reads the whole file.
+     * Reads the whole file, without checking its permissions.
      *
-     * @param what the kind of file for messages, such as {@code "the key file"}
+     * @param what how error messages refer to the file, such as {@code "the key file"}
      */
     static byte[] read(String what, Path file) throws CredentialException {
         try (InputStream in = Files.newInputStream(file)) {
@@ -56,8 +56,8 @@ public final class SecretFile {
     }
 
     /**
-     * Reads a whole file that other users must not be able to read. On file systems without POSIX permissions this is
-     * not checked.
+     * Reads the whole file, and throws if other users can read or change it. On file systems without POSIX permissions
+     * that check is skipped.
      */
     static byte[] readPrivate(String what, Path file) throws CredentialException {
         byte[] bytes = read(what, file);
@@ -80,8 +80,9 @@ public final class SecretFile {
     }
 
     /**
-     * Returns whether other users can read or change the file. If it belongs to root, a group may read it: Kubernetes
-     * ({@code fsGroup}) and systemd ({@code LoadCredential=}) pass secrets to a service in this way.
+     * Returns whether other users can read or change the file. As an exception, read permission for the group is
+     * accepted if the file belongs to root, because Kubernetes ({@code fsGroup}) and systemd ({@code LoadCredential=})
+     * pass secrets to a service in this way.
      */
     static boolean isOpenToOthers(Set<PosixFilePermission> permissions, boolean ownedByRoot) {
         return permissions.stream()
@@ -89,8 +90,8 @@ public final class SecretFile {
     }
 
     /**
-     * Returns advice on how to fix the permissions of the file. If the file has another owner, {@code chmod 600} alone
-     * would lock out this process.
+     * Returns advice on how to fix the permissions of the file. If the file belongs to another user, the advice
+     * includes {@code chown}, because {@code chmod 600} alone would lock out this process.
      */
     static String formatAdvice(Path file, String owner, String user) {
         if (owner.equals(user)) {

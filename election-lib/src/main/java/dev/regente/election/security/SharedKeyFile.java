@@ -14,8 +14,9 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A file with the keys of a cluster. Each line has the name of a key and at least 64 hexadecimal digits; the preferred
- * key is first. Lines that start with {@code #} are comments. Only the owner may read the file.
+ * A file with the secret keys that all nodes of a cluster share. Each line has the name of a key, followed by the key
+ * itself as at least 64 hexadecimal digits. The preferred key is first. Lines that start with {@code #} are comments.
+ * Only the owner may read the file.
  *
  * @param file the path of the key file
  */
@@ -47,7 +48,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
             number++;
             String content = line.strip();
             if (!content.isEmpty() && !content.startsWith("#")) {
-                SharedKeys.Key key = parse(content, number);
+                SharedKeys.Key key = parseKeyLine(content, number);
                 if (keys.stream().anyMatch(known -> known.id().equals(key.id()))) {
                     throw createLineError(number, "the name " + key.id() + " appears twice");
                 }
@@ -64,7 +65,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
         return new SharedKeys(keys);
     }
 
-    private SharedKeys.Key parse(String content, int number) throws CredentialException {
+    private SharedKeys.Key parseKeyLine(String content, int number) throws CredentialException {
         String[] words = content.split("\\s+");
         if (words.length != 2 || !SharedKeys.isValidKeyName(words[0])) {
             throw createLineError(
@@ -115,7 +116,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
      */
     public String add() throws CredentialException {
         SharedKeys present = load();
-        if (present.ids().size() == SharedKeys.MAX_KEYS) {
+        if (present.keyNames().size() == SharedKeys.MAX_KEYS) {
             throw new CredentialException(WHAT + " " + file + " holds " + SharedKeys.MAX_KEYS
                     + " keys, which is the limit: delete the line of an old one first");
         }

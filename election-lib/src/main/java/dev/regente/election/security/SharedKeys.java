@@ -23,7 +23,7 @@ public final class SharedKeys implements Credentials {
     /** The maximum length of a key's name. */
     public static final int MAX_ID_CHARS = 32;
 
-    /** A key and its name, which identifies it to both sides and is no secret. */
+    /** A key and its name. The name is not secret: the two sides of a connection exchange it to agree on a key. */
     static final class Key {
         private final String id;
         private final byte[] secret;
@@ -78,8 +78,8 @@ public final class SharedKeys implements Credentials {
         };
     }
 
-    /** Returns the names, the preferred key first. */
-    public List<String> ids() {
+    /** Returns the names of the keys, the preferred key first. */
+    public List<String> keyNames() {
         return keys.stream().map(Key::id).toList();
     }
 
@@ -96,7 +96,7 @@ public final class SharedKeys implements Credentials {
 
     @Override
     public String toString() {
-        return "keys " + ids();
+        return "keys " + keyNames();
     }
 
     static boolean isValidKeyName(String text) {

@@ -10,7 +10,10 @@ import javax.net.ssl.SSLException;
 public final class TlsFailureMessages {
     private TlsFailureMessages() {}
 
-    /** Describes the failure in a few words that can follow the name of the other side. */
+    /**
+     * Describes the failure in a few words, such as "its certificate has expired". In the text, "it" is the other side
+     * of the connection, so the caller should name that side first.
+     */
     public static String describe(SSLException failure) {
         return describeReason(failure) + (isNotTls(failure) ? "" : formatRuntimeHint());
     }
@@ -20,7 +23,7 @@ public final class TlsFailureMessages {
      * authority or the peer may use. Otherwise returns an empty text.
      */
     public static String formatRuntimeHint() {
-        return EllipticCurveSupport.areMissing() ? " (" + EllipticCurveSupport.MISSING + ")" : "";
+        return EllipticCurveSupport.isMissing() ? " (" + EllipticCurveSupport.MISSING + ")" : "";
     }
 
     private static String describeReason(SSLException failure) {

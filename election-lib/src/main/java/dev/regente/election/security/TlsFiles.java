@@ -8,11 +8,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The files of a node's certificate and private key, and of the authorities that must have issued its peers'
- * certificates. The certificate and the key are either two PEM files, or one PKCS #12 file, whose password is the first
- * line of another file.
+ * The files that a node needs for TLS: its certificate, its private key, and the certificates of the authorities that
+ * it trusts to issue its peers' certificates. The certificate and the key are either two PEM files, or one PKCS #12
+ * file. The password of a PKCS #12 file is the first line of a separate file.
  *
- * @param certificate the certificate of this node and the intermediate ones up to its authority, or a PKCS #12 file
+ * @param certificate the certificate of this node and the intermediate certificates up to its authority, or a PKCS #12
+ *     file
  * @param key the private key in PEM; null with PKCS #12
  * @param password the file with the password of the PKCS #12 file; null with PEM
  * @param authority the certificates of the authorities, in PEM

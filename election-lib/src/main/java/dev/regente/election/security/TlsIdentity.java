@@ -46,7 +46,7 @@ public final class TlsIdentity implements Credentials {
                                             ", ",
                                             nodes.stream().map(NodeId::toString).toList()))
                     + ", and this is " + self + ": it needs the subject alternative name URI:"
-                    + CertificateNodeName.of(cluster, self));
+                    + CertificateNodeName.formatUri(cluster, self));
         }
         try {
             TrustManager[] trust = OwnCertificate.createTrustManagers(authorities);
@@ -56,7 +56,7 @@ public final class TlsIdentity implements Credentials {
                     CertificateExpiry.of(certificate, authorities),
                     certificate.createContext(trust),
                     (X509TrustManager) trust[0]);
-            HandshakeInMemory.run(identity.createEngine(true), identity.createEngine(false));
+            HandshakeInMemory.performHandshake(identity.createEngine(true), identity.createEngine(false));
             return identity;
         } catch (SSLException e) {
             throw new CredentialException(
@@ -75,8 +75,10 @@ public final class TlsIdentity implements Credentials {
     }
 
     /**
-     * Creates one side of a new connection, at the start of its handshake. Sessions are never resumed, so each
-     * connection checks the certificates.
+     * Creates the TLS engine for this node's side of a new connection, and begins its handshake. Sessions are never
+     * resumed, so each connection checks the certificates.
+     *
+     * @param dials whether this node opened the connection, and so is the TLS client
      */
     public SSLEngine createEngine(boolean dials) throws SSLException {
         SSLEngine engine = context.createSSLEngine();
@@ -100,7 +102,7 @@ public final class TlsIdentity implements Credentials {
             if (nodes.isEmpty()) {
                 throw new HandshakeRefusedException("its certificate names no node of the cluster '" + cluster
                         + "': it needs a subject alternative name like URI:"
-                        + CertificateNodeName.of(cluster, NodeId.of(1)));
+                        + CertificateNodeName.formatUri(cluster, NodeId.of(1)));
             }
             return nodes;
         } catch (SSLPeerUnverifiedException e) {

@@ -19,21 +19,22 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The data directory of one node, open in one process at a time. It holds stores: named files of records, which are the
- * values that a protocol saves, such as its votes.
+ * The data directory of one node. Only one process at a time can have it open. It holds stores: named files of records,
+ * which are the values that a protocol saves, such as its votes.
  *
  * <p>The directory contains:
  *
  * <ul>
  *   <li>a lock file
- *   <li>a {@link DirectoryMeta}, which names the owning node and lists the stores
+ *   <li>a metadata file ({@link DirectoryMeta}), which names the owning node and lists the stores
  *   <li>the marker file of {@link DiskCopyDetector}, which shows whether the directory was copied
  *   <li>one file for each store
  * </ul>
  *
- * <p>A listed store must exist and be intact: a directory in which a store's file is missing is refused, so that the
- * node never starts again at term 0 (rule R13 in {@code docs/internals/protocol/confirmation.md}). A store is created
- * before it is listed, so a crash in between leaves an unused file, which is created again.
+ * <p>Every store that the metadata lists must exist and be intact. Otherwise the node refuses to start, because it
+ * would forget its votes and begin again at term 0 (rule R13 in {@code docs/internals/protocol/confirmation.md}). A
+ * store's file is created before the store is listed. A crash between these steps leaves an unlisted file, which is
+ * created anew when the store is next opened.
  */
 public final class DataDirectory implements AutoCloseable {
     private static final String RECORD = "record";
@@ -84,8 +85,9 @@ public final class DataDirectory implements AutoCloseable {
         try {
             lockFile = lock(directory);
             DirectoryMeta own = loadMeta(directory, cluster, self);
-            // The previous process may have ended after creating a file and before its name was durable.
-            makeNamesDurable(directory);
+            // The previous process may have ended after creating a file, but before the file's directory entry was on
+            // disk.
+            syncDirectoryEntries(directory);
             opened = new DataDirectory(directory, jvmLock, lockFile, DiskCopyDetector.detectCopy(directory), own);
             return opened;
         } finally {
@@ -113,7 +115,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens and locks the file of a store. The lock file alone is not enough: somebody may delete it while a node runs.
+     * Opens and locks the file of a store. Each store is locked in addition to the directory, because somebody may
+     * delete the directory's lock file while a node runs.
      */
     static FileChannel openStore(Path file) throws StorageException {
         try {
@@ -138,7 +141,7 @@ public final class DataDirectory implements AutoCloseable {
     private static DirectoryMeta loadMeta(Path directory, String cluster, NodeId self) throws StorageException {
         DirectoryMeta meta = DirectoryMeta.read(directory);
         if (meta == null) {
-            checkNoOrphans(directory);
+            checkNoStoreFilesExist(directory);
             meta = DirectoryMeta.create(cluster, self);
             meta.write(directory);
         }
@@ -154,8 +157,11 @@ public final class DataDirectory implements AutoCloseable {
         return meta;
     }
 
-    /** Throws if there are stores without the meta file: a file was deleted, so no content can be trusted. */
-    private static void checkNoOrphans(Path directory) throws StorageException {
+    /**
+     * Throws if the directory contains store files. Called when the metadata file is missing: store files then show
+     * that the metadata was deleted, so no content of the directory can be trusted.
+     */
+    private static void checkNoStoreFilesExist(Path directory) throws StorageException {
         try (DirectoryStream<Path> stores = Files.newDirectoryStream(directory, "*.{record,journal}")) {
             for (Path store : stores) {
                 throw new StorageException("the data directory " + directory + " holds " + store.getFileName()
@@ -181,7 +187,7 @@ public final class DataDirectory implements AutoCloseable {
         Path file = directory.resolve(name + "." + RECORD);
         if (!isRegistered(name, RECORD, file)) {
             RecordStore.create(file);
-            register(name, RECORD);
+            registerStore(name, RECORD);
         }
         RecordStore store = RecordStore.open(file);
         store.copy = copy;
@@ -203,15 +209,15 @@ public final class DataDirectory implements AutoCloseable {
     /**
      * Opens a store that keeps its records in order. Creates it if this directory never had it.
      *
-     * @param isSnapshot whether a record replaces all before it, as a snapshot does: they are dropped once it is
-     *     durable
-     * @throws StorageException if its file existed before and is missing, or is damaged
+     * @param isSnapshot tests whether a record is a snapshot, which replaces all earlier records. The earlier records
+     *     are dropped once the snapshot is durable
+     * @throws StorageException if the store's file existed before and is missing, or is damaged
      */
     public Journal openJournal(String name, Predicate<Value> isSnapshot) throws StorageException {
         Path file = directory.resolve(name + "." + JOURNAL);
         if (!isRegistered(name, JOURNAL, file)) {
             Journal.create(file);
-            register(name, JOURNAL);
+            registerStore(name, JOURNAL);
         }
         Journal journal = Journal.open(file, isSnapshot);
         journal.copy = copy;
@@ -229,8 +235,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Returns a file that the next start needs, and that was deleted or replaced since it was opened. Call it on the
-     * thread that writes.
+     * Checks whether the metadata file was deleted, or the file of an opened store was deleted or replaced. Returns the
+     * first such file, which the next start would need; empty if there is none. Call it on the thread that writes.
      */
     Optional<Path> findDeletedFile() {
         return Stream.concat(
@@ -259,14 +265,14 @@ public final class DataDirectory implements AutoCloseable {
         return true;
     }
 
-    private void register(String name, String kind) throws StorageException {
-        makeNamesDurable(directory);
+    private void registerStore(String name, String kind) throws StorageException {
+        syncDirectoryEntries(directory);
         DirectoryMeta updated = meta.withStore(name, kind);
         updated.write(directory);
         meta = updated;
     }
 
-    private static void makeNamesDurable(Path directory) throws StorageException {
+    private static void syncDirectoryEntries(Path directory) throws StorageException {
         try {
             AtomicFiles.makeDurable(directory);
         } catch (IOException e) {

@@ -120,7 +120,8 @@ record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String,
         try {
             FileBytes.create(next, StandardCharsets.UTF_8.encode(text.toString()));
             AtomicFiles.replace(next, directory.resolve(FILE));
-            // If a store in use were not listed here, it would be created again and lose its votes.
+            // The rename must be durable. If a crash undid it, a store that is in use could be missing from the list,
+            // and the next start would create that store anew and lose its votes.
             AtomicFiles.makeDurable(directory);
         } catch (IOException e) {
             throw new StorageException("cannot write " + directory.resolve(FILE), e);

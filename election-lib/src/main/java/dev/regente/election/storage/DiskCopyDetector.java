@@ -25,14 +25,14 @@ import java.util.stream.Stream;
  * Detects that a data directory is a copy: restored from a backup, moved to another disk, or rolled back with its
  * virtual machine. A copy may lack the latest votes of this node.
  *
- * <p>A marker file records its own inode number and creation time, which differ in a copy, and the
- * generation id of the virtual machine if the system shows one. The device number is not recorded, because it may
- * change whenever a machine starts. An attribute that the operating system does not report is left out of the
- * comparison.
+ * <p>A marker file in the directory records its own inode number and creation time, which differ in a copy. It also
+ * records the generation id of the virtual machine, which changes when a VM snapshot is restored. An attribute that the
+ * operating system does not report is left out of the comparison. The device number is not recorded, because it may
+ * change whenever a machine starts.
  *
- * <p>The marker file is renamed at each start and each graceful shutdown. So if an older copy is written over the
- * directory, there are two marker files. That reveals such a copy, which changes neither the inode nor the times of the
- * existing marker.
+ * <p>Writing an older copy over the existing directory would change neither the inode nor the times of the marker. To
+ * detect that too, the marker file is renamed at each start and each graceful shutdown. The copy then adds a second
+ * marker file under an old name.
  */
 final class DiskCopyDetector {
     private static final String PREFIX = "marks-";
@@ -46,8 +46,8 @@ final class DiskCopyDetector {
     private static final String GENERATION_FILE = "/sys/firmware/qemu_fw_cfg/by_name/etc/vmgenid_guid/raw";
     private static final int MAX_BYTES = 4096;
     /**
-     * A fixed modification time that no copy has by chance. Systems that do not record a creation time report this
-     * time instead.
+     * The modification time that is set on the marker file. It is a fixed date in the past, which a copied file does
+     * not get by chance. Systems that do not record a creation time report this time as the creation time.
      */
     private static final FileTime CHANGED = FileTime.fromMillis(946_684_800_000L);
 

@@ -14,14 +14,15 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A write-ahead log: keeps all its records in order. It is written in batches, each made durable by one fsync before
- * the next.
+ * A write-ahead log: a file that keeps all its records (saved values) in order. Records are written in batches, and
+ * each batch is made durable by one fsync before the next batch is written.
  *
- * <p>The file is preallocated in steps filled with zeros, so that most fsyncs do not change its size. It is read by a
- * {@link JournalScan}. A partial last write that no fsync confirmed is cut off and logged; any other damage is refused.
+ * <p>The file grows in large steps that are filled with zeros in advance, so that most fsyncs do not change its size.
+ * When the journal is opened, a {@link JournalScan} reads it. A partial last write that no fsync confirmed is cut off
+ * and logged; any other damage causes an exception.
  *
- * <p>A record can be a snapshot, which replaces all records before it. It becomes the first record of a new file, which
- * replaces the old file by an atomic rename.
+ * <p>A record can be a snapshot, which replaces all records before it. The snapshot becomes the first record of a new
+ * file, which replaces the old file by an atomic rename.
  */
 public final class Journal extends StoreFile {
     private static final Log LOG = Log.of(Journal.class);
@@ -59,7 +60,7 @@ public final class Journal extends StoreFile {
     /** Reads a journal from an open file, which the journal will close. */
     static Journal fromChannel(Path file, FileChannel channel, Predicate<Value> isSnapshot) throws StorageException {
         Journal journal = new Journal(file, channel, isSnapshot);
-        journal.restore();
+        journal.loadOrClose();
         return journal;
     }
 
@@ -109,7 +110,8 @@ public final class Journal extends StoreFile {
     }
 
     /**
-     * Returns the index of the last snapshot, or 0. Records before it need not be written: it replaces them at once.
+     * Returns the index of the last snapshot in {@code records}, or 0 if there is none. Earlier records need not be
+     * written, because the snapshot replaces them.
      */
     private int findLastSnapshot(List<Value> records) {
         int last = records.size() - 1;

@@ -27,7 +27,11 @@ final class JournalBatch {
     /**
      * The header of a batch.
      *
+     * @param sequence the number of the batch in the file, counted from 1
      * @param length the length of the payload in bytes
+     * @param count the number of records
+     * @param zeroSectors how many sectors of the batch contained only zeros when it was written
+     * @param payloadCrc the checksum of the payload and its padding
      */
     record Header(long sequence, int length, int count, int zeroSectors, int payloadCrc) {
 
@@ -77,7 +81,9 @@ final class JournalBatch {
         return FileBytes.checksum(batch.slice(HEADER, batch.limit() - HEADER));
     }
 
-    /** Counts the sectors after the first that are all zero. */
+    /**
+     * Counts the sectors of a batch that contain only zeros. The first sector, which holds the header, is not counted.
+     */
     static int countZeroSectors(ByteBuffer batch) {
         int zero = 0;
         for (int at = SECTOR; at < batch.limit(); at += SECTOR) {

@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a journal (a write-ahead log) and decides whether its end is a partial write or damage. A batch (a group of
- * records) is written only after an fsync has confirmed the one before, so only the last batch can be partial: the file
- * is too short for it, or sectors of it were never written and still contain zeros. Everything else is damage and is
- * refused: cutting it off would lose confirmed records.
+ * Reads a journal (a write-ahead log), and tells a write that a crash interrupted from damage to the file.
+ *
+ * <p>A batch (a group of records) is written only after an fsync has confirmed the previous batch, so only the last
+ * batch can be partial. It is partial if the file is too short for it, or if some of its sectors were never written and
+ * still contain zeros. Any other defect is damage and causes an exception, because cutting the file off there would
+ * lose confirmed records.
  */
 final class JournalScan {
     private final Path file;
@@ -40,7 +42,7 @@ final class JournalScan {
         position = JournalBatch.SECTOR;
         lastBatch = position;
         while (readBatch()) {
-            // Each call reads one batch.
+            // readBatch does all the work, and returns false after the last complete batch.
         }
     }
 
@@ -75,7 +77,7 @@ final class JournalScan {
             // These zeros are either preallocated space or the missing first sector of a partial write.
             partialWrite = !isZeroFrom(position + sector.remaining());
             if (partialWrite) {
-                checkNothingFollows(position + JournalBatch.SECTOR, "a batch header is missing");
+                checkNoValidBatchFollows(position + JournalBatch.SECTOR, "a batch header is missing");
             }
             return false;
         }
@@ -104,14 +106,14 @@ final class JournalScan {
             }
             throw createDamagedException(position, "the checksum of batch " + header.sequence() + " is wrong");
         }
-        decode(batch.slice(JournalBatch.HEADER, header.length()), header);
+        decodeRecords(batch.slice(JournalBatch.HEADER, header.length()), header);
         lastBatch = position;
         position += header.paddedLength();
         sequence = header.sequence();
         return true;
     }
 
-    private void decode(ByteBuffer payload, JournalBatch.Header header) throws StorageException {
+    private void decodeRecords(ByteBuffer payload, JournalBatch.Header header) throws StorageException {
         try {
             for (int i = 0; i < header.count(); i++) {
                 int length = payload.getInt();
@@ -129,9 +131,10 @@ final class JournalScan {
     }
 
     /**
-     * Throws if a later valid batch exists: it proves that the invalid batch was confirmed once, and is damaged now.
+     * Throws if a valid batch follows the invalid one. A later batch proves that the invalid batch was once completely
+     * written, so it is damaged and not partial.
      */
-    private void checkNothingFollows(long from, String what) throws IOException, StorageException {
+    private void checkNoValidBatchFollows(long from, String what) throws IOException, StorageException {
         for (long offset = from; offset < size; offset += JournalBatch.SECTOR) {
             JournalBatch.Header later = JournalBatch.decodeHeader(FileBytes.read(channel, offset, JournalBatch.SECTOR));
             if (later != null && later.sequence() > sequence) {

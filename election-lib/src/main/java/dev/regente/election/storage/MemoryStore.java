@@ -4,9 +4,10 @@ import dev.regente.election.kernel.Value;
 import java.util.List;
 
 /**
- * A store for nodes without a data directory, which forget their votes when they stop. It keeps the last record (saved
- * state) in memory, and reports every record as durable. The record is needed when an election is closed and reopened
- * in the same process, because the other nodes expect this node to remember its votes.
+ * A store for nodes without a data directory. It reports every record (saved state) as durable, but keeps only the last
+ * one, in memory. Such a node therefore forgets its votes when its process stops. The last record is needed when
+ * an election is closed and reopened in the same process, because the other nodes then expect this node to remember its
+ * votes.
  */
 public final class MemoryStore implements Store {
     /** Written by the disk thread, read by the event loop. */

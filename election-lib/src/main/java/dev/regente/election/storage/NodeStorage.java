@@ -12,7 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * The stores of a running node, opened and closed together: in its data directory, or in memory if it has none.
+ * The stores of a running node, which are closed together. They are files in the node's data directory, or are kept in
+ * memory if the node has no such directory.
  *
  * <p>A store keeps records, which are the values that a protocol saves, such as its votes.
  */
@@ -23,8 +24,8 @@ public final class NodeStorage implements AutoCloseable {
     private final long identity;
     private final List<Store> opened = new ArrayList<>();
     /**
-     * The stores of a node without a data directory. They keep their last record when they are reopened after a failure
-     * of the node.
+     * The stores of a node without a data directory, by name. They are kept here so that a store still has its last
+     * record when the node reopens it after a failure.
      */
     private final Map<String, Store> inMemory = new ConcurrentHashMap<>();
 
@@ -62,15 +63,15 @@ public final class NodeStorage implements AutoCloseable {
 
     /** Opens a store that keeps its last record. */
     public Store openRecordStore(String name) throws StorageException {
-        return directory == null ? inMemory(name) : closeLater(directory.openRecordStore(name));
+        return directory == null ? inMemory(name) : registerForClosing(directory.openRecordStore(name));
     }
 
     /** Opens a store that keeps all records since the last snapshot. */
     public Store openJournal(String name, Predicate<Value> isSnapshot) throws StorageException {
-        return closeLater(directory == null ? new MemoryStore() : directory.openJournal(name, isSnapshot));
+        return registerForClosing(directory == null ? new MemoryStore() : directory.openJournal(name, isSnapshot));
     }
 
-    private Store closeLater(Store store) {
+    private Store registerForClosing(Store store) {
         opened.add(store);
         return store;
     }
@@ -82,7 +83,7 @@ public final class NodeStorage implements AutoCloseable {
     public void openTable(String name) throws StorageException {
         if (directory != null) {
             table = directory.openTable(name);
-            closeLater(table);
+            registerForClosing(table);
         }
     }
 

@@ -15,12 +15,13 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * A file that keeps only the last record (saved value) written to it. It has two slots, which are 4 KiB blocks that are
- * written in turn.
+ * A file that keeps only the last record (saved value) written to it. The file consists of two blocks of 4 KiB, called
+ * slots, which are written in turn.
  *
- * <p>A slot is {@code magic(4) sequence(8) length(4) crc32c(4) payload}; the checksum covers sequence, length and
- * payload. Each write replaces the older slot and ends with an fsync. So a crash can only damage a record whose fsync
- * had not finished, and the other slot still has the previous one. If both slots are damaged, the store is refused.
+ * <p>The layout of a slot, with sizes in bytes, is {@code magic(4) sequence(8) length(4) crc32c(4) payload}; the
+ * checksum covers sequence, length and payload. Each write replaces the older slot and ends with an fsync. So a crash
+ * can only damage a record whose fsync had not finished, and the other slot still has the previous record. If both
+ * slots are damaged, opening the store fails.
  */
 public final class RecordStore extends StoreFile {
     private static final Log LOG = Log.of(RecordStore.class);
@@ -53,10 +54,10 @@ public final class RecordStore extends StoreFile {
     }
 
     /**
-     * Reads the record of a store that a running node may have open, and changes nothing. Returns no record if there is
-     * none.
+     * Reads the record of a store without locking or changing the file, so a running node may have the store open.
+     * Returns a list with that record, or an empty list if there is none.
      */
-    public static List<Value> peek(Path file) throws IOException {
+    public static List<Value> readWithoutLocking(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             RecordStore store = new RecordStore(file, channel);
             return Stream.of(store.readSlot(0), store.readSlot(1))
@@ -70,7 +71,7 @@ public final class RecordStore extends StoreFile {
     /** Reads a store from an open file, which the store will close. */
     static RecordStore fromChannel(Path file, FileChannel channel) throws StorageException {
         RecordStore store = new RecordStore(file, channel);
-        store.restore();
+        store.loadOrClose();
         return store;
     }
 
@@ -94,8 +95,9 @@ public final class RecordStore extends StoreFile {
         }
         Slot slot = newestSlot == 0 ? first : second;
         sequence = slot.sequence();
-        // The previous process may have ended between the write and its fsync, or the fsync failed: the record may then
-        // be only in the system's cache. It must be on disk before the other slot is overwritten; see Journal.
+        // Write the newest slot again. The previous process may have ended between the write and its fsync, or the
+        // fsync may have failed, so the record may be only in the system's cache. It must be on disk before the other
+        // slot is overwritten.
         FileBytes.write(channel, offsetOf(newestSlot), FileBytes.read(channel, offsetOf(newestSlot), BLOCK));
         channel.force(false);
         return slot.records();

@@ -38,7 +38,7 @@ public final class RecordTable implements Store {
 
     private final Journal journal;
     private final long minGrowth;
-    /** The durable entries, by row name. */
+    /** For each row name, the last durable entry, which holds the name and the encoded record. */
     private final Map<String, Value.Rec> rows = new ConcurrentSkipListMap<>();
 
     /** The estimated size of the file. */
@@ -62,12 +62,12 @@ public final class RecordTable implements Store {
     static RecordTable fromJournal(Journal journal, long minGrowth) throws StorageException {
         RecordTable table = new RecordTable(journal, minGrowth);
         for (Value value : journal.takeRestored()) {
-            table.restore(value);
+            table.restoreRows(value);
         }
         return table;
     }
 
-    private void restore(Value value) throws StorageException {
+    private void restoreRows(Value value) throws StorageException {
         try {
             Value.Rec rec = (Value.Rec) value;
             for (Value entry : isSnapshot(rec) ? rec.seq("rows") : List.of(rec)) {
@@ -121,8 +121,8 @@ public final class RecordTable implements Store {
     }
 
     /**
-     * Writes these {@linkplain Store#toFileEntry entries} of rows with one fsync. If several entries belong to the same
-     * row, only the last is written.
+     * Writes new records for one or more rows with one fsync. Each entry holds a row's name and its record, as {@link
+     * Store#toFileEntry} creates it. If several entries belong to the same row, only the last is written.
      */
     @Override
     public void append(List<Value> entries) throws StorageException {

@@ -5,12 +5,17 @@ import java.util.List;
 
 /**
  * A durable sequence of records (values that a protocol saves, such as its votes), written in order and read once at
- * the start. Used by one thread at a time. After a failed write the content of the disk is unknown, so the store
- * accepts no more writes in this process: a retried fsync may report success although data was lost.
+ * the start. Used by one thread at a time.
+ *
+ * <p>After a failed write, the store accepts no more writes in this process. The content of the disk is then unknown,
+ * and retrying is not safe, because a second fsync may report success although data was lost.
  */
 public interface Store extends AutoCloseable {
 
-    /** Returns the durable records of earlier processes, oldest first. Call it once: the store keeps no copy. */
+    /**
+     * Returns the records that were on disk when the store was opened, oldest first. Call it only once, because the
+     * store may drop its copy of them.
+     */
     List<Value> takeRestored();
 
     /**
@@ -21,12 +26,18 @@ public interface Store extends AutoCloseable {
      */
     void append(List<Value> records) throws StorageException;
 
-    /** Returns the store that writes the file: this store, unless several stores share a file. */
+    /**
+     * Returns the store that owns the underlying file. Usually that is this store. If several stores share a file, they
+     * all return the same object, so that a caller can write their records with one fsync.
+     */
     default Store fileStore() {
         return this;
     }
 
-    /** Converts a record of this store to the form that {@link #fileStore} accepts. */
+    /**
+     * Converts a record of this store into the record that must be appended to {@link #fileStore} in its place. Unless
+     * the file is shared, that is the record itself.
+     */
     default Value toFileEntry(Value record) {
         return record;
     }

@@ -17,7 +17,7 @@ abstract class StoreFile implements Store {
     /** The value of {@link Store#copyId}, which the data directory sets. */
     long copy;
 
-    /** The file that the channel writes to. */
+    /** Detects whether the file that {@code channel} writes to has been deleted or replaced. */
     WatchedFile watched;
 
     private List<Value> restored = List.of();
@@ -32,11 +32,11 @@ abstract class StoreFile implements Store {
     /** Reads the records of the file, and makes sure that they are on the disk. */
     abstract List<Value> load() throws IOException, StorageException;
 
-    /** Writes these records, durable on return. */
+    /** Writes these records. They are durable when the method returns. */
     abstract void write(List<Value> records) throws IOException, StorageException;
 
     /** Loads the records for {@link #takeRestored}, and closes the file if that fails. */
-    final void restore() throws StorageException {
+    final void loadOrClose() throws StorageException {
         boolean loaded = false;
         try {
             restored = load();

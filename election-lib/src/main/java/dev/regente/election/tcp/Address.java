@@ -10,11 +10,11 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The address of a node. A name is looked up again while the node is not connected, so that a node can move to another
- * address.
+ * The host and port of a node. A host name is resolved again for as long as the node is not connected, so that a node
+ * can move to another IP address.
  *
- * @param host a name or a literal address, IPv6 without brackets
- * @param port 0 to 65535; 0 lets the system choose, for a node's own address only
+ * @param host a host name or an IP address; an IPv6 address is given without brackets
+ * @param port 0 to 65535. The port 0 lets the system choose a port, and is allowed only in a node's own address
  */
 public record Address(String host, int port) {
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
@@ -69,14 +69,19 @@ public record Address(String host, int port) {
         return IPV4.matcher(host).matches() || host.indexOf(':') >= 0;
     }
 
-    /** Returns whether the host is {@code localhost} or a loopback address. Other names may also resolve to one. */
+    /**
+     * Returns whether the host is {@code localhost} or a loopback address. The name is not resolved, so the result is
+     * false for any other name, even one that points to a loopback address.
+     */
     public boolean isLoopback() {
         return host.equalsIgnoreCase("localhost")
                 || host.equals("::1")
                 || (IPV4.matcher(host).matches() && host.startsWith("127."));
     }
 
-    /** Returns whether this JVM supports addresses of this kind. */
+    /**
+     * Returns whether this JVM can use the address. That is false only for an IPv6 address on a system without IPv6.
+     */
     static boolean isSupported(InetAddress address) {
         if (!(address instanceof Inet6Address)) {
             return true;

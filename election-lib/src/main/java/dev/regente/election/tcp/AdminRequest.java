@@ -24,12 +24,12 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
     private static final long TIMEOUT_SECONDS = 4;
 
     /**
-     * The identity of an admin client.
+     * The identity of an admin client, as seen by the node that receives its request.
      *
-     * @param certified the nodes that its certificate names; empty without certificates
-     * @param host where the connection comes from
+     * @param certified the nodes that the client's certificate names; empty if the cluster uses no certificates
+     * @param host the IP address from which the client connects
      */
-    public record Asker(Set<NodeId> certified, String host) {
+    public record AdminClientIdentity(Set<NodeId> certified, String host) {
         @Override
         public String toString() {
             return (certified.isEmpty() ? "somebody" : "the certificate of " + certified) + " at " + host;
@@ -71,6 +71,10 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
         }
     }
 
+    /**
+     * Connects to the node, and checks regularly whether the attempt has ended. If it ends without an answer, the
+     * request fails.
+     */
     private void dial(Mesh mesh) {
         Peer peer = mesh.peers().iterator().next();
         mesh.dialler().dial(peer);

@@ -13,9 +13,10 @@ public final class AdvertisedAddressFinder {
     private AdvertisedAddressFinder() {}
 
     /**
-     * Returns the address to advertise, which is normally the one on which the node listens. For a wildcard address,
-     * returns the first usable one of: the address of the machine's name, an address of a network interface, and
-     * loopback. Blocks while a name is resolved.
+     * Returns the address that this node tells other nodes to connect to. Normally that is the address on which the
+     * node listens. If the node listens on a wildcard address such as 0.0.0.0, the result is the first usable address
+     * among these: the address of the machine's host name, the addresses of its network interfaces, and 127.0.0.1.
+     * Blocks while a name is resolved.
      *
      * @param bind where the node listens
      * @param port the port on which the node actually listens

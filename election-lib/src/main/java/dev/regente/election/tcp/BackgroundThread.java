@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs work that must not delay the event loop: resolving names, reading keys, TLS handshakes. The thread exists only
- * while there is work. A task's failure is reported too, so that the event loop never waits for a result forever.
+ * Runs work that must not delay the event loop, such as resolving names, reading keys and computing TLS handshakes. The
+ * thread exists only while there is work. If a task throws, its failure callback is called, so that the event loop
+ * never waits forever for a result.
  */
 final class BackgroundThread {
     private static final int MAX_QUEUED = 64;
@@ -37,8 +38,8 @@ final class BackgroundThread {
     /**
      * Queues a task. Returns false if the queue is full, or after {@link #close}.
      *
-     * @param onFailure receives the task's exception on the background thread. The call is repeated as long as it fails
-     *     for lack of memory
+     * @param onFailure receives the task's exception, on the background thread. If this callback itself throws an
+     *     {@code OutOfMemoryError}, it is called again until it succeeds
      */
     boolean execute(Runnable work, Consumer<Throwable> onFailure) {
         try {

@@ -20,20 +20,21 @@ import java.util.Map;
 
 /**
  * Accepts incoming connections. A connection is half-open until the remote side has identified itself as a peer in a
- * greeting message. The number of half-open connections is limited, in total and for each address. At the limit the
- * oldest one is closed: peers greet within milliseconds, so this hits silent or slow clients first. Used on the event
- * loop only, except for {@link #open}.
+ * greeting message. The number of half-open connections is limited, in total and for each address. At the limit, the
+ * oldest half-open connection is closed. That connection most likely belongs to a silent or slow client, because real
+ * peers greet within milliseconds. Used on the event loop only, except for {@link #open}.
  */
 final class ConnectionAcceptor {
-    /** The limit of half-open connections in total, in addition to one for each peer. */
+    /** The total number of half-open connections is limited to this number plus the number of peers. */
     static final int EXTRA_HALF_OPEN = 32;
 
-    /** The limit of half-open connections from one address, in addition to one for each peer. */
+    /** The number of half-open connections from one address is limited to this number plus the number of peers. */
     static final int EXTRA_HALF_OPEN_PER_ADDRESS = 8;
 
     /**
-     * The number of connections that the system queues until they are accepted. If the queue is full, a peer retries
-     * only after a second; accepting a full queue of this length takes only some milliseconds.
+     * The number of connections that the operating system queues until they are accepted. The value is large, because a
+     * peer that finds the queue full retries only after a second, while accepting this many connections takes only a
+     * few milliseconds.
      */
     private static final int BACKLOG = 512;
 
@@ -49,7 +50,7 @@ final class ConnectionAcceptor {
 
     ConnectionAcceptor(Mesh mesh) {
         this.mesh = mesh;
-        this.retry = mesh.loop.createTimer(this::listen);
+        this.retry = mesh.loop.createTimer(this::enableAcceptEvents);
     }
 
     /** Opens the port. Blocks while the name of this node is resolved. */
@@ -71,7 +72,7 @@ final class ConnectionAcceptor {
             server.bind(new InetSocketAddress(local, name.port()), BACKLOG);
             port = server.socket().getLocalPort();
             key = server.register(
-                    mesh.loop.selector(), SelectionKey.OP_ACCEPT, (EventLoop.Selected) selected -> accept());
+                    mesh.loop.selector(), SelectionKey.OP_ACCEPT, (EventLoop.ChannelHandler) selected -> accept());
         } catch (IOException e) {
             close();
             throw createListenException(name, e);
@@ -88,7 +89,10 @@ final class ConnectionAcceptor {
         }
     }
 
-    /** Resolves the address at which the node listens, and checks that no plaintext would leave this machine. */
+    /**
+     * Resolves the address at which the node listens. Also checks that address and the peers' IP addresses, so that no
+     * unencrypted traffic leaves this machine against the configuration.
+     */
     private static InetAddress resolveAndCheckBindAddress(MeshConfig config) throws MeshException {
         Address bind = config.bind();
         try {
@@ -124,12 +128,12 @@ final class ConnectionAcceptor {
     }
 
     /** Accepts connections again after a pause. */
-    void start() {
+    void resumeAccepting() {
         paused = false;
-        listen();
+        enableAcceptEvents();
     }
 
-    /** Accepts no connections until the next {@link #start}. */
+    /** Accepts no connections until the next {@link #resumeAccepting}. */
     void pause() {
         paused = true;
         retry.stop();
@@ -144,7 +148,7 @@ final class ConnectionAcceptor {
         FileBytes.close(server);
     }
 
-    private void listen() {
+    private void enableAcceptEvents() {
         if (key != null) {
             key.interestOps(SelectionKey.OP_ACCEPT);
         }
@@ -160,7 +164,7 @@ final class ConnectionAcceptor {
             if (channel == null) {
                 return;
             }
-            admit(channel);
+            registerConnection(channel);
         } catch (IOException e) {
             // Most likely no file handles are left: an immediate retry would only waste processor time.
             mesh.warnings.warn(mesh.config.self(), "cannot accept connections: " + e.getMessage());
@@ -170,7 +174,7 @@ final class ConnectionAcceptor {
     }
 
     /** Registers an accepted connection, after closing the oldest half-open one if a limit is reached. */
-    private void admit(SocketChannel channel) {
+    private void registerConnection(SocketChannel channel) {
         try {
             closeOldestIfTooManyHalfOpen(channel.socket().getInetAddress());
             channel.configureBlocking(false);

@@ -12,9 +12,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The current keys or certificates of this node. Reads the files again when they change; if the new files cannot be
- * used, it logs why and keeps the old credentials. Warns of a certificate that expires. Used on the event loop only,
- * except for {@link #load}.
+ * Holds the current keys or certificates of this node, and reloads them when their files change. If the new files
+ * cannot be used, it logs why and keeps the old credentials. It also warns when a certificate is about to expire. Used
+ * on the event loop only, except for {@link #load}.
  */
 final class CredentialReloader {
     private static final Log LOG = Log.of(Mesh.class);
@@ -29,7 +29,8 @@ final class CredentialReloader {
     private String lastExpiryWarning = "";
 
     /**
-     * Modification times and sizes of the files when they were read; used on the background thread once the loop runs.
+     * The modification times and sizes that the files had when they were last read. After the event loop has started,
+     * only the background thread uses this field.
      */
     private volatile String loadedState;
 
@@ -39,30 +40,33 @@ final class CredentialReloader {
         this.thread = new BackgroundThread("regente-" + mesh.config.self() + "-keys");
     }
 
-    /** Reads the files, before the loop starts. */
+    /** Reads the files for the first time. Called before the event loop starts. */
     void load() throws CredentialException {
         if (source != null) {
             loadedState = readFileState();
-            current = read();
+            current = readCredentials();
         }
     }
 
-    private Credentials read() throws CredentialException {
+    private Credentials readCredentials() throws CredentialException {
         return source.load(mesh.config.cluster(), mesh.config.self());
     }
 
-    /** Returns the credentials for new connections; null for plaintext. */
+    /** Returns the credentials for new connections; null if the node has none configured. */
     Credentials current() {
         return current;
     }
 
-    /** Returns the thread that computes TLS handshakes. */
+    /** Returns the background thread that reloads the files. TLS handshakes are computed on the same thread. */
     BackgroundThread thread() {
         return thread;
     }
 
-    /** Regularly checks whether the files have changed. Called about once a second. */
-    void tick() {
+    /**
+     * Warns if the certificate is about to expire, and on every second call starts a background check for changed
+     * files. Called about once a second.
+     */
+    void checkExpiryAndFileChanges() {
         if (current != null) {
             current.expiry()
                     .flatMap(expiry -> expiry.formatWarningIfDue(Instant.ofEpochMilli(NanoClock.wallMillis())))
@@ -92,7 +96,7 @@ final class CredentialReloader {
             return;
         }
         try {
-            Credentials fresh = read();
+            Credentials fresh = readCredentials();
             loadedState = now;
             mesh.loop.execute(() -> switchCredentials(fresh));
         } catch (CredentialException e) {

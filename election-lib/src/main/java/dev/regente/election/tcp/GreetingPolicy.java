@@ -23,8 +23,8 @@ final class GreetingPolicy {
     private static final int MAX_SHOWN_CHARS = 100;
 
     /**
-     * The setting that replaces {@link #VOTERS} in the greeting once the cluster's member list has been changed. The
-     * nodes then exchange the current list in messages, so their configured voters need not match.
+     * The name of the setting that a greeting contains instead of {@link #VOTERS} once the cluster's member list has
+     * been changed. The nodes then exchange the current list in messages, so their configured voters need not match.
      */
     private static final String MEMBERS = "members";
 
@@ -57,7 +57,7 @@ final class GreetingPolicy {
         return facts;
     }
 
-    Hello create(NodeId peer) {
+    Hello createGreeting(NodeId peer) {
         return new Hello(
                 FrameFormat.PROTOCOL_VERSION,
                 config.cluster(),
@@ -73,9 +73,9 @@ final class GreetingPolicy {
     /**
      * Returns why this greeting is refused, or null if it is accepted.
      *
-     * @param dialled the peer that this node dialled, or null if the other side dialled
-     * @param peersChange whether the list of peers can change, in which case the connecting node may be unlisted and
-     *     may have any id
+     * @param dialled the peer to which this node opened the connection, or null if the other side opened it
+     * @param peersChange whether the list of peers can change at run time. The other node then need not be among the
+     *     configured peers, and either side may open the connection
      */
     String findRefusalReason(Hello hello, NodeId dialled, boolean peersChange) {
         NodeId self = config.self();

@@ -12,9 +12,9 @@ import java.util.Set;
  * Handles the first message on a new connection. The connection then becomes the link with a peer, is refused, or gets
  * the answer to an admin request. Used on the event loop only.
  *
- * <p>The greeting is the message in which each side of a new connection introduces itself. It includes a random number
- * that identifies the sender's data directory (its "disk"). A clone is a second process that runs on a copy of that
- * directory. A probe is a small frame that the peer must answer, to show that it is alive.
+ * <p>The greeting ({@code Hello}) is the message in which each side of a new connection introduces itself. It includes
+ * a random number that identifies the sender's data directory (its "disk"). A clone is a second process that runs on a
+ * copy of that directory. A probe is a small message that the peer must answer, to show that it is alive.
  */
 final class HandshakeHandler {
     private static final Log LOG = Log.of(Mesh.class);
@@ -30,7 +30,7 @@ final class HandshakeHandler {
     void handleHello(Link link, Hello hello) {
         Peer known = peers.find(hello.from());
         boolean isDuplicate = known != null && known.isDuplicate(hello);
-        if (!link.isOutgoing() && !isDuplicate && peers.isDialledByThisNode(hello)) {
+        if (!link.isOutgoing() && !isDuplicate && peers.isRedundantIncomingConnection(hello)) {
             // Both nodes connected to each other at the same time, and one connection is enough.
             mesh.closeLink(
                     link,
@@ -53,12 +53,12 @@ final class HandshakeHandler {
             refusal = findDuplicateIdRefusal(hello, mayBeUnknown);
         }
         if (refusal != null) {
-            refuse(link, hello.from(), refusal);
+            refuseConnection(link, hello.from(), refusal);
             return;
         }
         Peer peer = peers.find(hello.from());
         if (!link.isOutgoing()) {
-            link.send(FrameFormat.CONTROL, ControlFrames.encodeHello(mesh.greeting.create(peer.id)));
+            link.send(FrameFormat.CONTROL, ControlFrames.encodeHello(mesh.greeting.createGreeting(peer.id)));
         }
         if (peer.link != null) {
             Link old = peer.link;
@@ -68,7 +68,8 @@ final class HandshakeHandler {
                 mesh.closeLink(old, "replaced by a new connection");
             }
             if (mesh.isClosing()) {
-                // The listener has stopped the node: this connection is closing already.
+                // When the old connection closed, the listener stopped this node, so the new connection is already
+                // closing.
                 return;
             }
         }
@@ -93,7 +94,7 @@ final class HandshakeHandler {
     private void rejectDuplicate(Link link, Peer peer, Hello duplicate) {
         peer.link.probe(mesh.config.times().answerNanos());
         if (peer.recordDuplicateAndCheckAlive(duplicate)) {
-            refuse(link, peer.id, formatCloneRefusal(peer.id));
+            refuseConnection(link, peer.id, formatCloneRefusal(peer.id));
         } else {
             mesh.closeLink(link, "another process with the same node id may still be connected");
         }
@@ -148,7 +149,7 @@ final class HandshakeHandler {
      *
      * @param claimed the node that the other side claims to be; null if unknown
      */
-    void refuse(Link link, NodeId claimed, String why) {
+    void refuseConnection(Link link, NodeId claimed, String why) {
         String reason = NetworkWarningLog.toPrintable(why);
         Peer peer = peers.find(claimed);
         warnOfRefusal(link, peer == null ? null : claimed, reason);
@@ -157,13 +158,14 @@ final class HandshakeHandler {
         }
         link.send(FrameFormat.CONTROL, ControlFrames.encodeRefusal(reason));
         if (link.isOutgoing()) {
-            mesh.endAttempt(link, "refused: " + reason);
+            mesh.endConnectionAttempt(link, "refused: " + reason);
         }
         link.closeGracefully();
     }
 
     private void warnOfRefusal(Link link, NodeId peer, String reason) {
-        // Count these warnings separately from the peer's own, because the other side may only pretend to be that peer.
+        // The number of warnings is limited per source. An incoming connection is counted separately from the peer that
+        // it claims to be, because the claim may be false.
         String source = peer == null
                 ? NetworkWarningLog.UNKNOWN_CALLERS
                 : link.isOutgoing() ? peer.toString() : "who calls itself " + peer;
@@ -182,7 +184,8 @@ final class HandshakeHandler {
                     peer.id,
                     NetworkWarningLog.toPrintable(reason));
         }
-        // Anybody can send a refusal before the authentication.
+        // Believe a report of a clone only on an authenticated connection, because anybody can send a refusal before
+        // the authentication.
         boolean isAuthenticated = link.state() == Link.State.GREETING || link.state() == Link.State.UP;
         mesh.closeLink(link, "it refused: " + NetworkWarningLog.toPrintable(reason));
         if (peer != null && isAuthenticated && reason.equals(formatCloneRefusal(mesh.config.self()))) {
@@ -194,7 +197,7 @@ final class HandshakeHandler {
     void answerAdminRequest(Link link, String cluster, String question) {
         String refusal = mesh.greeting.findClusterMismatch(cluster);
         if (refusal != null) {
-            refuse(link, AdminRequest.ASKER, refusal);
+            refuseConnection(link, AdminRequest.ASKER, refusal);
             return;
         }
         Set<NodeId> certified = link.authentication().tls() == null
@@ -203,8 +206,8 @@ final class HandshakeHandler {
         String host = link.describeRemoteAddress().replaceAll("^/|:[0-9]+$", "");
         link.send(
                 FrameFormat.CONTROL,
-                ControlFrames.encodeAdminAnswer(
-                        mesh.listener.answerAdminRequest(question, new AdminRequest.Asker(certified, host))));
+                ControlFrames.encodeAdminAnswer(mesh.listener.answerAdminRequest(
+                        question, new AdminRequest.AdminClientIdentity(certified, host))));
         link.closeGracefully();
     }
 }

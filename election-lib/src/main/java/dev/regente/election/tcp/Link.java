@@ -24,13 +24,13 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /**
- * One TCP connection to a peer or an admin client, from connecting through authentication to closing. Used on the
- * event loop only.
+ * One TCP connection to a peer or an admin client, from connecting through authentication to closing. It belongs to a
+ * {@code Mesh}, which is the set of all connections of one node. Used on the event loop only.
  *
  * <p>The greeting is the message in which each side of a new connection introduces itself. A probe is a small frame
  * that the peer must answer, to show that it is alive. A channel is a named stream of messages within a connection.
  */
-final class Link implements EventLoop.Selected {
+final class Link implements EventLoop.ChannelHandler {
     private static final long CLOSE_TIMEOUT_NANOS = 200_000_000L;
     private static final int MAX_READS = 4;
     private static final int DISCARD_BYTES = 4096;
@@ -44,7 +44,7 @@ final class Link implements EventLoop.Selected {
         PROVING,
         GREETING,
         UP,
-        /** Sends its last frames, and ignores incoming ones. */
+        /** The connection is closing: it sends its last frames, and ignores incoming frames. */
         LEAVING,
         CLOSED
     }
@@ -60,7 +60,9 @@ final class Link implements EventLoop.Selected {
     private final InetAddress caller;
     private final PeerAuthentication authentication;
 
-    /** The peer that was dialled, or that has sent its greeting; null before. */
+    /**
+     * The node at the other end. For an accepted connection, this is null until the node's greeting has been accepted.
+     */
     private NodeId peer;
 
     private final boolean dialled;
@@ -125,7 +127,7 @@ final class Link implements EventLoop.Selected {
         return authentication;
     }
 
-    /** Returns the address of the caller; null if this node dialled. */
+    /** Returns the IP address from which the other side has connected; null if this node opened the connection. */
     InetAddress callerAddress() {
         return caller;
     }
@@ -171,7 +173,7 @@ final class Link implements EventLoop.Selected {
                 discardInput();
             }
             if (isOpen() && selected.isReadable()) {
-                read();
+                readAndHandleFrames();
             }
             if (state != State.CLOSED && selected.isWritable()) {
                 flush();
@@ -183,6 +185,7 @@ final class Link implements EventLoop.Selected {
         }
     }
 
+    /** Closes the connection after an I/O error, and logs a warning if it was a TLS error. */
     void handleIoFailure(IOException e) {
         if (e instanceof SSLException broken) {
             String reason = TlsFailureMessages.describe(broken);
@@ -197,7 +200,10 @@ final class Link implements EventLoop.Selected {
         return peer == null ? describeRemoteAddress() : peer.toString();
     }
 
-    /** Called when the TCP connection is established. The dialling side sends first. */
+    /**
+     * Called when the TCP connection that this node dialled is established. Starts the authentication, or sends the
+     * greeting if no authentication is required.
+     */
     void onConnected() {
         state = chooseInitialState();
         key.interestOps(SelectionKey.OP_READ);
@@ -227,12 +233,13 @@ final class Link implements EventLoop.Selected {
         }
     }
 
+    /** Sends the greeting of this node. An admin client sends its request instead. */
     private void sendHello() {
         String question = mesh.listener.adminRequest();
         send(
                 FrameFormat.CONTROL,
                 question == null
-                        ? ControlFrames.encodeHello(mesh.greeting.create(peer))
+                        ? ControlFrames.encodeHello(mesh.greeting.createGreeting(peer))
                         : ControlFrames.encodeAdminRequest(mesh.config.cluster(), question));
     }
 
@@ -241,7 +248,7 @@ final class Link implements EventLoop.Selected {
         key.interestOps(operations);
     }
 
-    private void read() throws IOException {
+    private void readAndHandleFrames() throws IOException {
         int count;
         int reads = 0;
         do {
@@ -253,7 +260,7 @@ final class Link implements EventLoop.Selected {
             if (count > 0) {
                 handleFrames();
             }
-            // TLS may have buffered more bytes, which the selector does not report.
+            // With TLS, read again: the TLS layer may have buffered more bytes, which the selector does not report.
         } while (authentication.tls() != null && count > 0 && isOpen() && ++reads < MAX_READS);
         if (!isOpen()) {
             return;
@@ -266,11 +273,14 @@ final class Link implements EventLoop.Selected {
         }
     }
 
-    /** Reads without waiting for the socket: TLS may have buffered more bytes. */
+    /**
+     * Reads and handles incoming frames without waiting for the selector, which does not report the bytes that the TLS
+     * layer has already buffered.
+     */
     void readBuffered() {
         if (isOpen()) {
             try {
-                read();
+                readAndHandleFrames();
             } catch (IOException e) {
                 handleIoFailure(e);
             }
@@ -318,30 +328,30 @@ final class Link implements EventLoop.Selected {
 
     private void handleFrame(int number, byte[] payload) throws MalformedMessage {
         if (number == FrameFormat.CONTROL) {
-            handleControl(payload);
+            handleControlFrame(payload);
         } else if (state != State.UP) {
             throw new MalformedMessage("a message before the connection handshake was complete");
         } else if (number == peerPartsChannel) {
             Optional<byte[]> message = parts.addPart(payload);
             if (message.isPresent()) {
-                deliver(parts.channel(), message.get());
+                deliverToReceiver(parts.channel(), message.get());
             }
         } else {
-            deliver(number, payload);
+            deliverToReceiver(number, payload);
         }
     }
 
-    private void deliver(int number, byte[] payload) throws MalformedMessage {
+    private void deliverToReceiver(int number, byte[] payload) throws MalformedMessage {
         if (number <= receivers.size() && receivers.get(number - 1) != null) {
             receivers.get(number - 1).onMessage(peer, payload);
         }
     }
 
-    private void handleControl(byte[] payload) throws MalformedMessage {
+    private void handleControlFrame(byte[] payload) throws MalformedMessage {
         ByteReader reader = new ByteReader(payload);
         switch (reader.readByte()) {
             case ControlFrames.KEY_OPEN, ControlFrames.KEY_ACCEPT, ControlFrames.KEY_PROOF ->
-                authentication.handleHandshake(payload);
+                authentication.handleKeyHandshakeMessage(payload);
             case ControlFrames.HELLO -> {
                 if (refuseIfUnauthenticated()) {
                     return;
@@ -387,12 +397,12 @@ final class Link implements EventLoop.Selected {
     }
 
     /**
-     * Refuses the other side if it sends a request before it has proven the shared key. Returns true if the frame must
-     * be ignored.
+     * Refuses the other side if it sends a greeting or an admin request before it has proven that it knows the shared
+     * key. Returns true if the caller must ignore that frame.
      */
     private boolean refuseIfUnauthenticated() {
         if (state == State.PROVING) {
-            mesh.handshakes.refuse(
+            mesh.handshakes.refuseConnection(
                     this,
                     null,
                     mesh.config.self() + " requires the shared key, but the other side has none:"
@@ -415,8 +425,10 @@ final class Link implements EventLoop.Selected {
     }
 
     /**
-     * Called about once a second. Probes a peer that has not answered a message, and occasionally an idle one: TCP
-     * alone may need minutes to detect a broken connection.
+     * Does the periodic work of the connection; called about once a second. Sends the low-priority messages that may be
+     * sent now. Probes a peer that has been silent since the last tick although it should have answered a message, and
+     * any peer that has been silent for {@code maxSilentTicks} ticks. Without probes, TCP may need minutes to detect a
+     * broken connection.
      */
     void tick(int maxSilentTicks, long answerWithinNanos) {
         quietTicks = receivedSinceTick ? 0 : quietTicks + 1;
@@ -445,12 +457,12 @@ final class Link implements EventLoop.Selected {
         }
     }
 
-    /** Queues a frame. Returns false if it does not fit. */
+    /** Queues a frame on the channel with this number. Returns false if the send queue has no room for the frame. */
     boolean send(int number, byte[] payload) {
         if (!out.add(number, payload)) {
             return false;
         }
-        // Control frames expect no answer. Otherwise two idle sides would probe each other forever.
+        // Do not wait for an answer to a control frame. Otherwise two idle sides would probe each other forever.
         unanswered |= number != FrameFormat.CONTROL;
         flushAfterEvent();
         return true;
@@ -460,7 +472,7 @@ final class Link implements EventLoop.Selected {
      * Queues a low-priority message of a protocol that runs beside the election. Messages that are queued by
      * {@link #send} overtake it. Returns false if the queue is full.
      */
-    boolean sendPaced(int number, byte[] payload) {
+    boolean sendLowPriority(int number, byte[] payload) {
         if (!paced.add(number, payload)) {
             return false;
         }
@@ -469,6 +481,7 @@ final class Link implements EventLoop.Selected {
         return true;
     }
 
+    /** Schedules a write of the queued frames for when the event loop has finished handling the current event. */
     private void flushAfterEvent() {
         if (!flushScheduled) {
             flushScheduled = true;

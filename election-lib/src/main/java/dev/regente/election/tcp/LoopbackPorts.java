@@ -23,10 +23,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds free ports for nodes that all run on one machine, in a test or a demonstration. The ports are below the
- * ephemeral ranges: otherwise an outgoing connection could get the port of a node that is down, and the node could not
- * restart. Processes of one user avoid each other's ports, through locks on the bytes of an empty temporary file. Other
- * programs do not respect these locks, so start the nodes soon after finding the ports. Thread-safe.
+ * Finds free ports for nodes that all run on one machine, in a test or a demonstration. Thread-safe.
+ *
+ * <p>The ports are below the ephemeral range, from which the operating system picks the ports of outgoing connections.
+ * Otherwise an outgoing connection could get the port of a node that is down, and the node could not restart.
+ *
+ * <p>To reserve port N, this class locks byte N of an empty temporary file that all processes of the same user share.
+ * Programs that do not use this class ignore these locks, so start the nodes soon after finding the ports.
  */
 public final class LoopbackPorts {
     private static final int LOWEST = 20_000;
@@ -34,7 +37,8 @@ public final class LoopbackPorts {
     private static final int MAX_RESERVED = 200;
 
     /**
-     * The locks of the ports that this process found last, oldest first. The locks are released when the process ends.
+     * The file locks that reserve the ports which this process found most recently, oldest first. The operating system
+     * releases them when the process exits.
      */
     private static final Deque<FileLock> RESERVED = new ArrayDeque<>();
 
@@ -63,7 +67,8 @@ public final class LoopbackPorts {
     }
 
     /**
-     * Returns the peers 1 to {@code count} in the format of an election's builder: {@code 1=127.0.0.1:20481,2=...}
+     * Finds {@code count} free ports, and returns a list of peers with the ids 1 to {@code count} on these ports. The
+     * list has the format that an election's builder accepts: {@code 1=127.0.0.1:20481,2=...}
      *
      * @throws IOException if there are not enough free ports
      */
@@ -72,8 +77,8 @@ public final class LoopbackPorts {
     }
 
     /**
-     * Returns peers on ephemeral ports, for nodes that never restart. Such ports do not collide with the fixed ports
-     * of other programs.
+     * Returns a list of peers like {@link #peers(int)}, but with ephemeral ports, which the operating system chooses.
+     * Such ports do not collide with the fixed ports of other programs. Use them only for nodes that never restart.
      */
     public static String findEphemeralPeers(int count) throws IOException {
         Set<Integer> ports = new HashSet<>();

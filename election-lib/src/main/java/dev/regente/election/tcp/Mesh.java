@@ -24,24 +24,24 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of a node: one with each peer, dialled by the node with the higher id. Both sides first send a
- * greeting that identifies them. Each connection then carries several logical channels. A message is dropped if there
- * is no connection or its queue is full: this class never blocks and never sends a message again. The end of a
- * connection is reported at once.
+ * Manages all TCP connections of a node. There is one connection with each peer, which the node with the higher id
+ * opens ("dials"). Both sides first send a greeting that identifies them. Each connection then carries several
+ * channels, which are named streams of messages.
+ *
+ * <p>A message is dropped if there is no connection or the connection's queue is full: sending never blocks, and a
+ * message is never sent again. The listener is told at once when a connection ends.
  *
  * <p>Used on the event loop only, except for {@link #open}, which is called before the loop starts.
- *
- * <p>A channel is a named stream of messages. The identity of a data directory is the random number by which peers
- * recognize it.
  */
 public final class Mesh {
-    /** The link state of a peer that is connected, and whose votes count. */
+    /** The text that {@link #describeLinks} returns for a peer that is connected, and whose votes count. */
     public static final String CONNECTED = "connected";
 
     private static final int MAX_SILENT_TICKS = 10;
 
     /**
-     * The result of comparing the identity of a peer's data directory (its <em>disk</em>) with the recorded identity.
+     * The result of comparing a peer's data directory (its <em>disk</em>) with the data directory that this node has
+     * recorded for that peer. A data directory is recognized by its identity, which is a random number.
      */
     public enum Disk {
         /** The peer has the recorded data directory. */
@@ -52,7 +52,7 @@ public final class Mesh {
         UNKNOWN
     }
 
-    /** Receives connections and messages. Called on the loop. */
+    /** Is told when peers connect and disconnect, and handles admin requests. Called on the event loop. */
     public interface Listener {
         /** Compares the random number that identifies a peer's data directory with the recorded one. */
         default Disk compareDataDirectory(NodeId peer, long identity) {
@@ -69,15 +69,15 @@ public final class Mesh {
         void onLinkDown(NodeId peer);
 
         /**
-         * Called when a peer has refused this node, because another live process with a copy of the same data
-         * directory is connected to that peer.
+         * Called when the peer {@code toldBy} has refused this node, because another running process with a copy of
+         * this node's data directory is already connected to that peer.
          */
         default void onCloneDetected(NodeId toldBy) {}
 
         /**
          * Answers the request of an authenticated admin client. Returns an empty text if this node cannot handle it.
          */
-        default String answerAdminRequest(String question, AdminRequest.Asker asker) {
+        default String answerAdminRequest(String question, AdminRequest.AdminClientIdentity asker) {
             return "";
         }
 
@@ -90,7 +90,7 @@ public final class Mesh {
         default void onAdminAnswer(String answer) {}
     }
 
-    /** Receives the messages of one channel. Called on the loop. */
+    /** Receives the messages of one channel. Called on the event loop. */
     public interface Receiver {
         /**
          * Called when a message has arrived.
@@ -138,11 +138,12 @@ public final class Mesh {
     }
 
     /**
-     * Reads the keys or certificates, and opens the port if this node accepts connections. Blocks while the name of
-     * this node is resolved.
+     * Reads the keys or certificates, and opens the port if this node accepts connections. Blocks while the host name
+     * of this node is resolved.
      *
-     * @throws MeshException if the port is in use, a key cannot be used, or plaintext would leave this machine without
-     *     permission
+     * @param accepts whether this node accepts incoming connections
+     * @throws MeshException if the port is in use, a key cannot be used, or unencrypted traffic would leave this
+     *     machine although the configuration does not allow that
      */
     public void open(boolean accepts) throws MeshException {
         try {
@@ -156,8 +157,8 @@ public final class Mesh {
     }
 
     /**
-     * Checks what {@link #open} needs: the keys or certificates, the addresses and the port, which is free again on
-     * return.
+     * Checks that {@link #open} would succeed with these keys or certificates, these addresses and this port. The port
+     * is free again when the method returns.
      *
      * @throws MeshException in the same cases as {@link #open}
      */
@@ -208,17 +209,17 @@ public final class Mesh {
             }
         }
         peers.removeUnlisted();
-        peers.dialMissing();
+        peers.dialOverduePeers();
         dialler.tick();
-        keyring.tick();
+        keyring.checkExpiryAndFileChanges();
         ticker.start(config.times().tickNanos());
     }
 
     /**
-     * Replaces the list of peers, and allows nodes to join and leave from now on. The list may be outdated, so any
-     * node that proves the shared key is accepted too.
+     * Replaces the list of peers, and allows nodes to join and leave from now on. Because the list may be outdated, an
+     * unlisted node is accepted too if it proves that it knows the shared key.
      *
-     * @throws IllegalStateException without a key or certificates
+     * @throws IllegalStateException if neither a shared key nor certificates are configured
      */
     public void changePeers(Map<NodeId, Address> listed) {
         if (keyring.current() == null) {
@@ -240,10 +241,11 @@ public final class Mesh {
     }
 
     /**
-     * Makes this node also dial missing peers with higher ids. If the members can change, such a peer may not know
-     * this node, because it has an old data directory or has removed this node.
+     * From now on, also dials disconnected peers with higher ids, which would normally dial this node. This is needed
+     * if the cluster's members can change: such a peer may not know this node, because the peer has an old data
+     * directory or has removed this node from its member list.
      */
-    public void dialAllPeers() {
+    public void enableDiallingAllPeers() {
         peers.enableDiallingAllPeers();
     }
 
@@ -284,9 +286,9 @@ public final class Mesh {
      * Sends a low-priority message, which stays queued until the connection has room, so that it cannot delay the
      * messages of {@link #send}. Low-priority messages keep their order. Returns false if the message was dropped.
      */
-    public boolean sendPaced(NodeId to, int channel, byte[] payload) {
+    public boolean sendLowPriority(NodeId to, int channel, byte[] payload) {
         Link link = findLinkFor(to, payload);
-        return link != null && link.sendPaced(channel, payload);
+        return link != null && link.sendLowPriority(channel, payload);
     }
 
     /** Returns the connection that can carry this message, or null. */
@@ -302,7 +304,7 @@ public final class Mesh {
         return peer == null ? null : peer.link;
     }
 
-    /** Closes the connection with this peer, if there is one. The dialler makes a new one. */
+    /** Closes the connection with this peer, if there is one. A new connection is then opened automatically. */
     public void disconnect(NodeId id, String reason) {
         Peer peer = peers.find(id);
         if (peer != null && peer.link != null) {
@@ -317,7 +319,10 @@ public final class Mesh {
         return peer != null && peer.link != null;
     }
 
-    /** Returns the link state of each peer: {@code connected}, or in a few words why not. */
+    /**
+     * Returns a short text for each peer: {@code connected}, or the reason why the peer is not connected or cannot
+     * vote.
+     */
     public Map<NodeId, String> describeLinks() {
         Map<NodeId, String> states = new TreeMap<>();
         peers.all().forEach(peer -> states.put(peer.id, describeLink(peer)));
@@ -337,8 +342,11 @@ public final class Mesh {
         return listener.compareDataDirectory(hello.from(), hello.identity());
     }
 
-    /** Cuts all connections, like a pulled cable, or makes new ones again. For tests and demonstrations. */
-    public void isolate(boolean isolated) {
+    /**
+     * If {@code isolated} is true, closes all connections and makes no new ones, as if the network cable were pulled.
+     * If it is false, allows connections again. For tests and demonstrations.
+     */
+    public void setIsolated(boolean isolated) {
         if (closing) {
             return;
         }
@@ -347,19 +355,24 @@ public final class Mesh {
             dialler.pause();
             closeAllLinks("isolated on request");
         } else {
-            acceptor.start();
+            acceptor.resumeAccepting();
             dialler.start();
         }
     }
 
-    /** Closes all connections at once, and drops what is queued on them. The dialler makes new ones. */
+    /**
+     * Closes all connections at once, and drops the messages that are queued on them. New connections are then opened
+     * automatically.
+     */
     public void closeAllLinks(String reason) {
         for (Link link : List.copyOf(links)) {
             closeLink(link, reason);
         }
     }
 
-    /** Stops accepting connections, sends queued frames, closes all connections, and then runs the task. */
+    /**
+     * Stops accepting connections, sends the queued frames, closes all connections, and then runs {@code afterwards}.
+     */
     public void close(Runnable afterwards) {
         closing = true;
         afterClose = afterwards;
@@ -375,12 +388,12 @@ public final class Mesh {
                 links.remove(link);
             }
         }
-        runIfAllClosed();
+        finishClosingIfNoLinksRemain();
     }
 
     /**
-     * Closes all sockets at once after a failure, without calling the listener: the state of this mesh may be half
-     * changed.
+     * Closes all sockets at once after a failure. Does not call the listener, because the failure may have left this
+     * mesh in an inconsistent state.
      */
     public void abandon() {
         closing = true;
@@ -392,7 +405,7 @@ public final class Mesh {
         }
     }
 
-    private void runIfAllClosed() {
+    private void finishClosingIfNoLinksRemain() {
         if (closing && links.isEmpty() && afterClose != null) {
             keyring.close();
             Runnable task = afterClose;
@@ -427,17 +440,21 @@ public final class Mesh {
         boolean wasUp = link.state() == Link.State.UP;
         link.close();
         links.remove(link);
-        endAttempt(link, reason);
+        endConnectionAttempt(link, reason);
         Peer peer = peers.find(link.peer());
         if (wasUp && peer != null && peer.link == link) {
             peer.link = null;
             dialler.retryLater(peer, reason);
             listener.onLinkDown(peer.id);
         }
-        runIfAllClosed();
+        finishClosingIfNoLinksRemain();
     }
 
-    void endAttempt(Link link, String reason) {
+    /**
+     * If this link is a pending attempt to connect to a peer, records that the attempt has failed, so that it can be
+     * retried.
+     */
+    void endConnectionAttempt(Link link, String reason) {
         Peer peer = peers.find(link.peer());
         if (peer != null && peer.attempt == link) {
             peer.attempt = null;

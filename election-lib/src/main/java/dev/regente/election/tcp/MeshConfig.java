@@ -46,7 +46,7 @@ public record MeshConfig(
     public static final String WARM_UP = "rehearsal";
 
     /**
-     * The time limits.
+     * The time limits of a connection, in nanoseconds.
      *
      * @param greetingNanos the time allowed from the first packet of a connection to the end of the greeting
      * @param answerNanos the time allowed for a silent peer to answer a probe
@@ -68,7 +68,7 @@ public record MeshConfig(
         }
     }
 
-    /** Copies the collections. */
+    /** Copies the collections, and checks that the node is not its own peer and does not have too many channels. */
     public MeshConfig {
         peers = Collections.unmodifiableMap(new TreeMap<>(peers));
         facts = Collections.unmodifiableMap(new TreeMap<>(facts));
@@ -93,7 +93,7 @@ public record MeshConfig(
         return copyWith(bind, names, credentials);
     }
 
-    /** Returns a copy whose nodes prove who they are with this key. */
+    /** Returns a copy in which the nodes authenticate themselves with these credentials. */
     public MeshConfig withKey(CredentialSource key) {
         return copyWith(bind, channels, Optional.of(key));
     }
@@ -108,14 +108,17 @@ public record MeshConfig(
                 cluster, self, local, peers, identity, session, facts, profile, names, insecure, keys, times);
     }
 
-    /** Throws if this node cannot or must not use this address. */
+    /**
+     * Checks the address of a node. Throws if it is an IPv6 address and this JVM has no IPv6, or if traffic to it would
+     * leave this machine unencrypted although that is not allowed.
+     */
     void checkAddress(NodeId node, Address address, InetAddress resolved) throws MeshException {
         if (!Address.isSupported(resolved)) {
             throw new MeshException(
                     "node " + node.number() + " is at " + address + ", and this JVM has no IPv6: start it"
                             + " without -Djava.net.preferIPv4Stack=true, or give IPv4 addresses");
         }
-        if (!permits(resolved)) {
+        if (!permitsTrafficWith(resolved)) {
             String remedy = credentials.isPresent()
                     ? "a shared key authenticates the traffic, but does not encrypt it: use certificates (--tls-cert),"
                     : "the traffic is not encrypted: use loopback addresses, a key (--key) or certificates "
@@ -126,7 +129,7 @@ public record MeshConfig(
     }
 
     /** Returns whether this node may exchange data with the given address. */
-    boolean permits(InetAddress address) {
+    boolean permitsTrafficWith(InetAddress address) {
         return insecure
                 || address.isLoopbackAddress()
                 || credentials.map(CredentialSource::encrypts).orElse(false);

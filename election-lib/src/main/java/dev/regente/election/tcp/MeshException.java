@@ -1,6 +1,9 @@
 package dev.regente.election.tcp;
 
-/** Thrown if the network cannot be started. The message is one line that says what to do. */
+/**
+ * Thrown if a node cannot start its networking, for example because its port is in use or its key cannot be read. The
+ * message is one line that tells the user what to do.
+ */
 public final class MeshException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -7,9 +7,12 @@ import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 
 /**
- * Delays the messages of protocols that share a connection with the election, so that election messages can overtake
- * them. Messages are released in order as the {@link SendWindow} permits. Large ones are split into {@link MessageParts} if
- * the peer supports that. Used on the event loop only.
+ * Holds back the low-priority messages of one connection, so that election messages such as heartbeats can overtake
+ * them. Low-priority messages come from other protocols that share the connection with the election.
+ *
+ * <p>The messages are moved in order to the connection's send queue as fast as the {@link SendWindow} permits, which
+ * limits the bytes that the peer has not confirmed yet. Large messages are split into {@link MessageParts} if the peer
+ * supports that. Used on the event loop only.
  */
 final class PacedQueue {
     private static final class Message {
@@ -57,7 +60,7 @@ final class PacedQueue {
         }
         waiting.add(new Message(channel, payload));
         waitingBytes += frameBytes(payload);
-        release();
+        releaseWhileWindowIsOpen();
         return true;
     }
 
@@ -71,7 +74,7 @@ final class PacedQueue {
 
     /**
      * Sends a probe, which is a control frame that the peer answers on receipt. All probes of the connection must be
-     * sent here, because their answers are told apart only by their order.
+     * sent through this method, because answers are matched to probes only by their order.
      */
     void sendProbe() {
         if (out.add(FrameFormat.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE))) {
@@ -81,16 +84,19 @@ final class PacedQueue {
 
     void onProbeAnswered() {
         window.onProbeAnswered(clock.getAsLong());
-        release();
+        releaseWhileWindowIsOpen();
     }
 
     /** Expires old probes and releases the messages that may be sent now. Called about once a second. */
     void tick() {
         window.expireProbes(clock.getAsLong());
-        release();
+        releaseWhileWindowIsOpen();
     }
 
-    /** Passes on all messages regardless of the window, because the connection ends. */
+    /**
+     * Moves all messages that fit to the send queue, regardless of the send window. Called when the connection is
+     * closing.
+     */
     void releaseAll() {
         boolean fits = true;
         while (fits && !waiting.isEmpty()) {
@@ -98,7 +104,8 @@ final class PacedQueue {
         }
     }
 
-    private void release() {
+    /** Moves messages to the send queue while the send window has room, with probes between them. */
+    private void releaseWhileWindowIsOpen() {
         do {
             if (window.needsProbe()) {
                 sendProbe();
@@ -106,7 +113,7 @@ final class PacedQueue {
         } while (!waiting.isEmpty() && window.isOpen() && releaseFrame());
     }
 
-    /** Passes on the first message or its next part. Returns false if that does not fit. */
+    /** Moves the first message, or its next part, to the send queue. Returns false if the send queue is full. */
     private boolean releaseFrame() {
         Message first = waiting.element();
         boolean isWhole = partsChannel == 0 || first.payload.length <= MessageParts.BYTES;

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * The state of one peer, and of the connection with it. Used on the event loop only.
  *
  * <p>A target is a resolved socket address of the peer. The greeting is the message in which each side of a new
- * connection introduces itself. It names the sender's data directory ("disk") and its process ("session") by random
- * numbers. A probe is a small frame that the peer must answer, to show that it is alive.
+ * connection introduces itself. It contains two random numbers: the identity of the sender's data directory, and the
+ * session number of the sender's process. A probe is a small frame that the peer must answer, to show that it is alive.
  */
 final class Peer {
     private static final int MAX_DUPLICATES = 8;
@@ -40,7 +40,7 @@ final class Peer {
      */
     private final Map<Long, Long> duplicates = new HashMap<>();
 
-    /** Starts the next attempt to connect; null if the peer is the one that dials. */
+    /** The timer that starts the next attempt to connect; null if the peer normally dials this node. */
     LoopTimer redial;
 
     /** The established connection, or null. */
@@ -52,7 +52,10 @@ final class Peer {
     /** The socket address that this node dialled last, or null if it has never dialled this peer. */
     InetSocketAddress target;
 
-    /** For how many ticks (periodic checks, about one a second) there has been no connection. The count is capped. */
+    /**
+     * The number of ticks (periodic checks, about one a second) for which there has been no connection. The count stops
+     * at an upper limit.
+     */
     long missingTicks;
 
     /** Whether the peer has answered at {@link #target}, which is then tried first. */
@@ -62,15 +65,18 @@ final class Peer {
     String problem = "not connected yet";
 
     /**
-     * Whether a failed dial leaves {@link #problem} unchanged. That is so if the peer is the side that should dial,
-     * and rejects connections from this node.
+     * Whether a failed attempt to connect leaves {@link #problem} unchanged. This is set if the peer should dial this
+     * node and rejects connections from it, so that the failure is expected.
      */
     boolean keepsProblem;
 
-    /** The last refusal that was logged. It is logged again only after a successful connection. */
+    /**
+     * The reason of the last refused connection that was logged. The same reason is logged again only after a
+     * successful connection.
+     */
     String loggedRefusal;
 
-    /** The socket addresses that have been tried since this node last began to go through all of them. */
+    /** The targets that have been tried in the current pass through all targets. */
     private final Set<InetSocketAddress> tried = new HashSet<>();
 
     private long backOffNanos = FIRST_BACK_OFF_NANOS;
@@ -96,7 +102,10 @@ final class Peer {
                 .toList();
     }
 
-    /** Returns the address to which one of the {@link #listTargets} belongs. */
+    /**
+     * Returns the configured or listed address that was resolved to this target, which must be among the {@link
+     * #listTargets}.
+     */
     Address findAddressOf(InetSocketAddress known) {
         return addresses.stream()
                 .filter(each -> each.listTargets().contains(known))
@@ -106,8 +115,8 @@ final class Peer {
     }
 
     /**
-     * Chooses where to dial: again where the peer has answered, otherwise all targets in turn. Returns null if none is
-     * known.
+     * Chooses the target for the next attempt to connect. If the last attempt succeeded, its target is chosen again;
+     * otherwise all targets are tried in turn. Returns null if no target is known.
      */
     @Nullable
     InetSocketAddress chooseNextTarget() {
@@ -132,8 +141,11 @@ final class Peer {
         return target;
     }
 
-    /** Returns the back-off before the next attempt: doubles up to a limit, minus a random part of up to a quarter. */
-    long nextBackOff(RandomGenerator random) {
+    /**
+     * Returns the delay in nanoseconds before the next attempt to connect, and doubles the following delay up to a
+     * limit. The returned delay is shortened by a random amount of up to a quarter.
+     */
+    long advanceBackOff(RandomGenerator random) {
         long backOff = backOffNanos;
         backOffNanos = Math.min(MAX_BACK_OFF_NANOS, 2 * backOff);
         return backOff - random.nextLong(backOff / 4 + 1);
@@ -164,9 +176,10 @@ final class Peer {
     }
 
     /**
-     * Records a second process that claims to be this peer. Returns whether the connected process has answered probes
-     * since the second one first greeted, which proves that the second runs beside it on a copy of its data, and is not
-     * a restart.
+     * Records a second process that claims to be this peer, and returns whether the first, connected process is still
+     * alive. The first process counts as alive if it has answered probes since the second process first sent a
+     * greeting. In that case the peer has not restarted: the second process is a clone that runs on a copy of the data
+     * directory.
      */
     boolean recordDuplicateAndCheckAlive(Hello duplicate) {
         if (duplicates.size() >= MAX_DUPLICATES && !duplicates.containsKey(duplicate.session())) {

@@ -15,8 +15,8 @@ final class PeerAddress {
     static final long LOOKUP_INTERVAL_NANOS = 500_000_000;
 
     /**
-     * The limit of concurrent look-ups. A resolver retries a lost query only after about five seconds, so new look-ups
-     * start while one hangs.
+     * The maximum number of concurrent look-ups. A DNS resolver retries a lost query only after about five seconds, so
+     * this class starts new look-ups while an earlier look-up still hangs.
      */
     static final int MOST_RUNNING = 10;
 
@@ -26,7 +26,10 @@ final class PeerAddress {
      */
     private static final int RESPELLED_LETTERS = 6;
 
-    /** One look-up of the host name, in a particular spelling. Later look-ups have higher numbers. */
+    /**
+     * One look-up of the host name. {@code host} is the name with the letter case to use for this look-up, and later
+     * look-ups have a higher {@code number}.
+     */
     record Lookup(long number, String host) {}
 
     final Address address;
@@ -50,8 +53,8 @@ final class PeerAddress {
     }
 
     /**
-     * Returns the socket addresses to dial. While look-ups fail, these are the last result of a look-up and the address
-     * at which the peer last answered.
+     * Returns the socket addresses to dial, which are the result of the last successful look-up. While look-ups fail,
+     * the address at which the peer last answered is included too.
      */
     List<InetSocketAddress> listTargets() {
         List<InetAddress> hosts = new ArrayList<>(found);
@@ -118,9 +121,9 @@ final class PeerAddress {
     }
 
     /**
-     * Changes the case of some letters, differently for each round. DNS ignores case, but the cache of the JVM does
-     * not. That cache keeps a failure for 10 s and an address for 30 s, and a library must not change it for the whole
-     * application.
+     * Returns the host name with the case of some letters changed, differently for each {@code round}, in order to
+     * bypass the JVM's DNS cache. DNS ignores case, but the cache does not. The cache keeps a failure for 10 s and an
+     * address for 30 s. A library must not shorten these times, because they apply to the whole application.
      */
     static String varyLetterCase(String host, long round) {
         char[] spelling = host.toCharArray();

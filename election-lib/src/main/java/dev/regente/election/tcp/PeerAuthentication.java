@@ -46,7 +46,7 @@ final class PeerAuthentication {
         this.tls = tls;
     }
 
-    /** Creates the authentication that this node requires now. */
+    /** Creates the authentication of a new connection, of the kind that this node's current credentials require. */
     static PeerAuthentication of(Mesh mesh, Link link, SocketChannel channel) throws IOException {
         Credentials current = mesh.keyring.current();
         if (current instanceof SharedKeys keys) {
@@ -74,12 +74,18 @@ final class PeerAuthentication {
         return handshake != null || tls != null;
     }
 
-    /** Returns the nodes that the other side has proven to be; null before that, and without authentication. */
+    /**
+     * Returns the node ids for which the other side has authenticated itself; a certificate may name several. Returns
+     * null until the authentication has succeeded, and if none is configured.
+     */
     Set<NodeId> provenNodes() {
         return provenNodes;
     }
 
-    /** Returns whether the other side's proof would also be valid with these credentials. */
+    /**
+     * Returns whether the key or certificate that the other side has used would still be accepted if this node had
+     * these credentials.
+     */
     boolean isValidWith(Credentials credentials) {
         if (handshake != null) {
             return credentials instanceof SharedKeys keys && keys.containsKeyOf(handshake);
@@ -90,8 +96,8 @@ final class PeerAuthentication {
     }
 
     /**
-     * Returns whether the credentials changed during the authentication, so that the other side's proof is no longer
-     * valid.
+     * Returns whether this node's credentials changed during the authentication, so that the key or certificate of the
+     * other side is no longer accepted.
      */
     boolean isOutdated() {
         Credentials current = mesh.keyring.current();
@@ -123,8 +129,8 @@ final class PeerAuthentication {
     }
 
     /**
-     * Continues the TLS handshake on a background thread, since it is slow. The loop does not use the connection
-     * meanwhile.
+     * Continues the TLS handshake on a background thread, because the handshake is slow. The event loop does not use
+     * the connection in the meantime.
      */
     void continueTls() {
         link.setInterest(0);
@@ -175,18 +181,19 @@ final class PeerAuthentication {
             }
             provenNodes = identity.extractPeerNodes(tls.engine());
             if (link.isOutgoing() && !provenNodes.contains(link.peer())) {
-                mesh.handshakes.refuse(
+                mesh.handshakes.refuseConnection(
                         link,
                         link.peer(),
                         "expected " + link.peer() + " at this address, but found the certificate of " + provenNodes);
                 return;
             }
         } catch (HandshakeRefusedException e) {
-            mesh.handshakes.refuse(link, link.peer(), e.getMessage());
+            mesh.handshakes.refuseConnection(link, link.peer(), e.getMessage());
             return;
         }
         link.onAuthenticated();
-        // Frames may have arrived with the last bytes of the handshake, which the selector does not report.
+        // Frames may have arrived together with the last bytes of the handshake. The selector does not report them, so
+        // read them now.
         link.readBuffered();
     }
 
@@ -202,7 +209,7 @@ final class PeerAuthentication {
         link.setInterest(SelectionKey.OP_READ);
         if (TlsFailureMessages.isNotTls(broken)) {
             // The other side does not use TLS, but may understand a refusal in plaintext.
-            mesh.handshakes.refuse(
+            mesh.handshakes.refuseConnection(
                     link, null, self() + " uses TLS, but the other side does not: give certificates to all nodes");
             return;
         }
@@ -216,10 +223,10 @@ final class PeerAuthentication {
 
     // --- a shared key
 
-    /** Handles a message of the handshake. */
-    void handleHandshake(byte[] payload) throws MalformedMessage {
+    /** Handles a message of the handshake in which both sides prove that they know the shared key. */
+    void handleKeyHandshakeMessage(byte[] payload) throws MalformedMessage {
         if (!isRequired() && link.state() == Link.State.GREETING) {
-            mesh.handshakes.refuse(
+            mesh.handshakes.refuseConnection(
                     link,
                     null,
                     "the other side requires a shared key, but " + self()
@@ -230,12 +237,12 @@ final class PeerAuthentication {
             throw new MalformedMessage("an unexpected handshake message");
         }
         try {
-            byte[] answer = handshake.handle(payload);
+            byte[] answer = handshake.handleMessage(payload);
             if (answer != null) {
                 link.send(FrameFormat.CONTROL, answer);
             }
         } catch (HandshakeRefusedException e) {
-            mesh.handshakes.refuse(link, handshake.peer(), e.getMessage());
+            mesh.handshakes.refuseConnection(link, handshake.peer(), e.getMessage());
             return;
         }
         if (handshake.isDone()) {

@@ -15,8 +15,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Opens outgoing connections to peers. Connections to peers with lower ids are retried until they succeed. Used on the
- * event loop only.
+ * Opens outgoing TCP connections to peers, and resolves their host names in the background. Of each pair of nodes, the
+ * node with the higher id normally opens the connection, so only connections to peers with lower ids are retried until
+ * they succeed. Used on the event loop only.
  */
 final class PeerDialler {
     /** Returns the addresses of a host name. May block. */
@@ -39,7 +40,7 @@ final class PeerDialler {
         this.lookups = BackgroundThread.withThreadPerTask("regente-" + mesh.config.self() + "-resolver");
     }
 
-    /** Dials all peers that are not connected. */
+    /** Starts or resumes dialling: dials all peers with lower ids that are not connected. */
     void start() {
         paused = false;
         for (Peer peer : mesh.peers()) {
@@ -66,7 +67,7 @@ final class PeerDialler {
 
     /** Connects to the next known socket address of the peer, and resolves the peer's host names in the background. */
     void dial(Peer peer) {
-        if (!isMissing(peer) || peer.attempt != null) {
+        if (!needsConnection(peer) || peer.attempt != null) {
             return;
         }
         startDueLookups(peer);
@@ -84,11 +85,11 @@ final class PeerDialler {
      */
     void tick() {
         mesh.peers().stream()
-                .filter(peer -> isMissing(peer) && peer.attempt != null)
+                .filter(peer -> needsConnection(peer) && peer.attempt != null)
                 .forEach(this::startDueLookups);
     }
 
-    private boolean isMissing(Peer peer) {
+    private boolean needsConnection(Peer peer) {
         return !paused && !peer.isForgotten && !peer.addresses.isEmpty() && peer.link == null;
     }
 
@@ -120,7 +121,7 @@ final class PeerDialler {
     private void handleLookupResult(
             Peer peer, PeerAddress address, PeerAddress.Lookup lookup, List<InetAddress> result) {
         boolean hasNewTarget = address.finishLookup(lookup, result);
-        if (!isMissing(peer)) {
+        if (!needsConnection(peer)) {
             return;
         }
         if (hasNewTarget) {
@@ -139,7 +140,7 @@ final class PeerDialler {
 
     private void connect(Peer peer, InetSocketAddress destination) {
         InetAddress target = destination.getAddress();
-        if (!mesh.config.permits(target)) {
+        if (!mesh.config.permitsTrafficWith(target)) {
             String reason =
                     peer.findAddressOf(destination) + " is outside this machine, and the traffic is not encrypted";
             mesh.warnings.warn(peer.id, "not connecting to " + peer.id + ": " + reason);
@@ -167,11 +168,14 @@ final class PeerDialler {
         }
     }
 
-    /** Stores the reason, and schedules a retry if this node is the one that dials. */
+    /**
+     * Stores the reason why the peer is not connected, and schedules another attempt if it is this node's job to dial
+     * that peer.
+     */
     void retryLater(Peer peer, String reason) {
         peer.problem = peer.keepsProblem ? peer.problem : reason;
         if (!paused && !peer.isForgotten && peer.redial != null) {
-            peer.redial.start(peer.nextBackOff(random));
+            peer.redial.start(peer.advanceBackOff(random));
         }
     }
 }

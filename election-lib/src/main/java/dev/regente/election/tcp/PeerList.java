@@ -9,14 +9,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The peers of a node: configured ones, or a list that changes while the node runs. Used on the event loop only. */
+/**
+ * Keeps the list of a node's peers. The list starts with the configured peers, and can be replaced while the node runs.
+ * Used on the event loop only.
+ */
 final class PeerList {
-    /** The maximum number of peers in a changing list. Configured lists have the same limit. */
+    /** The maximum number of peers in a list that changes at run time. Configured lists have the same limit. */
     private static final int MAX_PEERS = 64;
 
     /**
-     * A peer with a higher id normally dials this node. After this many ticks (about one a second) without a
-     * connection, this node dials it.
+     * A peer with a higher id normally dials this node. If {@link #enableDiallingAllPeers} was called, this node dials
+     * such a peer itself after this many ticks (about one a second) without a connection.
      */
     private static final int TICKS_BEFORE_DIAL = 2;
 
@@ -33,8 +36,8 @@ final class PeerList {
     }
 
     private Peer add(NodeId id, @Nullable Address address) {
-        // The stored address may be older than the configured one, for example when all machines have new addresses,
-        // so try both. The greeting and the check of the data directory decide whether the right member answers.
+        // The given address may be older than the configured address, for example when all machines have new addresses,
+        // so try both. If the wrong node answers, its greeting or the identity of its data directory reveals that.
         List<Address> addresses = address == null
                 ? List.of()
                 : Stream.of(address, mesh.config.peers().getOrDefault(id, address))
@@ -50,7 +53,7 @@ final class PeerList {
         return peer;
     }
 
-    /** Returns a peer, or null. */
+    /** Returns the peer with this id, or null if there is none. */
     @Nullable
     Peer find(@Nullable NodeId id) {
         return id == null ? null : byId.get(id);
@@ -67,7 +70,7 @@ final class PeerList {
 
     /**
      * Replaces the list. A peer that is no longer listed is kept for as long as it stays connected. The first call also
-     * dials the peers with higher ids, once: they do not know this node yet.
+     * dials the new peers with higher ids once, because they do not know this node yet and so would not dial it.
      */
     void replace(Map<NodeId, Address> listed) {
         boolean isFirst = !isChanging;
@@ -102,8 +105,11 @@ final class PeerList {
         dialsAll = true;
     }
 
-    /** Dials the missing peers that would normally dial this node. Called at each tick. */
-    void dialMissing() {
+    /**
+     * Counts how long each peer has been disconnected. If {@link #enableDiallingAllPeers} was called, also dials the
+     * peers that should have dialled this node by now. Called about once a second.
+     */
+    void dialOverduePeers() {
         // An incoming connection that has not identified itself yet may be the missing peer on a slow link, so wait
         // longer.
         MeshConfig.Times times = mesh.config.times();
@@ -132,7 +138,7 @@ final class PeerList {
      * Returns whether this incoming connection is redundant, because this node has the higher id and opens the
      * connection itself.
      */
-    boolean isDialledByThisNode(Hello caller) {
+    boolean isRedundantIncomingConnection(Hello caller) {
         Peer peer = find(caller.from());
         if (peer == null || peer.redial == null) {
             return false;
@@ -147,8 +153,8 @@ final class PeerList {
     }
 
     /**
-     * Returns the peer of an incoming connection, and adds it if it is unlisted and that is allowed. Returns null
-     * otherwise.
+     * Returns the peer with this id, for an incoming connection. An unknown peer is added if {@code mayBeUnknown} is
+     * true and the list is not full; otherwise the result for an unknown peer is null.
      */
     @Nullable
     Peer findOrAdd(NodeId id, boolean mayBeUnknown) {

@@ -6,7 +6,8 @@ import java.util.ArrayDeque;
  * Limits how many bytes of low-priority messages are in flight on one connection, because a heartbeat has to wait
  * behind them. These bytes may sit in the buffers of sockets, routers and proxies, so only the peer can confirm their
  * arrival. To get that confirmation, the sender inserts small probe frames between the messages, and the peer answers
- * the probes in order. The window is the amount that the link carries in its shortest round trip plus 50 ms.
+ * the probes in order. The limit, called the window, is the number of bytes that the connection can carry in its
+ * shortest round-trip time plus 50 ms.
  *
  * <p>Reads no clock: times are arguments, in nanoseconds.
  */
@@ -16,15 +17,15 @@ final class SendWindow {
     /** How long a heartbeat should wait at most. */
     private static final long TARGET_DELAY_NANOS = 50_000_000;
     /**
-     * The maximum number of bytes that may wait in buffers, however fast the link has been, because it can slow down
-     * at any moment.
+     * The maximum number of bytes that may wait in buffers. This limit applies even to a fast connection, because the
+     * connection can slow down at any moment.
      */
     private static final int MAX_WAITING_BYTES = 32 * 1024;
     /** The part of a round trip that is assumed to be processing time on the two nodes, and not travel time. */
     private static final long PROCESSING_NANOS = 1_000_000;
     /**
-     * After this time an unanswered probe counts as lost. The shortest round trip also expires after this time, because
-     * the route may have changed.
+     * After this time an unanswered probe counts as lost. The shortest measured round-trip time also expires after this
+     * time, because the network route may have changed.
      */
     private static final long EXPIRY_NANOS = 10_000_000_000L;
 
@@ -58,6 +59,7 @@ final class SendWindow {
         return Math.max(MIN_BYTES, (long) (travelling + waiting));
     }
 
+    /** Returns whether the window has room for more bytes. */
     boolean isOpen() {
         return sentBytes - arrivedBytes < computeSizeBytes();
     }
@@ -71,7 +73,7 @@ final class SendWindow {
         return sentBytes - probedBytes >= BYTES_PER_PROBE;
     }
 
-    /** Records a probe, whatever its purpose. */
+    /** Records that a probe was sent, either for this window or to check that the peer is alive. */
     void onProbeSent(long nowNanos) {
         probes.add(new Probe(nowNanos, sentBytes, sentBytes - arrivedBytes));
         probedBytes = sentBytes;
@@ -87,8 +89,8 @@ final class SendWindow {
         long tripNanos = Math.max(1, nowNanos - probe.atNanos());
         boolean metNoQueue = probe.aheadBytes() <= 2 * MIN_BYTES;
         if (tripNanos <= shortestTripNanos || (metNoQueue && nowNanos - shortestTripAtNanos > EXPIRY_NANOS)) {
-            // Keep the number of bytes in flight constant, because the rate of the old route says nothing about the
-            // new one.
+            // If the round trip has become longer, lower the estimated rate in proportion, so that the number of bytes
+            // in flight stays the same. The rate of the old route says nothing about the new route.
             bytesPerNano *= Math.min(1, (double) shortestTripNanos / tripNanos);
             shortestTripNanos = tripNanos;
             shortestTripAtNanos = nowNanos;
@@ -101,8 +103,8 @@ final class SendWindow {
     }
 
     /**
-     * Treats old probes as answered. A peer whose queue is full drops its answers, and that must not keep the window
-     * closed.
+     * Treats probes that have been unanswered for too long as answered. A peer drops its answers when its send queue is
+     * full, and a lost answer must not keep the window closed forever.
      */
     void expireProbes(long nowNanos) {
         while (!probes.isEmpty() && nowNanos - probes.element().atNanos() > EXPIRY_NANOS) {

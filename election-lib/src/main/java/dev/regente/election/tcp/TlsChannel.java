@@ -11,14 +11,17 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
 /**
- * TLS over a non-blocking socket. Call {@link #continueHandshake} until it is done; then read and write. Holds three
- * buffers of one TLS record each. Used by one thread at a time.
+ * Encrypts and decrypts the traffic of a non-blocking socket with TLS. Call {@link #continueHandshake} until the
+ * handshake is done; then read and write. Holds three buffers of one TLS record each. Used by one thread at a time.
  */
 final class TlsChannel implements ByteChannel {
     private static final int MAX_WRITE = 32 * 1024;
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
-    /** The state of a handshake: waits to read, waits to write, or done. */
+    /**
+     * The state of a TLS handshake: it waits until the socket is readable, it waits until the socket is writable, or it
+     * is done.
+     */
     enum Progress {
         READS,
         WRITES,
@@ -28,13 +31,13 @@ final class TlsChannel implements ByteChannel {
     private final SocketChannel socket;
     private final SSLEngine engine;
 
-    /** Encrypted input; ready to be filled. */
+    /** Encrypted bytes that were read from the socket. Between calls, the buffer is in write mode. */
     private final ByteBuffer netIn;
 
-    /** Encrypted output; ready to be drained. */
+    /** Encrypted bytes that wait to be written to the socket. Between calls, the buffer is in read mode. */
     private final ByteBuffer netOut;
 
-    /** Decrypted input; ready to be drained. */
+    /** Decrypted bytes that the caller has not read yet. Between calls, the buffer is in read mode. */
     private final ByteBuffer plain;
 
     TlsChannel(SocketChannel socket, SSLEngine engine) {
@@ -87,7 +90,7 @@ final class TlsChannel implements ByteChannel {
         }
     }
 
-    /** Sends an alert about a failure, if the socket accepts it at once. */
+    /** Sends the TLS alert that tells the other side about a failure, if the socket accepts the bytes at once. */
     void sendAlert() {
         try {
             closeOutbound();
@@ -147,6 +150,7 @@ final class TlsChannel implements ByteChannel {
         }
     }
 
+    /** Decrypts the next TLS record from {@link #netIn} into {@link #plain}. */
     private SSLEngineResult unwrap() throws SSLException {
         netIn.flip();
         plain.clear();
@@ -175,6 +179,7 @@ final class TlsChannel implements ByteChannel {
         return before - source.remaining();
     }
 
+    /** Encrypts bytes of {@code source} into {@link #netOut}, and returns the number of encrypted bytes. */
     private int wrap(ByteBuffer source) throws IOException {
         netOut.clear();
         SSLEngineResult result;
@@ -208,7 +213,10 @@ final class TlsChannel implements ByteChannel {
         return true;
     }
 
-    /** Sends the end of the TLS stream. Returns true when it was written. */
+    /**
+     * Tells the other side that this side will send nothing more. Returns true if that TLS message was written
+     * completely.
+     */
     boolean closeOutbound() throws IOException {
         engine.closeOutbound();
         while (flush()) {

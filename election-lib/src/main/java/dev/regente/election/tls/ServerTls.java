@@ -23,8 +23,9 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's certificate with its key, for accepted connections and for calls to the other nodes, whose certificates
- * are from the same authority. Immutable: read the files again when they change.
+ * Holds a server's TLS certificate and private key. The server uses them to accept connections and to call the other
+ * nodes, whose certificates come from the same certificate authority. Instances are immutable, so read the files again
+ * when they change.
  */
 public final class ServerTls {
     private static final int ANY_PORT = 443;
@@ -40,14 +41,15 @@ public final class ServerTls {
     }
 
     /**
-     * The files of a certificate.
+     * The files from which the certificate and its key are read.
      *
-     * @param certificate the certificate in PEM with the intermediate ones up to its authority; or, without {@code
-     *     key}, a PKCS #12 file with both
-     * @param key its private key in PEM without a password, which only its owner may read; null with PKCS #12
+     * @param certificate a PEM file with the certificate, followed by the intermediate certificates up to its
+     *     authority; or, if {@code key} is null, a PKCS #12 file with the certificate and the key
+     * @param key a PEM file with the private key, without a password, which only the file's owner may read; null with
+     *     PKCS #12
      * @param password the file whose first line is the password of the PKCS #12 file; null with PEM
-     * @param authority the certificates, in PEM, of the authorities that may issue the other nodes' certificates; null
-     *     for those that the JDK trusts
+     * @param authority a PEM file with the certificates of the authorities that may issue the other nodes'
+     *     certificates; null to use the authorities that the JDK trusts
      */
     public record Source(
             Path certificate,
@@ -100,11 +102,11 @@ public final class ServerTls {
     }
 
     /**
-     * Returns a context for calls to servers whose certificates are from these authorities, for a server that has no
-     * certificate itself: a proxy in front of it terminates TLS.
+     * Returns a context for outgoing calls that trusts only the authorities in the given file. Use it on a server that
+     * has no certificate of its own, because a proxy in front of the server terminates TLS.
      *
      * @param authority the file with the certificates of the authorities, in PEM
-     * @throws IllegalArgumentException if they cannot be read; the message is one line that says what to do
+     * @throws IllegalArgumentException if the file cannot be read; the message is one line that says what to do
      */
     public static SSLContext trusting(Path authority) {
         try {
@@ -143,7 +145,7 @@ public final class ServerTls {
         SSLEngine server = context.createSSLEngine();
         server.setUseClientMode(false);
         server.beginHandshake();
-        HandshakeInMemory.run(client, server);
+        HandshakeInMemory.performHandshake(client, server);
     }
 
     private static String describeFailure(SSLException failure, String host, Path authority) {
@@ -169,7 +171,7 @@ public final class ServerTls {
                 : "its authority is not in " + authority;
     }
 
-    /** Returns the context for connections in both directions. */
+    /** Returns the context for both incoming and outgoing connections. */
     public SSLContext context() {
         return context;
     }
@@ -180,9 +182,9 @@ public final class ServerTls {
     }
 
     /**
-     * Returns a warning for the log if {@link #validUntil} is less than 14 days away or has passed. It names the
-     * certificate that expires. The text changes once a day, in the last hour, and on expiry, so log it whenever it
-     * differs from the last one.
+     * Returns a warning for the log if {@link #validUntil} is less than 14 days away or has passed. The warning names
+     * the certificate that expires. Its text changes once a day, in the last hour, and on expiry, so log it whenever it
+     * differs from the previous warning.
      */
     public Optional<String> expiryWarning(Instant now) {
         return expiry.formatWarningIfDue(now);

@@ -1,4 +1,7 @@
-/** TLS for a server that embeds the election, for example for HTTPS, with the same kinds of files as the nodes use. */
+/**
+ * Lets a server that embeds the election use TLS for its own connections, for example for HTTPS. It reads the same
+ * kinds of certificate and key files as the election's nodes do.
+ */
 @NullMarked
 package dev.regente.election.tls;
 

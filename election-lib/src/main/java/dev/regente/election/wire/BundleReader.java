@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decodes the <em>bundles</em> of a {@link BundleWriter}, which are frames with the messages of many elections. A
- * <em>round</em> is a group of heartbeats or acknowledgements that were sent at the same time. The reader keeps the
- * last rounds because later bundles refer to them, so each connection needs a new reader. Not thread-safe.
+ * Decodes the <em>bundles</em> of a {@link BundleWriter}. Two nodes can run many elections over one connection, and a
+ * bundle is one frame with messages of these elections. A <em>round</em> is a group of heartbeats or acknowledgements
+ * that were sent at the same time. The reader keeps the last round of each kind because later bundles refer to it, so
+ * each connection needs a new reader. Not thread-safe.
  */
 public final class BundleReader {
     private static final int MAX_TEXT_BYTES = 256;
@@ -22,7 +23,10 @@ public final class BundleReader {
 
     /** Receives the content of bundles, in order. */
     public interface Listener {
-        /** Called when the peer has opened an election, which it identifies by {@code number} from now on. */
+        /**
+         * Called when the peer has opened an election, which it identifies by {@code number} from now on. {@code
+         * profile} is the peer's role and priority in that election.
+         */
         void onElectionOpened(int number, String name, String profile);
 
         /** Called when the peer has closed the election with this number. */
@@ -46,7 +50,7 @@ public final class BundleReader {
     private final BitSet openElections = new BitSet();
 
     /**
-     * Reads one bundle.
+     * Decodes one bundle, and passes its content to the listener.
      *
      * @throws MalformedMessage if the bytes are not a bundle, or contradict earlier bundles; the listener is then not
      *     called
@@ -60,12 +64,13 @@ public final class BundleReader {
         calls.forEach(Runnable::run);
     }
 
+    /** Decodes the next item of a bundle, and returns a task that reports the item to the listener. */
     private Runnable readItem(ByteReader in, Listener listener) throws MalformedMessage {
         int kind = in.readByte();
         return switch (kind) {
-            case BundleWriter.OPEN -> readOpened(in, listener);
+            case BundleWriter.OPEN -> readElectionOpened(in, listener);
             case BundleWriter.CLOSE -> {
-                int number = readNumber(in);
+                int number = readElectionNumber(in);
                 openElections.clear(number);
                 yield () -> listener.onElectionClosed(number);
             }
@@ -80,7 +85,7 @@ public final class BundleReader {
         };
     }
 
-    private Runnable readOpened(ByteReader in, Listener listener) throws MalformedMessage {
+    private Runnable readElectionOpened(ByteReader in, Listener listener) throws MalformedMessage {
         int number = in.readIntUpTo(BundleWriter.MAX_ELECTIONS - 1);
         String name = in.readText(MAX_TEXT_BYTES);
         String profile = in.readText(MAX_TEXT_BYTES);
@@ -122,11 +127,11 @@ public final class BundleReader {
     }
 
     private NumberedMessage readMessage(ByteReader in) throws MalformedMessage {
-        int number = readNumber(in);
+        int number = readElectionNumber(in);
         return new NumberedMessage(number, CODEC.decode(in.readBytes(in.readIntUpTo(MAX_MESSAGE_BYTES))));
     }
 
-    private int readNumber(ByteReader in) throws MalformedMessage {
+    private int readElectionNumber(ByteReader in) throws MalformedMessage {
         int number = in.readIntUpTo(BundleWriter.MAX_ELECTIONS - 1);
         if (!openElections.get(number)) {
             throw new MalformedMessage("a message for an election that it has not announced on this connection");

@@ -33,12 +33,15 @@ public final class BundleWriter {
     static final int ROUND = 4;
     static final int ROUND_AGAIN = 5;
 
-    /** The length at which a bundle is complete, far below the largest frame. */
+    /**
+     * A new bundle is started when the current bundle reaches this size, which is far below the maximum size of a
+     * frame.
+     */
     private static final int BUNDLE_BYTES = 256 * 1024;
 
     private static final ElectionCodec CODEC = new ElectionCodec();
 
-    /** A message of one election. */
+    /** A message, with the number of the election to which it belongs. */
     record NumberedMessage(int number, ElectionMessage message) {}
 
     /** A round that was sent in full; the version counts the rounds of the same kind on this connection. */
@@ -47,7 +50,7 @@ public final class BundleWriter {
     private final List<byte[]> bundles = new ArrayList<>();
     private ByteWriter out = new ByteWriter();
     private final Map<RoundKind, Round> lastRounds = new EnumMap<>(RoundKind.class);
-    /** The kind of the present round; null between rounds. */
+    /** The kind of the current round; null between rounds. */
     private RoundKind kind;
 
     private long stamp;
@@ -64,19 +67,19 @@ public final class BundleWriter {
     public void writeElectionOpened(int number, String name, String profile) {
         endRound();
         out.writeByte(OPEN).writeUnsigned(number).writeText(name).writeText(profile);
-        endItem();
+        endBundleIfFull();
     }
 
     /** Reports that this node has closed an election. */
     public void writeElectionClosed(int number) {
         endRound();
         out.writeByte(CLOSE).writeUnsigned(number);
-        endItem();
+        endBundleIfFull();
     }
 
     /**
-     * Begins a round: messages of this kind with this stamp belong to it, until {@link #endRound}. The messages of one
-     * election stay in order.
+     * Begins a round. Until {@link #endRound} is called, added messages of this kind with this time stamp become part
+     * of the round. The messages of one election stay in order.
      */
     public void beginRound(RoundKind messages, long stampNanos) {
         endRound();
@@ -84,11 +87,11 @@ public final class BundleWriter {
         stamp = stampNanos;
     }
 
-    /** Adds a message of an election. */
+    /** Adds a message of the election with this number. */
     public void add(int number, ElectionMessage message) {
         NumberedMessage numbered = new NumberedMessage(number, message);
         if (kind == null) {
-            write(numbered);
+            writeMessageItem(numbered);
         } else if (RoundKind.of(message.body()) == kind
                 && RoundKind.extractStamp(message.body()) == stamp
                 && !electionsAfterRound.get(number)) {
@@ -99,12 +102,12 @@ public final class BundleWriter {
         }
     }
 
-    /** Ends the present round, if there is one. */
+    /** Ends the current round, if there is one. */
     public void endRound() {
         if (!round.isEmpty()) {
             writeRound();
         }
-        afterRound.forEach(this::write);
+        afterRound.forEach(this::writeMessageItem);
         kind = null;
         round.clear();
         afterRound.clear();
@@ -122,13 +125,13 @@ public final class BundleWriter {
             out.writeUnsigned(round.size());
             round.forEach(this::writeMessage);
         }
-        endItem();
+        endBundleIfFull();
     }
 
-    private void write(NumberedMessage numbered) {
+    private void writeMessageItem(NumberedMessage numbered) {
         out.writeByte(MESSAGE);
         writeMessage(numbered);
-        endItem();
+        endBundleIfFull();
     }
 
     private void writeMessage(NumberedMessage numbered) {
@@ -136,7 +139,7 @@ public final class BundleWriter {
         out.writeUnsigned(numbered.number()).writeUnsigned(message.length).writeBytes(message);
     }
 
-    private void endItem() {
+    private void endBundleIfFull() {
         if (out.size() >= BUNDLE_BYTES) {
             endBundle();
         }

@@ -7,7 +7,10 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Decodes the format of {@link ByteWriter} from untrusted bytes. */
+/**
+ * Reads the numbers, texts and other values that a {@link ByteWriter} has encoded. The bytes may come from an untrusted
+ * source: each method throws {@code MalformedMessage} if they are invalid.
+ */
 public final class ByteReader {
     private final byte[] bytes;
     private int position;

@@ -5,8 +5,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Encodes values as bytes. Integers are written as varints (zigzag-encoded if they may be negative), and texts as UTF-8
- * with a length prefix.
+ * Encodes values as bytes. Integers are written as varints, with seven bits per byte, so that small numbers take few
+ * bytes. Texts are written as UTF-8, preceded by their length.
  */
 public final class ByteWriter {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(48);
@@ -17,7 +17,10 @@ public final class ByteWriter {
         return this;
     }
 
-    /** Writes an integer. Small ones that are not negative take the fewest bytes. */
+    /**
+     * Writes an integer that is normally not negative. The smaller the value, the fewer bytes it takes; a negative
+     * value takes ten bytes.
+     */
     public ByteWriter writeUnsigned(long value) {
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
@@ -27,7 +30,10 @@ public final class ByteWriter {
         return writeByte((int) rest);
     }
 
-    /** Writes an integer that may be negative. */
+    /**
+     * Writes an integer that may be negative. It is zigzag-encoded (0, -1, 1, -2 become 0, 1, 2, 3), so that values
+     * near zero take few bytes.
+     */
     public ByteWriter writeSigned(long value) {
         return writeUnsigned((value << 1) ^ (value >> 63));
     }

@@ -1,13 +1,15 @@
 package dev.regente.election.wire;
 
 /**
- * Defines and encodes the frames on channel 0, which control a connection. The first byte of a payload gives its kind.
+ * Defines and encodes the frames that manage a connection between two nodes: authentication, greetings, refusals,
+ * liveness probes and admin requests. They are sent on channel 0 of the connection. The first byte of a frame's payload
+ * is one of the kinds that are defined here.
  */
 public final class ControlFrames {
     /** A greeting, in which a node introduces itself: a {@link Hello} follows in the payload. */
     public static final int HELLO = 1;
 
-    /** A refusal: the reason follows as a text, and the sender closes the connection. */
+    /** Refuses the connection. The reason follows as a text, and the sender then closes the connection. */
     public static final int REFUSED = 2;
 
     /** Asks the peer whether it is alive. */
@@ -16,13 +18,16 @@ public final class ControlFrames {
     /** The answer to {@link #PROBE}. */
     public static final int PROBE_ANSWER = 4;
 
-    /** Starts the handshake with a shared key: {@code dev.regente.election.security.KeyHandshake}. */
+    /**
+     * Starts the handshake in which both sides prove that they know the shared key. See {@code
+     * dev.regente.election.security.KeyHandshake}.
+     */
     public static final int KEY_OPEN = 5;
 
-    /** The answer to {@link #KEY_OPEN}, with the proof of the accepting side. */
+    /** The answer to {@link #KEY_OPEN}, in which the side that accepted the connection proves that it knows the key. */
     public static final int KEY_ACCEPT = 6;
 
-    /** The proof of the dialling side. */
+    /** The last message of the handshake, in which the side that opened the connection proves that it knows the key. */
     public static final int KEY_PROOF = 7;
 
     /** An admin request, sent instead of a greeting: the name of the cluster, and the request as a text. */
@@ -53,18 +58,18 @@ public final class ControlFrames {
                 .toByteArray();
     }
 
-    /** Returns the payload of an answer. */
+    /** Returns the payload of the answer to an admin request. */
     public static byte[] encodeAdminAnswer(String text) {
         return new ByteWriter().writeByte(ANSWER).writeText(text).toByteArray();
     }
 
-    /** Returns the payload of a refusal. */
+    /** Returns the payload of a refusal. The reason is truncated to 500 characters. */
     public static byte[] encodeRefusal(String reason) {
         String cut = reason.length() > 500 ? reason.substring(0, 500) : reason;
         return new ByteWriter().writeByte(REFUSED).writeText(cut).toByteArray();
     }
 
-    /** Returns the payload of a frame that has only a kind. */
+    /** Returns the payload of a frame that consists only of its kind, such as {@link #PROBE}. */
     public static byte[] encodeKindOnly(int kind) {
         return new byte[] {(byte) kind};
     }

@@ -47,8 +47,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes the messages of an election as bytes: the random number that identifies the sender's data directory, the
- * number of times that the sender has started, the kind of message, and then the fields of that kind in order.
+ * Converts the messages of an election to bytes and back. An encoded message consists of the random number that
+ * identifies the sender's data directory, the number of times that the sender has started, the kind of message, and
+ * then the fields of that kind in order.
  */
 public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     private static final int GREETING = 1;
@@ -93,11 +94,11 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     public byte[] encode(ElectionMessage message) {
         ByteWriter out = new ByteWriter();
         out.writeFixed64(message.identity()).writeUnsigned(message.boot());
-        write(message.content(), out);
+        writeBody(message.content(), out);
         return out.toByteArray();
     }
 
-    private static void write(Body body, ByteWriter out) {
+    private static void writeBody(Body body, ByteWriter out) {
         if (body instanceof Heartbeat it) {
             out.writeByte(HEARTBEAT)
                     .writeUnsigned(it.term())
@@ -190,7 +191,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
             writeLapId(it.id(), out);
             out.writeSigned(it.hop()).writeUnsigned(it.hopsLeft()).writeSigned(it.leftNanos());
             out.writeUnsigned(it.entries().size());
-            it.entries().forEach(entry -> writeEntry(entry, out));
+            it.entries().forEach(entry -> writeLapEntry(entry, out));
         } else if (body instanceof Nominated it) {
             out.writeByte(NOMINATED);
             writeLapId(it.id(), out);
@@ -220,7 +221,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
             out.writeByte(MARKED)
                     .writeUnsigned(it.configuration().term())
                     .writeUnsigned(it.configuration().version());
-            write(it.body(), out);
+            writeBody(it.body(), out);
         } else if (body instanceof NewMembers it) {
             boolean isPlain = it.equals(it.withoutHistory());
             out.writeByte(isPlain ? NEW_MEMBERS : MEMBERS_WITH_HISTORY);
@@ -239,13 +240,14 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         ByteReader in = new ByteReader(bytes);
         long identity = in.readFixed64();
         int boot = readInt(in);
-        Body body = read(in);
+        Body body = readBody(in);
         in.expectEnd();
         return new ElectionMessage(identity, boot, body);
     }
 
-    // Java evaluates arguments from left to right, which is the order of the bytes.
-    private static Body read(ByteReader in) throws MalformedMessage {
+    // The read calls inside each constructor call are safe: Java evaluates arguments from left to right, which is the
+    // order of the fields in the bytes.
+    private static Body readBody(ByteReader in) throws MalformedMessage {
         int kind = in.readByte();
         return switch (kind) {
             case GREETING ->
@@ -286,7 +288,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
                         readNodes(in));
             case HOP_ACK -> new HopAck(readInt(in), in.readSigned());
             case NOMINATE ->
-                new Nominate(readLapId(in), in.readSigned(), readInt(in), in.readSigned(), readEntries(in));
+                new Nominate(readLapId(in), in.readSigned(), readInt(in), in.readSigned(), readLapEntries(in));
             case NOMINATED ->
                 new Nominated(
                         readLapId(in),
@@ -301,16 +303,19 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
             case HOLDS_ROW -> new HoldsRow(readRow(in), in.readSigned());
             case RELEASES_ROW -> new ReleasesRow(readRow(in), in.readNode());
             case INTRODUCTION -> new Introduction(readPriority(in), in.readFlag(), readTerm(in));
-            case MARKED -> new Marked(new Configuration.Id(readTerm(in), readTerm(in)), readUnmarkedBody(in));
+            case MARKED -> new Marked(new Configuration.Id(readTerm(in), readTerm(in)), readWrappedBody(in));
             case NEW_MEMBERS -> new NewMembers(readConfiguration(in), 0);
             case MEMBERS_WITH_HISTORY -> new NewMembers(readConfiguration(in).with(readHistory(in)), in.readFixed64());
             default -> throw new MalformedMessage("a message of the unknown kind " + kind);
         };
     }
 
-    /** Reads the message inside a {@code Marked}, the wrapper that adds the version of the member list. */
-    private static Body readUnmarkedBody(ByteReader in) throws MalformedMessage {
-        Body body = read(in);
+    /**
+     * Reads the message that a {@code Marked} contains. {@code Marked} is a wrapper that adds the version of the
+     * sender's member list to a message; it must not contain another {@code Marked}.
+     */
+    private static Body readWrappedBody(ByteReader in) throws MalformedMessage {
+        Body body = readBody(in);
         if (body instanceof Marked) {
             throw new MalformedMessage("a malformed message that states the version of the member list twice");
         }
@@ -361,7 +366,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         return new History(steps, readNodes(in));
     }
 
-    /** Writes a leader's declaration that it has given up its term, or null. */
+    /** Writes a leader's declaration that it has given up its term. {@code release} may be null. */
     private static void writeRelease(Release release, ByteWriter out) {
         out.writeFlag(release != null);
         if (release != null) {
@@ -380,7 +385,10 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         return new Release(leader, readTerm(in));
     }
 
-    /** Writes the node that a resigning leader has chosen as its successor, or null. */
+    /**
+     * Writes the node that a resigning leader has chosen as its successor. {@code heir} is null if there is no
+     * successor.
+     */
     private static void writeHeir(Heir heir, ByteWriter out) {
         out.writeNode(heir == null ? null : heir.node());
         if (heir != null) {
@@ -434,7 +442,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     }
 
     /** Writes what one node has added to a message on its way around the ring. */
-    private static void writeEntry(LapEntry entry, ByteWriter out) {
+    private static void writeLapEntry(LapEntry entry, ByteWriter out) {
         out.writeNode(entry.node())
                 .writeSigned(entry.priority())
                 .writeFlag(entry.eligible())
@@ -444,7 +452,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         writeNodes(entry.proven(), out);
     }
 
-    private static List<LapEntry> readEntries(ByteReader in) throws MalformedMessage {
+    private static List<LapEntry> readLapEntries(ByteReader in) throws MalformedMessage {
         List<LapEntry> entries = new ArrayList<>();
         for (int left = in.readIntUpTo(RingMessage.MOST_IDS); left > 0; left--) {
             entries.add(new LapEntry(

@@ -36,7 +36,7 @@ public final class FrameAuthenticator {
         }
     }
 
-    /** Appends the tag of the next frame to the payload. */
+    /** Returns a copy of the payload with the tag appended, and advances the sequence number. */
     public byte[] sign(int channel, byte[] payload) {
         byte[] signed = Arrays.copyOf(payload, payload.length + TAG_BYTES);
         System.arraycopy(computeNextTag(channel, payload, payload.length), 0, signed, payload.length, TAG_BYTES);

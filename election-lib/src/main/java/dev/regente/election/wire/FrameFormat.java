@@ -13,16 +13,19 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * The format of a frame: {@code length(4) crc32c(4) channel(1) payload}. Both length and checksum cover channel and
- * payload. A channel is a stream of messages within the connection. Channel 0 controls the connection; the other
- * channels are announced in the greeting ({@link Hello}) that opens the connection. With a shared key, each payload
- * ends with the tag of a {@link FrameAuthenticator}.
+ * Defines the frames into which the byte stream of a connection is divided, and contains the classes that write and
+ * read them. A frame is {@code length(4) crc32c(4) channel(1) payload}, with the sizes in bytes. Both the length and
+ * the checksum cover the channel and the payload.
+ *
+ * <p>A channel is a stream of messages within the connection. Channel 0 controls the connection; the other channels are
+ * announced in the greeting ({@link Hello}) that opens the connection. If a shared key is configured, each payload ends
+ * with an authentication tag, which a {@link FrameAuthenticator} computes.
  */
 public final class FrameFormat {
     /** The number of bytes before the channel: length and checksum. */
     public static final int PREFIX = 8;
 
-    /** The protocol version; a peer with another one is refused. */
+    /** The protocol version. A peer with a different version is refused. */
     public static final int PROTOCOL_VERSION = 1;
 
     /** The channel that controls the connection: greetings, refusals, liveness probes. */
@@ -31,7 +34,9 @@ public final class FrameFormat {
     /** The maximum size of a frame's channel and payload, in bytes. */
     public static final int MAX_FRAME = 1024 * 1024;
 
-    /** The lower maximum size that applies until the peer's greeting has been accepted. */
+    /**
+     * The maximum size of a frame until the peer's greeting has been accepted; from then on {@link #MAX_FRAME} applies.
+     */
     public static final int MAX_HELLO_FRAME = 8 * 1024;
 
     private FrameFormat() {}
@@ -112,13 +117,16 @@ public final class FrameFormat {
     }
 
     /**
-     * Splits a stream of bytes into frames. Buffers at most one frame of the permitted size and one read. Not
-     * thread-safe.
+     * Splits a stream of bytes into frames. Its buffer never holds more than one frame of the maximum size plus the
+     * bytes of one call of {@link #readFrom}. Not thread-safe.
      */
     public static final class Reader {
         private static final int SMALL = 8 * 1024;
 
-        /** The first bytes of a TLS handshake and, below, of a TLS alert. No valid length begins with them. */
+        /**
+         * The first two bytes of a TLS handshake. Like {@link #TLS_ALERT}, they cannot begin a valid frame length, so
+         * they reveal a peer that speaks TLS.
+         */
         private static final int TLS_HANDSHAKE = 0x1603;
 
         private static final int TLS_ALERT = 0x1503;
@@ -166,7 +174,8 @@ public final class FrameFormat {
         }
 
         /**
-         * Returns the payload of the next frame, or null if it is not complete. {@link #channel} returns its channel.
+         * Removes the next frame from the buffer and returns its payload, or returns null if the frame has not arrived
+         * completely. {@link #channel} then returns the channel of the frame.
          *
          * @throws MalformedMessage if the next bytes are not a frame, or the frame is too large or has a wrong tag
          */
@@ -210,7 +219,7 @@ public final class FrameFormat {
             return channel;
         }
 
-        /** Returns the present size of the buffer. */
+        /** Returns the current capacity of the buffer in bytes. */
         int capacity() {
             return buffer.capacity();
         }

@@ -39,7 +39,7 @@ public record Hello(
     /** The maximum number of channels of one node. */
     public static final int MAX_CHANNELS = 64;
 
-    /** Copies the arguments, and sorts the facts by name. */
+    /** Copies the collections, and sorts the settings in {@code facts} by name. */
     public Hello {
         facts = java.util.Collections.unmodifiableMap(new TreeMap<>(facts));
         channels = List.copyOf(channels);

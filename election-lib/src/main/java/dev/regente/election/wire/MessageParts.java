@@ -5,21 +5,26 @@ import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 
 /**
- * Splits a large message into parts, so that heartbeats can be sent between them, and reassembles the parts. A part is
- * the payload of a frame on a channel (a stream within the connection) of its own, {@link #CHANNEL}: {@code channel(1)
- * last(1) bytes}. One message is complete before the next begins. An instance reassembles the parts of one connection,
- * and is not thread-safe.
+ * Splits a large message into parts, so that heartbeats can be sent between the parts, and reassembles the message at
+ * the receiver.
+ *
+ * <p>A connection carries several streams of messages, called channels. Each part is sent as one frame on the special
+ * channel {@link #CHANNEL}. A part consists of one byte with the number of the message's own channel, one byte that is
+ * 1 for the last part and 0 otherwise, and a piece of the message. All parts of one message are sent before those of
+ * the next message.
+ *
+ * <p>An instance reassembles the parts of one connection, and is not thread-safe.
  */
 public final class MessageParts {
-    /** The name of the channel. A node sends parts only to a peer that offers this channel. */
+    /** The name of the channel that carries the parts. A node sends parts only to a peer that offers this channel. */
     public static final String CHANNEL = "regente-parts";
 
-    /** The size of all parts of a message but the last. */
+    /** The number of message bytes in each part; the last part may have fewer. */
     public static final int BYTES = 4 * 1024;
 
     private static final int HEADER = 2;
 
-    /** The parts so far; null between two messages. */
+    /** The bytes of the current message that have arrived so far; null between two messages. */
     private ByteArrayOutputStream joined;
 
     private int channel;
@@ -35,10 +40,10 @@ public final class MessageParts {
     }
 
     /**
-     * Adds a part. If it is the last part of its message, returns the complete message, whose channel {@link #channel}
-     * then returns; otherwise returns empty.
+     * Adds a received part. Returns the complete message if this was its last part, and empty otherwise. {@link
+     * #channel} then returns the channel of the complete message.
      *
-     * @throws MalformedMessage if this is not a part of the present message, or the message becomes larger than a frame
+     * @throws MalformedMessage if this is not a part of the current message, or the message becomes larger than a frame
      */
     public Optional<byte[]> addPart(byte[] part) throws MalformedMessage {
         if (part.length <= HEADER || part[0] == FrameFormat.CONTROL || (part[1] != 0 && part[1] != 1)) {

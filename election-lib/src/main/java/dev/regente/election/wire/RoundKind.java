@@ -6,10 +6,10 @@ import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 
 /**
- * The kinds of messages that a stable election sends periodically, with only the time stamp changing. Such messages of
- * many elections are sent together, in a group called a <em>round</em>.
- *
- * <p>The time stamp is the time at which the leader sent the heartbeat.
+ * The two kinds of messages that are sent in rounds. When two nodes share many elections, the heartbeats of these
+ * elections are sent together in a group called a <em>round</em>, and so are the acknowledgements. While the leaders
+ * stay the same, successive rounds differ only in their time stamp, which is the time at which the leader sent the
+ * heartbeats.
  */
 public enum RoundKind {
     /** Heartbeats, from the leader to a follower. */
@@ -17,7 +17,7 @@ public enum RoundKind {
     /** Acknowledgements of heartbeats, from a follower to the leader. */
     ACKNOWLEDGEMENTS;
 
-    /** Returns the kind of a message, or null for all other messages. */
+    /** Returns the kind of a heartbeat or an acknowledgement, and null for any other message. */
     public static RoundKind of(Body body) {
         return body instanceof Heartbeat ? HEARTBEATS : body instanceof HeartbeatAck ? ACKNOWLEDGEMENTS : null;
     }
@@ -30,7 +30,7 @@ public enum RoundKind {
         return ((HeartbeatAck) body).stampNanos();
     }
 
-    /** Returns the same message with another time stamp. */
+    /** Returns a copy of a heartbeat or an acknowledgement with this time stamp. */
     public static ElectionMessage withStamp(ElectionMessage message, long stampNanos) {
         Body body;
         if (message.body() instanceof Heartbeat beat) {

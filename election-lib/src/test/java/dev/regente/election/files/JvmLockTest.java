@@ -81,11 +81,11 @@ class JvmLockTest {
 
     @Test
     void valueOfOwnerIsRemovedWithLock() {
-        assertThat(lock.value()).isNegative();
+        assertThat(lock.publishedValue()).isNegative();
         assertThat(lock.tryLock()).isTrue();
-        lock.setValue(7);
-        assertThat(JvmLock.of(FILE).value()).isEqualTo(7);
+        lock.publishValue(7);
+        assertThat(JvmLock.of(FILE).publishedValue()).isEqualTo(7);
         lock.unlock();
-        assertThat(lock.value()).isNegative();
+        assertThat(lock.publishedValue()).isNegative();
     }
 }

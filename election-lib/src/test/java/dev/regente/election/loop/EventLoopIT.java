@@ -93,7 +93,7 @@ class EventLoopIT {
             LoopTimer timeout = loop.createTimer(() -> System.out.println(dueNanos));
             SocketChannel socket = SocketChannel.open(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(args[0])));
-            EventLoop.Selected onMessage = key -> {
+            EventLoop.ChannelHandler onMessage = key -> {
                 long beforeNanos = System.nanoTime();
                 try {
                     if (socket.read(ByteBuffer.allocate(1)) < 0) {

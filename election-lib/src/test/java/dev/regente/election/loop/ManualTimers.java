@@ -18,9 +18,9 @@ public final class ManualTimers implements Timers {
     /** Advances the clock; each timer fires at its due time. */
     public void advance(long nanos) {
         long end = now + nanos;
-        for (LoopTimer next = queue.findFirstDue();
+        for (LoopTimer next = queue.cleanUpAndPeek();
                 next != null && next.dueNanos() <= end;
-                next = queue.findFirstDue()) {
+                next = queue.cleanUpAndPeek()) {
             now = Math.max(now, next.dueNanos());
             next.fire();
         }
@@ -29,7 +29,7 @@ public final class ManualTimers implements Timers {
 
     /** Returns the due time of the next timer, or -1 if none runs. */
     public long nextNanos() {
-        LoopTimer next = queue.findFirstDue();
+        LoopTimer next = queue.cleanUpAndPeek();
         return next == null ? -1 : next.dueNanos();
     }
 }

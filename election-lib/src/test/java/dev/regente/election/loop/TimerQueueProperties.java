@@ -35,7 +35,7 @@ class TimerQueueProperties {
                     armed.remove(timer);
                 }
                 case 1 -> {
-                    LoopTimer first = queue.findFirstDue();
+                    LoopTimer first = queue.cleanUpAndPeek();
                     assertThat(first == null).isEqualTo(armed.isEmpty());
                     if (first != null) {
                         assertThat(first.dueNanos())

@@ -39,7 +39,7 @@ class MemberClientTest {
     void leaderIsFoundWhateverTheFirstNodeBelieves(String ofFirstNode) throws Exception {
         answers.put("a:1 members", ofFirstNode);
         assertThat(client.change(REMOVE, step -> {})).isEqualTo(new MemberAnswer.Done());
-        assertThat(MemberCodec.encode(client.list())).isEqualTo(OF_LEADER);
+        assertThat(MemberCodec.encode(client.listMembers())).isEqualTo(OF_LEADER);
     }
 
     @Test
@@ -47,7 +47,7 @@ class MemberClientTest {
         String ofFirstNode = "members\n1 voter a:1 answers\n3 voter c:3 connected";
         answers.put("a:1 members", ofFirstNode);
         answers.remove("c:3 members");
-        assertThat(MemberCodec.encode(client.list())).isEqualTo(ofFirstNode);
+        assertThat(MemberCodec.encode(client.listMembers())).isEqualTo(ofFirstNode);
         List<String> steps = new ArrayList<>();
         MemberAnswer answer = client.change(REMOVE, step -> {
             steps.add(step);
@@ -94,7 +94,7 @@ class MemberClientTest {
         };
         MemberClient withNewAddresses =
                 new MemberClient(new TreeMap<>(Map.of(NodeId.of(1), "a:1", NodeId.of(3), "new:3")), transport);
-        assertThat(MemberCodec.encode(withNewAddresses.list())).isEqualTo(OF_LEADER);
+        assertThat(MemberCodec.encode(withNewAddresses.listMembers())).isEqualTo(OF_LEADER);
         assertThat(withNewAddresses.change(REMOVE, step -> {})).isEqualTo(new MemberAnswer.Done());
     }
 

@@ -32,7 +32,7 @@ class MembershipPermissionsTest {
     void whoMayChangeTheMembers(String certified, String named, int leaving, String expected) {
         assertThat(new MembershipPermissions(nodes(named))
                         .findRefusalReason(
-                                new AdminRequest.Asker(nodes(certified), "10.0.0.1"),
+                                new AdminRequest.AdminClientIdentity(nodes(certified), "10.0.0.1"),
                                 new MemberRequest.Remove(NodeId.of(leaving), false),
                                 nodes("2"))
                         .orElse("allowed"))

@@ -19,20 +19,20 @@ class StateFlattenerProperties {
 
     @Property(tries = 500)
     void changeTurnsOneStateIntoNext(@ForAll("values") Value before, @ForAll("values") Value after) {
-        Map<String, String> state = new TreeMap<>(StateFlattener.of(before));
+        Map<String, String> state = new TreeMap<>(StateFlattener.flatten(before));
         Statistics.label("the states share a path")
                 .collect(!Collections.disjoint(
-                        state.keySet(), StateFlattener.of(after).keySet()))
+                        state.keySet(), StateFlattener.flatten(after).keySet()))
                 .coverage(tries -> tries.check(true).percentage(share -> share >= 20));
 
-        StateFlattener.diff(state, StateFlattener.of(after)).forEach((path, text) -> {
+        StateFlattener.diff(state, StateFlattener.flatten(after)).forEach((path, text) -> {
             if (text == null) {
                 assertThat(state.remove(path)).as(path).isNotNull();
             } else {
                 assertThat(state.put(path, text)).as(path).isNotEqualTo(text);
             }
         });
-        assertThat(state).isEqualTo(StateFlattener.of(after));
+        assertThat(state).isEqualTo(StateFlattener.flatten(after));
     }
 
     @Property(tries = 500)
@@ -41,9 +41,9 @@ class StateFlattenerProperties {
         Value before = Value.rec("node").with("alike", alike).with("own", one);
         Value after = Value.rec("node").with("alike", alike).with("own", other);
         assertThat(StateFlattener.diff(before, after))
-                .isEqualTo(StateFlattener.diff(StateFlattener.of(before), StateFlattener.of(after)));
+                .isEqualTo(StateFlattener.diff(StateFlattener.flatten(before), StateFlattener.flatten(after)));
         assertThat(StateFlattener.diff(one, after))
-                .isEqualTo(StateFlattener.diff(StateFlattener.of(one), StateFlattener.of(after)));
+                .isEqualTo(StateFlattener.diff(StateFlattener.flatten(one), StateFlattener.flatten(after)));
     }
 
     @Example
@@ -54,7 +54,7 @@ class StateFlattenerProperties {
                 .with("granted", Value.seq(List.of(1, 2), Value::of))
                 .with("links", new Value.Seq(List.of(link)))
                 .with("bytes", Value.of(new byte[] {1, (byte) 0xab}));
-        assertThat(StateFlattener.of(state))
+        assertThat(StateFlattener.flatten(state))
                 .isEqualTo(Map.of(
                         "term", "7",
                         "granted", "[1, 2]",
@@ -68,7 +68,7 @@ class StateFlattenerProperties {
         Value item = Value.rec("item").with("number", 1);
         Value many = new Value.Seq(Collections.nCopies(StateFlattener.MAX_LINES + 50, item));
         Value state = Value.rec("node").with("many", many).with("z", 1);
-        assertThat(StateFlattener.of(state))
+        assertThat(StateFlattener.flatten(state))
                 .hasSize(StateFlattener.MAX_LINES + 1)
                 .containsEntry("many[0].number", "1")
                 .containsEntry("…", "more than " + StateFlattener.MAX_LINES + " lines")

@@ -38,7 +38,7 @@ class LeaderLogTest {
             N1,
             Roster.of(3),
             0,
-            new LeaderLog.View() {
+            new LeaderLog.NodeStateView() {
                 @Override
                 public Map<NodeId, String> describeLinks() {
                     return links;
@@ -89,7 +89,7 @@ class LeaderLogTest {
     private void advanceSeconds(long seconds) {
         for (long i = 0; i < seconds; i++) {
             now += SECOND;
-            log.checkProblems(now);
+            log.warnOfLastingProblems(now);
         }
         log.flush();
     }
@@ -97,7 +97,7 @@ class LeaderLogTest {
     private void advanceMinutes(int minutes) {
         for (int i = 0; i < minutes; i++) {
             now += 60 * SECOND;
-            log.checkProblems(now);
+            log.warnOfLastingProblems(now);
         }
     }
 

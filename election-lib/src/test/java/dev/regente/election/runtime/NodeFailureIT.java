@@ -37,7 +37,7 @@ class NodeFailureIT {
             }
             case TASK -> node.node.runOnLoop(kind::now);
             case QUERY ->
-                assertThat(node.node.query(() -> {
+                assertThat(node.node.readOnLoop(() -> {
                             kind.now();
                             return 1;
                         }))

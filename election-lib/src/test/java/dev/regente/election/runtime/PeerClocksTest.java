@@ -76,7 +76,7 @@ class PeerClocksTest {
     private void advance(long seconds) {
         for (int i = 0; i < seconds; i++) {
             millis += 1_000;
-            nodes.values().forEach(node -> node.clocks.tick());
+            nodes.values().forEach(node -> node.clocks.refreshOldReadings());
             deliver();
         }
     }

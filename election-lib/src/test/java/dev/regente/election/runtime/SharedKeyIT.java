@@ -86,7 +86,8 @@ class SharedKeyIT {
             assertRefused(
                     n2,
                     1,
-                    "but n1 has [" + new SharedKeyFile(keyFile).load().ids().get(0) + "]");
+                    "but n1 has ["
+                            + new SharedKeyFile(keyFile).load().keyNames().get(0) + "]");
             assertRefused(n1, 2, "no shared key");
         }
     }
@@ -95,7 +96,7 @@ class SharedKeyIT {
     void otherKeyWithSameNameIsRejected() throws Exception {
         Path forged = directory.resolve("forged");
         new SharedKeyFile(forged).create();
-        String goodId = new SharedKeyFile(keyFile).load().ids().get(0);
+        String goodId = new SharedKeyFile(keyFile).load().keyNames().get(0);
         String text = Files.readString(forged);
         Files.writeString(forged, goodId + text.substring(text.indexOf(' ')));
         try (ToyNode n1 = node(1, keyFile).start();
@@ -153,7 +154,7 @@ class SharedKeyIT {
             KeyHandshake handshake = KeyHandshake.forDialler(
                     "toys", NodeId.of(2), NodeId.of(1), keys, new byte[KeyHandshake.NONCE_BYTES]);
             sendFrame(channel, FrameFormat.CONTROL, handshake.createOpenMessage());
-            sendFrame(channel, FrameFormat.CONTROL, handshake.handle(receiveFrame(channel)));
+            sendFrame(channel, FrameFormat.CONTROL, handshake.handleMessage(receiveFrame(channel)));
             FrameAuthenticator authenticator = handshake.outgoing();
             sendFrame(
                     channel,
@@ -191,7 +192,7 @@ class SharedKeyIT {
                 Files.writeString(file, Files.readString(fresh));
                 n1.awaitEvent("down n2");
                 sendFrame(channel, FrameFormat.CONTROL, handshake.createOpenMessage());
-                sendFrame(channel, FrameFormat.CONTROL, handshake.handle(receiveFrame(channel)));
+                sendFrame(channel, FrameFormat.CONTROL, handshake.handleMessage(receiveFrame(channel)));
                 byte[] hello = handshake.outgoing().sign(FrameFormat.CONTROL, ControlFrames.encodeHello(hello(3)));
                 assertThat(isAnswered(channel, hello)).isFalse();
             }

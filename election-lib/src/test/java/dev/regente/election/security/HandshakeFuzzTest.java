@@ -21,7 +21,7 @@ class HandshakeFuzzTest {
     /** Handles a payload. Returns the answer, an empty array if there is none, or null if the payload was rejected. */
     private static byte[] feed(KeyHandshake handshake, byte[] payload) {
         try {
-            byte[] answer = handshake.handle(payload);
+            byte[] answer = handshake.handleMessage(payload);
             return answer == null ? new byte[0] : answer;
         } catch (MalformedMessage | HandshakeRefusedException e) {
             assertThat(e.getMessage()).isNotEmpty();

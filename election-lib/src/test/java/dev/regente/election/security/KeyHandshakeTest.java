@@ -37,9 +37,9 @@ class KeyHandshakeTest {
     }
 
     private static void complete(KeyHandshake dialler, KeyHandshake acceptor) throws Exception {
-        byte[] proof = dialler.handle(acceptor.handle(dialler.createOpenMessage()));
+        byte[] proof = dialler.handleMessage(acceptor.handleMessage(dialler.createOpenMessage()));
         assertThat(acceptor.isDone()).isFalse();
-        assertThat(acceptor.handle(proof)).isNull();
+        assertThat(acceptor.handleMessage(proof)).isNull();
         assertThat(dialler.isDone()).isTrue();
         assertThat(acceptor.isDone()).isTrue();
         assertThat(acceptor.peer()).isEqualTo(N2);
@@ -97,8 +97,8 @@ class KeyHandshakeTest {
     void diallerRejectsOtherSecretWithSameName() throws Exception {
         KeyHandshake dialler = dialler(keys("a"));
         SharedKeys other = new SharedKeys(List.of(new SharedKeys.Key("a", new byte[32])));
-        byte[] accept = acceptor(other).handle(dialler.createOpenMessage());
-        assertThatThrownBy(() -> dialler.handle(accept))
+        byte[] accept = acceptor(other).handleMessage(dialler.createOpenMessage());
+        assertThatThrownBy(() -> dialler.handleMessage(accept))
                 .isInstanceOf(HandshakeRefusedException.class)
                 .hasMessageContaining("its key a differs from the key a of n2");
         assertThatThrownBy(dialler::outgoing).isInstanceOf(IllegalStateException.class);
@@ -107,11 +107,11 @@ class KeyHandshakeTest {
     @Test
     void diallerWithoutKeyIsRejected() throws Exception {
         KeyHandshake acceptor = acceptor(keys("a"));
-        byte[] accept = acceptor.handle(dialler(keys("a")).createOpenMessage());
+        byte[] accept = acceptor.handleMessage(dialler(keys("a")).createOpenMessage());
         byte[] proof = new byte[33];
         proof[0] = 7;
         assertThat(accept).hasSizeGreaterThan(33);
-        assertThatThrownBy(() -> acceptor.handle(proof)).isInstanceOf(HandshakeRefusedException.class);
+        assertThatThrownBy(() -> acceptor.handleMessage(proof)).isInstanceOf(HandshakeRefusedException.class);
         assertThat(acceptor.isDone()).isFalse();
     }
 
@@ -120,14 +120,14 @@ class KeyHandshakeTest {
         KeyHandshake dialler = dialler(keys("a"));
         KeyHandshake acceptor = acceptor(keys("a"));
         byte[] open = dialler.createOpenMessage();
-        byte[] accept = acceptor.handle(open);
-        byte[] proof = dialler.handle(accept);
+        byte[] accept = acceptor.handleMessage(open);
+        byte[] proof = dialler.handleMessage(accept);
         KeyHandshake again = acceptor(keys("a"));
-        again.handle(open);
-        assertThatThrownBy(() -> again.handle(proof)).isInstanceOf(HandshakeRefusedException.class);
+        again.handleMessage(open);
+        assertThatThrownBy(() -> again.handleMessage(proof)).isInstanceOf(HandshakeRefusedException.class);
         KeyHandshake next = dialler(keys("a"));
         next.createOpenMessage();
-        assertThatThrownBy(() -> next.handle(accept)).isInstanceOf(HandshakeRefusedException.class);
+        assertThatThrownBy(() -> next.handleMessage(accept)).isInstanceOf(HandshakeRefusedException.class);
     }
 
     @Test
@@ -138,7 +138,7 @@ class KeyHandshakeTest {
             KeyHandshake acceptor = acceptor(keys("a", "b"));
             byte[] open = dialler.createOpenMessage();
             open[bit / 8] ^= (byte) (1 << bit % 8);
-            assertThatThrownBy(() -> acceptor.handle(dialler.handle(acceptor.handle(open))))
+            assertThatThrownBy(() -> acceptor.handleMessage(dialler.handleMessage(acceptor.handleMessage(open))))
                     .as("bit %d", bit)
                     .isInstanceOfAny(HandshakeRefusedException.class, MalformedMessage.class);
         }
@@ -155,8 +155,8 @@ class KeyHandshakeTest {
         KeyHandshake both = acceptor(keys("old", "new"));
         complete(dialler(keys("new", "old")), both);
         assertThat(both.key().id()).isEqualTo("new");
-        assertThatThrownBy(
-                        () -> acceptor(keys("old")).handle(dialler(keys("new")).createOpenMessage()))
+        assertThatThrownBy(() ->
+                        acceptor(keys("old")).handleMessage(dialler(keys("new")).createOpenMessage()))
                 .isInstanceOf(HandshakeRefusedException.class)
                 .hasMessageContaining("the connecting node has the keys [new], but n1 has [old]");
     }
@@ -165,13 +165,13 @@ class KeyHandshakeTest {
     void otherClusterOrNodeIsRejected() {
         SharedKeys keys = keys("a");
         assertThatThrownBy(() -> KeyHandshake.forAcceptor("others", N1, keys, nonce())
-                        .handle(dialler(keys).createOpenMessage()))
+                        .handleMessage(dialler(keys).createOpenMessage()))
                 .hasMessageContaining("the other side belongs to the cluster 'toys', but n1 belongs to 'others'");
         assertThatThrownBy(() -> KeyHandshake.forAcceptor("toys", N3, keys, nonce())
-                        .handle(dialler(keys).createOpenMessage()))
+                        .handleMessage(dialler(keys).createOpenMessage()))
                 .hasMessageContaining("tried to connect to n1, but reached n3");
         assertThatThrownBy(() -> KeyHandshake.forAcceptor("toys", N2, keys, nonce())
-                        .handle(KeyHandshake.forDialler("toys", N2, N2, keys, nonce())
+                        .handleMessage(KeyHandshake.forDialler("toys", N2, N2, keys, nonce())
                                 .createOpenMessage()))
                 .hasMessageContaining("both nodes have the id");
     }
@@ -181,15 +181,15 @@ class KeyHandshakeTest {
         SharedKeys keys = keys("a");
         byte[] open = dialler(keys).createOpenMessage();
         KeyHandshake acceptor = acceptor(keys);
-        acceptor.handle(open);
-        assertThatThrownBy(() -> acceptor.handle(open)).isInstanceOf(MalformedMessage.class);
+        acceptor.handleMessage(open);
+        assertThatThrownBy(() -> acceptor.handleMessage(open)).isInstanceOf(MalformedMessage.class);
         // a failed handshake stays failed
-        assertThatThrownBy(() -> acceptor.handle(open)).isInstanceOf(MalformedMessage.class);
+        assertThatThrownBy(() -> acceptor.handleMessage(open)).isInstanceOf(MalformedMessage.class);
         KeyHandshake dialler = dialler(keys);
         dialler.createOpenMessage();
-        assertThatThrownBy(() -> dialler.handle(open)).isInstanceOf(MalformedMessage.class);
+        assertThatThrownBy(() -> dialler.handleMessage(open)).isInstanceOf(MalformedMessage.class);
         KeyHandshake fresh = acceptor(keys);
-        assertThatThrownBy(() -> fresh.handle(new byte[0])).isInstanceOf(MalformedMessage.class);
+        assertThatThrownBy(() -> fresh.handleMessage(new byte[0])).isInstanceOf(MalformedMessage.class);
         assertThatThrownBy(() -> KeyHandshake.forAcceptor("toys", N1, keys, new byte[31]))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -42,7 +42,7 @@ class SharedKeyFileTest {
     @Test
     void newFileHasOneKeyAndIsAccessibleToOwnerOnly() throws Exception {
         String id = file.create();
-        assertThat(file.load().ids()).containsExactly(id);
+        assertThat(file.load().keyNames()).containsExactly(id);
         if (POSIX) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file.file())))
                     .isEqualTo("rw-------");
@@ -55,7 +55,7 @@ class SharedKeyFileTest {
     void addedKeyComesFirst() throws Exception {
         write("# the key of last year\nold " + VALID_KEY + "\n");
         String id = file.add();
-        assertThat(file.load().ids()).containsExactly(id, "old");
+        assertThat(file.load().keyNames()).containsExactly(id, "old");
         for (int i = 2; i < SharedKeys.MAX_KEYS; i++) {
             file.add();
         }

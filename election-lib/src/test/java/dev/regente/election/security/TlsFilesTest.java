@@ -162,11 +162,11 @@ class TlsFilesTest {
 
     @Test
     void clusterNameIsEscapedInUri() throws Exception {
-        assertThat(CertificateNodeName.of("orders", N1)).isEqualTo("regente://orders/1");
-        assertThat(CertificateNodeName.of("a b/ç", NodeId.of(12))).isEqualTo("regente://a%20b%2F%C3%A7/12");
+        assertThat(CertificateNodeName.formatUri("orders", N1)).isEqualTo("regente://orders/1");
+        assertThat(CertificateNodeName.formatUri("a b/ç", NodeId.of(12))).isEqualTo("regente://a%20b%2F%C3%A7/12");
         KeyPair keys = Authority.newKeys();
         assertThat(CertificateNodeName.findNodesIn(
-                        authority.issue(CertificateNodeName.of("a b/ç", N1), keys, DAY), "a b/ç"))
+                        authority.issue(CertificateNodeName.formatUri("a b/ç", N1), keys, DAY), "a b/ç"))
                 .containsExactly(N1);
         for (String other : new String[] {
             "regente://toys/0", "regente://toys/01", "regente://toys/1/2", "regente://toy/1", "http://toys/1"

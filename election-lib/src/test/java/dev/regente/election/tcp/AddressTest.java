@@ -55,9 +55,9 @@ class AddressTest {
         Peer peer = new Peer(NodeId.of(1), List.of(new Address("localhost", 1)));
         long milli = 1_000_000;
         for (long full : new long[] {20, 40, 80, 160, 250, 250}) {
-            assertThat(peer.nextBackOff(random) / milli).isBetween(full - full / 4, full);
+            assertThat(peer.advanceBackOff(random) / milli).isBetween(full - full / 4, full);
         }
         peer.onConnected(null);
-        assertThat(peer.nextBackOff(random) / milli).isBetween(15L, 20L);
+        assertThat(peer.advanceBackOff(random) / milli).isBetween(15L, 20L);
     }
 }

@@ -50,7 +50,7 @@ class MeshConfigTest {
 
         Throwable thrown = catchThrowable(() -> config.checkAddress(NodeId.of(2), new Address(host, 7102), resolved));
 
-        assertThat(config.permits(resolved)).isEqualTo(refusal == null);
+        assertThat(config.permitsTrafficWith(resolved)).isEqualTo(refusal == null);
         if (refusal == null) {
             assertThat(thrown).isNull();
         } else {

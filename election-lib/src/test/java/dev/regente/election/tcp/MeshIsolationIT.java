@@ -76,11 +76,11 @@ class MeshIsolationIT {
     void isolatedNodeDoesNotDialAfterNameResolution() throws Exception {
         Peer peer = mesh.peers().iterator().next();
         boolean caught = onLoop(() -> {
-            mesh.isolate(false);
+            mesh.setIsolated(false);
             // as its timer does; the resolver now works in the background
             peer.redial.fire();
             boolean resolving = peer.isResolving();
-            mesh.isolate(true);
+            mesh.setIsolated(true);
             return resolving;
         });
         assertThat(caught).isTrue();
@@ -91,7 +91,7 @@ class MeshIsolationIT {
         target.setSoTimeout(300);
         assertThatThrownBy(target::accept).isInstanceOf(SocketTimeoutException.class);
         onLoop(() -> {
-            mesh.isolate(false);
+            mesh.setIsolated(false);
             return null;
         });
         target.setSoTimeout(300_000);

@@ -27,7 +27,10 @@ public class Invoices {
         this.guard = FileGuard.open(this.file.resolveSibling("guard"));
     }
 
-    /** Writes one invoice. The guard rejects the older token of a leader that was replaced and does not know it yet. */
+    /**
+     * Appends one invoice to the file, together with this leader's fencing token. If this instance has been replaced as
+     * the leader and does not know it yet, the guard rejects its outdated token.
+     */
     @Scheduled(cron = "${invoices.cron}")
     @LeaderOnly(catchUp = 10)
     public void write() throws IOException {

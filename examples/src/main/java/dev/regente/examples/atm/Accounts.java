@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Implements the bank's accounts and rules within one transaction. The client gives each operation an id, so a request
- * that is repeated after a lost reply gets the original result and changes nothing.
+ * Reads and changes the bank's accounts within one database transaction, and enforces the bank's rules. The client
+ * gives each operation an id, so a request that is repeated after a lost reply gets the original result and changes
+ * nothing.
  */
 record Accounts(Sql db, Clock clock) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("dd/MM/uuuu HH:mm:ss");
@@ -44,7 +45,10 @@ record Accounts(Sql db, Clock clock) {
         }
     }
 
-    /** A completed operation, with the balance after it. */
+    /**
+     * A completed operation. {@code other} is the other account of a transfer, {@code balance} is the balance in cents
+     * after the operation, and {@code at} is the formatted date and time.
+     */
     record Entry(Kind kind, long cents, String other, long balance, String at) {}
 
     /** Returns the given account number if it is valid, and throws a {@link Refusal} otherwise. */
@@ -96,12 +100,12 @@ record Accounts(Sql db, Clock clock) {
                 account.cents());
     }
 
-    /** Returns the latest entries, the newest first. */
+    /** Returns the bank statement of an account: its latest operations that moved money, the newest first. */
     List<Entry> readStatement(String number) {
         return queryEntries("cents > 0 ORDER BY number DESC LIMIT " + MAX_ENTRIES, number);
     }
 
-    /** Returns the account owner's last operation, if any; received transfers do not count. */
+    /** Returns the last withdrawal, deposit or outgoing transfer of an account, if there is any. */
     Optional<Entry> findLastOperation(String number) {
         return queryEntries("cents > 0 AND kind <> 'RECEBIMENTO' ORDER BY number DESC LIMIT 1", number).stream()
                 .findFirst();
@@ -180,7 +184,10 @@ record Accounts(Sql db, Clock clock) {
         return post(new Entry(order.kind(), order.cents(), order.other(), 0, ""), order.account(), order.id(), change);
     }
 
-    /** Changes a balance and records the entry. */
+    /**
+     * Adds {@code change} cents to the balance of an account, and records the operation. Throws a {@link Refusal} if
+     * the balance would become negative.
+     */
     private Entry post(Entry entry, String account, String id, long change) {
         long before = readBalance(account);
         Refusal.unless(before + change >= 0, "402", "balance.low", Money.formatForDisplay(before));

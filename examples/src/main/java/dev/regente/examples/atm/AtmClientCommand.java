@@ -35,7 +35,7 @@ public final class AtmClientCommand extends ClientCommand {
                 .addItem("6", this::transfer)
                 .addItem("7", this::changePassword)
                 .addItem("8", this::openAccount)
-                .run(dialog);
+                .showUntilExit(dialog);
         dialog.showMessage("bye");
     }
 
@@ -49,7 +49,7 @@ public final class AtmClientCommand extends ClientCommand {
             }
             Line reply = client.login("LOGIN", number, dialog.askSecret("ask.password"));
             if (reply.isOk()) {
-                dialog.showMessage("welcome", reply.text(2));
+                dialog.showMessage("welcome", reply.getText(2));
                 showLastOperation(client.call("ULTIMA"));
                 return;
             }
@@ -65,22 +65,28 @@ public final class AtmClientCommand extends ClientCommand {
                 reply -> dialog.showMessage("account.opened", number));
     }
 
-    /** Shows the last operation, so that a customer who missed its reply does not repeat it. */
+    /**
+     * Shows the account's last operation, so that a customer who never saw its result does not repeat the operation.
+     */
     private void showLastOperation(Line reply) {
         if (reply.isOk() && reply.size() > 1) {
             dialog.showMessage(
-                    "last." + reply.text(1), reply.text(2), Money.formatForDisplay(reply.text(3)), reply.text(4));
+                    "last." + reply.getText(1),
+                    reply.getText(2),
+                    Money.formatForDisplay(reply.getText(3)),
+                    reply.getText(4));
         }
     }
 
     private void showBalance(Line reply) {
-        dialog.showMessage("balance", Money.formatForDisplay(reply.text(1)));
+        dialog.showMessage("balance", Money.formatForDisplay(reply.getText(1)));
     }
 
     private void showStatement(Line reply) {
         dialog.showMessage("statement");
-        for (Line entry : reply.nestedLinesFrom(1)) {
-            dialog.showMessage("statement.entry", entry.text(0), entry.text(1), Money.formatForDisplay(entry.text(2)));
+        for (Line entry : reply.getNestedLinesFrom(1)) {
+            dialog.showMessage(
+                    "statement.entry", entry.getText(0), entry.getText(1), Money.formatForDisplay(entry.getText(2)));
         }
     }
 
@@ -98,12 +104,13 @@ public final class AtmClientCommand extends ClientCommand {
         String other = dialog.ask(Accounts::validateNumber, "ask.other");
         Line owner = client.call("CONTA", other);
         if (!owner.isOk() && !owner.isError("400")) {
-            // Older servers do not support the CONTA request, and answer it with code 400.
+            // Show the refusal and stop. Code 400 is not treated as a refusal, because older servers send it when they
+            // do not support the CONTA request (which looks up an account's owner).
             handleReply(owner, reply -> {});
             return;
         }
         String amount = askAmount();
-        String name = owner.isOk() ? owner.text(1) : "?";
+        String name = owner.isOk() ? owner.getText(1) : "?";
         if (dialog.confirm("transfer.check", Money.formatForDisplay(amount), name, other)) {
             sendAndShowResult(Line.of("TRANSFERENCIA", UUID.randomUUID().toString(), other, amount), amount);
         }

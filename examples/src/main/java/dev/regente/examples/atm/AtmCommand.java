@@ -3,7 +3,10 @@ package dev.regente.examples.atm;
 import dev.regente.examples.kit.demo.ScriptedDemoCommand;
 import picocli.CommandLine.Command;
 
-/** {@code regente atm}: the commands of the cash machine example. */
+/**
+ * Groups the subcommands of {@code regente atm}, the cash machine example: its server, its client and a scripted
+ * demonstration.
+ */
 @Command(
         name = "atm",
         mixinStandardHelpOptions = true,

@@ -21,11 +21,15 @@ final class AtmDemo {
 
     private AtmDemo() {}
 
+    /**
+     * Runs the steps of the demonstration on the local cluster of {@code lesson}, which prints each step and the final
+     * checks.
+     */
     static void run(ScriptedDemo lesson) throws IOException, InterruptedException {
         LocalCluster cluster = lesson.cluster();
         lesson.showStep("demo.start");
         int old = cluster.awaitCoordinator();
-        lesson.show("lesson.coordinator", old);
+        lesson.showMessage("lesson.coordinator", old);
         try (ClusterClient client = lesson.createClient();
                 LineConnection paused = lesson.connect(old);
                 LineConnection control = lesson.connect(old)) {
@@ -38,7 +42,7 @@ final class AtmDemo {
             boolean reachedPause = lesson.awaitLine(lesson.format("log.frozen"));
             if (canPause) {
                 cluster.processes().pause(old);
-                lesson.show("demo.paused", old);
+                lesson.showMessage("demo.paused", old);
             }
             lesson.showStep("demo.election");
             boolean elected = lesson.awaitLine("n[^" + old + "] " + lesson.format("log.elected", ""));
@@ -48,7 +52,7 @@ final class AtmDemo {
             lesson.showStep("demo.resume", old);
             if (canPause) {
                 cluster.processes().resume(old);
-                lesson.show("demo.resumed", old);
+                lesson.showMessage("demo.resumed", old);
             }
             control.call("CONGELAR", "0");
             Line late = paused.receive();
@@ -59,7 +63,7 @@ final class AtmDemo {
             boolean isDeclined = repeated.isError("403") || repeated.isError("402");
             lesson.showReply(repeated, isDeclined, "demo.declined");
             Line balance = client.call("SALDO");
-            lesson.showReply(balance, balance.isOk(), "demo.balance", balance.text(1, ""));
+            lesson.showReply(balance, balance.isOk(), "demo.balance", balance.getText(1, ""));
             lesson.showStep("lesson.checks");
             lesson.reportCheck("demo.check.login", login.isOk());
             lesson.reportCheck("demo.check.paused", reachedPause);

@@ -38,8 +38,8 @@ public final class AtmServerCommand extends ServerCommand {
     }
 
     /**
-     * Runs a single node. With {@code --nodes}, the parent command starts one process with this main method for each
-     * node.
+     * Runs the command in its own process. When a cluster is started with {@code --nodes}, each node is a child process
+     * that starts here.
      */
     public static void main(String[] args) {
         System.exit(CommandRunner.run(new AtmServerCommand(), args));
@@ -60,7 +60,7 @@ public final class AtmServerCommand extends ServerCommand {
     }
 
     @Override
-    protected void runLesson(ScriptedDemo lesson) throws IOException, InterruptedException {
+    protected void runDemoScript(ScriptedDemo lesson) throws IOException, InterruptedException {
         AtmDemo.run(lesson);
     }
 }

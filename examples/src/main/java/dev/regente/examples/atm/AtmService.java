@@ -3,7 +3,7 @@ package dev.regente.examples.atm;
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.Refusal;
 import dev.regente.examples.kit.server.ClusterNode;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.Service;
 import dev.regente.examples.kit.server.Session;
 import dev.regente.examples.kit.server.Sql;
@@ -26,7 +26,7 @@ final class AtmService implements Service {
     private final ClusterNode cluster;
     private final Clock clock;
     private final long dailyLimitCents;
-    private final Passwords passwords;
+    private final PasswordChecker passwords;
     private final List<String> sampleAccounts;
     /**
      * The hash of the sample accounts' password. It is computed in advance, because hashing is deliberately slow and
@@ -41,7 +41,8 @@ final class AtmService implements Service {
      * @param dailyLimitCents the maximum amount that can be withdrawn from one account in one day
      * @param samples the numbers of the sample accounts that are created in an empty bank, with R$ 1.000,00 each
      */
-    AtmService(ClusterNode cluster, Clock clock, long dailyLimitCents, Passwords passwords, List<String> samples) {
+    AtmService(
+            ClusterNode cluster, Clock clock, long dailyLimitCents, PasswordChecker passwords, List<String> samples) {
         this.cluster = cluster;
         this.clock = clock;
         this.dailyLimitCents = dailyLimitCents;
@@ -66,11 +67,13 @@ final class AtmService implements Service {
         return new CustomerSession();
     }
 
-    private <T> T read(Function<Accounts, T> work) {
+    /** Runs {@code work} on the accounts in a database transaction that only reads. */
+    private <T> T readAccounts(Function<Accounts, T> work) {
         return cluster.read(db -> work.apply(new Accounts(db, clock)));
     }
 
-    private <T> T write(Function<Accounts, T> work) {
+    /** Runs {@code work} on the accounts in a database transaction that succeeds only on the leader. */
+    private <T> T updateAccounts(Function<Accounts, T> work) {
         return cluster.write(db -> work.apply(new Accounts(db, clock)));
     }
 
@@ -84,14 +87,16 @@ final class AtmService implements Service {
         @Override
         public Line answer(Line request) {
             return switch (request.verb()) {
-                case "LOGIN" -> login(request.text(1), request.rawText(2));
-                case "ABRIR" -> openAccount(request.text(1), request.text(2), request.rawText(3));
-                case "SALDO" -> Line.ok(Money.formatPlain(read(accounts -> accounts.readBalance(requireLogin()))));
-                case "SAQUE" -> execute(Accounts.Kind.SAQUE, request.text(1), request.text(2), "");
-                case "DEPOSITO" -> execute(Accounts.Kind.DEPOSITO, request.text(1), request.text(2), "");
+                case "LOGIN" -> login(request.getText(1), request.getRawText(2));
+                case "ABRIR" -> openAccount(request.getText(1), request.getText(2), request.getRawText(3));
+                case "SALDO" ->
+                    Line.ok(Money.formatPlain(readAccounts(accounts -> accounts.readBalance(requireLogin()))));
+                case "SAQUE" -> executeOrder(Accounts.Kind.SAQUE, request.getText(1), request.getText(2), "");
+                case "DEPOSITO" -> executeOrder(Accounts.Kind.DEPOSITO, request.getText(1), request.getText(2), "");
                 case "TRANSFERENCIA" ->
-                    execute(Accounts.Kind.TRANSFERENCIA, request.text(1), request.text(3), request.text(2));
-                case "CONTA" -> findOwnerName(request.text(1));
+                    executeOrder(
+                            Accounts.Kind.TRANSFERENCIA, request.getText(1), request.getText(3), request.getText(2));
+                case "CONTA" -> findOwnerName(request.getText(1));
                 case "EXTRATO" -> listStatement();
                 case "ULTIMA" -> findLastOperation();
                 case "TROCAR" -> changePassword(request);
@@ -102,7 +107,7 @@ final class AtmService implements Service {
 
         private Line login(String number, String password) {
             account = null;
-            Optional<Accounts.Account> known = read(accounts -> accounts.find(number));
+            Optional<Accounts.Account> known = readAccounts(accounts -> accounts.find(number));
             boolean correct = passwords.verify(number, password, known.map(Accounts.Account::passwordHash));
             cluster.log().write("LOGIN", number, cluster.log().format(correct ? "log.logged-in" : "log.failure"));
             Refusal.unless(correct, "401", "login.wrong");
@@ -113,14 +118,14 @@ final class AtmService implements Service {
         private Line openAccount(String number, String name, String password) {
             Accounts.validateNumber(number);
             Accounts.validateName(name);
-            Optional<Accounts.Account> known = read(accounts -> accounts.find(number));
+            Optional<Accounts.Account> known = readAccounts(accounts -> accounts.find(number));
             boolean repeated = known.isPresent()
                     && known.get().name().equals(name)
                     && passwords.verify(number, password, known.map(Accounts.Account::passwordHash));
             if (!repeated) {
                 // Create the account only once: a client repeats the request if the first reply was lost.
                 String hash = passwords.hash(password);
-                write(accounts -> {
+                updateAccounts(accounts -> {
                     accounts.openAccount(new Accounts.Account(number, name, hash, 0));
                     return number;
                 });
@@ -129,9 +134,9 @@ final class AtmService implements Service {
             return Line.ok("Conta aberta");
         }
 
-        private Line execute(Accounts.Kind kind, String id, String amount, String other) {
+        private Line executeOrder(Accounts.Kind kind, String id, String amount, String other) {
             Accounts.Order order = new Accounts.Order(requireLogin(), id, kind, Money.parseCents(amount), other);
-            Accounts.Entry done = write(accounts -> accounts.execute(order, dailyLimitCents));
+            Accounts.Entry done = updateAccounts(accounts -> accounts.execute(order, dailyLimitCents));
             cluster.log().write(kind.name(), order.account(), "id " + id + " " + Money.formatForDisplay(done.cents()));
             return Line.ok(Money.formatPlain(done.balance()), describe(done));
         }
@@ -150,20 +155,20 @@ final class AtmService implements Service {
         /** Returns the name of an account's owner, so that a customer can check it before a transfer. */
         private Line findOwnerName(String number) {
             requireLogin();
-            return read(accounts -> accounts.find(number))
+            return readAccounts(accounts -> accounts.find(number))
                     .map(found -> Line.ok(found.name()))
                     .orElseThrow(() -> new Refusal("404", "account.missing"));
         }
 
         private Line listStatement() {
-            return Line.ok(read(accounts -> accounts.readStatement(requireLogin())).stream()
+            return Line.ok(readAccounts(accounts -> accounts.readStatement(requireLogin())).stream()
                     .map(entry -> Line.of(entry.at(), describe(entry), Money.formatPlain(entry.balance())))
                     .toArray());
         }
 
         /** Returns the last operation, for a customer who may not have received the reply to it. */
         private Line findLastOperation() {
-            return read(accounts -> accounts.findLastOperation(requireLogin()))
+            return readAccounts(accounts -> accounts.findLastOperation(requireLogin()))
                     .map(entry ->
                             Line.ok(entry.kind().name(), entry.at(), Money.formatPlain(entry.cents()), entry.other()))
                     .orElseGet(Line::ok);
@@ -171,18 +176,18 @@ final class AtmService implements Service {
 
         private Line changePassword(Line request) {
             String number = requireLogin();
-            String id = request.text(3, UUID.randomUUID().toString());
+            String id = request.getText(3, UUID.randomUUID().toString());
             Accounts.Order order = new Accounts.Order(number, id, Accounts.Kind.TROCAR, 0, "");
             boolean repeated =
-                    read(accounts -> accounts.findEarlierResult(order)).isPresent();
+                    readAccounts(accounts -> accounts.findEarlierResult(order)).isPresent();
             if (!repeated) {
                 // Check and change the password only once: in a repeated request, the old password is no longer valid.
-                Optional<Accounts.Account> known = read(accounts -> accounts.find(number));
+                Optional<Accounts.Account> known = readAccounts(accounts -> accounts.find(number));
                 boolean correct =
-                        passwords.verify(number, request.rawText(1), known.map(Accounts.Account::passwordHash));
+                        passwords.verify(number, request.getRawText(1), known.map(Accounts.Account::passwordHash));
                 Refusal.unless(correct, "401", "login.wrong");
-                String hash = passwords.hash(request.rawText(2));
-                write(accounts -> accounts.changePassword(order, hash));
+                String hash = passwords.hash(request.getRawText(2));
+                updateAccounts(accounts -> accounts.changePassword(order, hash));
                 cluster.log().write("TROCAR", number, cluster.log().format("log.password"));
             }
             return Line.ok("Senha trocada");

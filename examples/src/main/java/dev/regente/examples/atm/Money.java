@@ -4,7 +4,10 @@ import dev.regente.examples.kit.Refusal;
 
 /** Parses and formats amounts of money. Amounts are whole cents, which avoids floating-point rounding. */
 public final class Money {
-    /** The maximum number of digits, which limits one operation to 99.999.999,99. */
+    /**
+     * The maximum number of digits of an amount in cents. It limits one operation to R$ 99.999.999,99, in Brazilian
+     * notation.
+     */
     private static final int MAX_DIGITS = 10;
 
     private Money() {}

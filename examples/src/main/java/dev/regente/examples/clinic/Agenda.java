@@ -13,13 +13,15 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * Implements the clinic's booking rules within one transaction, which a {@link Refusal} rolls back.
+ * Makes, finds, moves and cancels the clinic's bookings within one database transaction. If a request breaks a rule, a
+ * {@link Refusal} is thrown, which rolls the transaction back.
  *
  * <p>Each specialist has a fixed number of places (appointment times) per day. A patient may have one future booking
- * per specialist, or one entry in the waiting list of a full day. Patients are identified by their CPF (Brazilian
- * taxpayer number), which is not secret. If someone else has booked with a patient's CPF, that booking does not count
- * towards the limit of a patient who logs in with a password. {@link BookingAccess} decides what the user may see and
- * change.
+ * per specialist, or one entry in the waiting list of a full day.
+ *
+ * <p>Patients are identified by their CPF (Brazilian taxpayer number). A CPF is not secret, so a stranger can book with
+ * it. Such a booking does not count towards the limit of the real patient, if the patient logs in with a password.
+ * {@link BookingAccess} decides what the user may see and change.
  */
 final class Agenda {
     private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern("dd/MM/uuuu HH:mm:ss");
@@ -46,18 +48,18 @@ final class Agenda {
      * Returns the patient's future bookings that this user may see, earliest first, followed by the waiting list
      * entries. An empty {@code specialty} selects all specialists.
      */
-    List<Booking> find(String cpf, String specialty) {
+    List<Booking> findBookings(String cpf, String specialty) {
         access.requireCredentials(cpf);
         return data.findByPatient(cpf, specialty, today).stream()
                 .filter(access::canAccess)
-                .map(this::withPosition)
+                .map(this::withWaitingPosition)
                 .sorted(Comparator.comparing(Booking::isWaiting)) // the sort is stable, so the date order is kept
                 .toList();
     }
 
     /** Returns the first day with a free place. */
     LocalDate findFirstFreeDay(Specialty specialty) {
-        LocalDate day = specialty.nextDay(today);
+        LocalDate day = specialty.findNextWorkingDay(today);
         while (countFreePlaces(specialty.name(), day) <= 0 && day.isBefore(today.plusDays(DAYS_AHEAD))) {
             day = day.plusWeeks(1);
         }
@@ -70,7 +72,7 @@ final class Agenda {
 
     /** Returns the numbers of the free places of a day, excluding places whose time has passed. */
     private IntStream findFreePlaces(String specialty, LocalDate day) {
-        if (data.isClosed(day)) {
+        if (data.isDayClosed(day)) {
             return IntStream.empty();
         }
         List<Integer> taken = data.findByDay(specialty, day).stream()
@@ -107,7 +109,7 @@ final class Agenda {
     private Booking assignPlace(Booking request, boolean mayWait) {
         boolean inTime = !request.day().isBefore(today) && !request.day().isAfter(today.plusDays(DAYS_AHEAD));
         Refusal.unless(inTime, "400", "date.range", DAYS_AHEAD);
-        Refusal.unless(!data.isClosed(request.day()), "400", "date.closed", Specialty.formatDate(request.day()));
+        Refusal.unless(!data.isDayClosed(request.day()), "400", "date.closed", Specialty.formatDate(request.day()));
         List<Booking> existing = data.findByPatient(request.cpf(), request.specialty(), today);
         OptionalInt place = findFreePlaces(request.specialty(), request.day()).findFirst();
         // A new booking removes the patient's waiting list entries on other days, so the user must have access to those
@@ -134,7 +136,11 @@ final class Agenda {
                 .count();
     }
 
-    private Booking withPosition(Booking booking) {
+    /**
+     * Prepares a booking for a reply: for a waiting list entry, returns a copy whose place is {@code WAITING} plus its
+     * position in the list. Other bookings are returned unchanged.
+     */
+    private Booking withWaitingPosition(Booking booking) {
         return booking.isWaiting()
                 ? booking.withDayAndPlace(booking.day(), Booking.WAITING + findWaitingPosition(booking))
                 : booking;
@@ -144,7 +150,7 @@ final class Agenda {
      * Cancels the patient's next booking, or a waiting list entry if there is no booking. Repeating the request with
      * the same id returns the same result and cancels nothing more.
      */
-    Booking cancel(String cpf, String specialty, String id) {
+    Booking cancelOncePerRequest(String cpf, String specialty, String id) {
         access.requireCredentials(cpf);
         Optional<Booking> before = data.findCancelled(cpf, id);
         if (before.isPresent()) {
@@ -160,7 +166,8 @@ final class Agenda {
      * times only if {@link BookingRules#shiftTimes} is set.
      */
     private Booking cancelBooking(String cpf, String specialty) {
-        Booking cancelled = find(cpf, specialty).stream().findFirst().orElseThrow(() -> new Refusal("ERRO-113"));
+        Booking cancelled =
+                findBookings(cpf, specialty).stream().findFirst().orElseThrow(() -> new Refusal("ERRO-113"));
         data.remove(cancelled);
         addToHistory(cancelled, cancelled.isWaiting() ? "tirou da lista de espera " : "desmarcou ");
         for (Booking each : data.findByDay(cancelled.specialty(), cancelled.day())) {
@@ -173,7 +180,7 @@ final class Agenda {
                 data.store(moved);
                 String what = each.isWaiting()
                         ? "saiu da lista de espera: "
-                        : "seu horário mudou de " + each.time() + " para: ";
+                        : "seu horário mudou de " + each.formatTime() + " para: ";
                 addToHistory(moved, what, true, "sistema");
             }
         }
@@ -181,10 +188,10 @@ final class Agenda {
     }
 
     /** Moves a booking to another day of the same specialist. */
-    Booking move(String cpf, Specialty specialty, String date) {
+    Booking moveBooking(String cpf, Specialty specialty, String date) {
         access.requireCredentials(cpf);
         LocalDate day = specialty.parseDate(date, today);
-        for (Booking each : find(cpf, specialty.name())) {
+        for (Booking each : findBookings(cpf, specialty.name())) {
             if (each.day().equals(day) && !each.isWaiting()) {
                 // The booking is already on that day, so the request is a repeat.
                 return each;
@@ -200,7 +207,7 @@ final class Agenda {
      * specialist. Issues a new code if this user has not presented the current one.
      */
     String getOrIssueCode(String cpf, String specialty) {
-        return find(cpf, specialty).stream()
+        return findBookings(cpf, specialty).stream()
                 .findFirst()
                 .map(access::getOrIssueCode)
                 .orElseThrow(() -> new Refusal("401", "not-logged-in"));
@@ -220,7 +227,7 @@ final class Agenda {
                 notices.add((each.actor().equals(BookingAccess.STAFF) ? "a recepção " : "") + each.what());
             }
         }
-        for (Booking each : find(cpf, "")) {
+        for (Booking each : findBookings(cpf, "")) {
             if (!each.isWaiting() && !each.day().isAfter(today.plusDays(REMINDER_DAYS))) {
                 notices.add("lembrete: " + each.formatLabel());
             }
@@ -235,7 +242,7 @@ final class Agenda {
         access.requireStaff();
         LocalDate from = date.isEmpty() ? today : DateInputParser.parse(date, today);
         return data.findBetween(from, date.isEmpty() ? today.plusDays(DAYS_AHEAD) : from).stream()
-                .map(each -> withPosition(each).toElements())
+                .map(each -> withWaitingPosition(each).toReplyFields())
                 .toList();
     }
 
@@ -253,10 +260,10 @@ final class Agenda {
      *
      * @return the number of bookings whose patients were notified
      */
-    int setClosed(String date, boolean closed) {
+    int setDayClosed(String date, boolean closed) {
         access.requireStaff();
         LocalDate day = DateInputParser.parse(date, today);
-        data.setClosed(day, closed);
+        data.setDayClosed(day, closed);
         List<Booking> affected = closed ? data.findBetween(day, day) : List.of();
         affected.forEach(each -> addToHistory(each, "fecha nesse dia; remarque "));
         return affected.size();

@@ -43,11 +43,15 @@ record Booking(String cpf, String name, String specialty, LocalDate day, int pla
         return place >= WAITING;
     }
 
+    /**
+     * Returns whether both bookings have the same request id and day, which means that the client has repeated its
+     * request.
+     */
     boolean isRepeatOf(Booking other) {
         return id.equals(other.id) && day.equals(other.day);
     }
 
-    String time() {
+    String formatTime() {
         return startTime(place).toString();
     }
 
@@ -59,14 +63,14 @@ record Booking(String cpf, String name, String specialty, LocalDate day, int pla
      * Returns the fields that represent this booking in a reply. For a waiting list entry, the last field is the
      * position in the list instead of the appointment time.
      */
-    List<String> toElements() {
+    List<String> toReplyFields() {
         String verb = isWaiting() ? "ESPERA" : "AGEND";
-        String when = isWaiting() ? String.valueOf(place - WAITING) : time();
+        String when = isWaiting() ? String.valueOf(place - WAITING) : formatTime();
         return List.of(verb, cpf, name, specialty, Specialty.formatDate(day), Specialty.dayName(day), when);
     }
 
     /** Returns a short description for notices and the audit log. It does not contain the patient's name. */
     String formatLabel() {
-        return specialty + " " + Specialty.formatDate(day) + (isWaiting() ? "" : " " + time());
+        return specialty + " " + Specialty.formatDate(day) + (isWaiting() ? "" : " " + formatTime());
     }
 }

@@ -7,20 +7,21 @@ import java.util.Optional;
 /**
  * Decides who may see and change a booking at the clinic. An instance is used within one database transaction.
  *
- * <p>A CPF (Brazilian taxpayer number) is not secret, so it is enough to make a booking but not to access one. Access
- * is granted to:
+ * <p>Patients are identified by their CPF (Brazilian taxpayer number). A CPF is not secret, so knowing it is enough to
+ * make a booking, but not to see or change a booking. Access is granted to:
  *
  * <ul>
- *   <li>anyone with the booking's access code, which is given to the client that made the booking;
- *   <li>anyone with the CPF's password, if the booking was made with that password or one connection has presented both
- *       the code and the password. A stranger who sets the first password therefore sees none of the patient's
- *       bookings;
- *   <li>anyone with the CPF's password, for all bookings, if the clinic's staff set that password after checking the
- *       patient's ID;
- *   <li>the staff.
+ * <li>anyone with the booking's access code, a short secret that is given to the client that made the booking;
+ * <li>anyone with the CPF's password, if the booking is <em>linked</em> to the password. A booking is linked if it was
+ * made with the password, or if a user has presented both its code and the password on the same connection. So a
+ * stranger who sets the first password of a CPF sees none of the patient's bookings;
+ * <li>anyone with the CPF's password, for all bookings, if the clinic's staff set that password after checking the
+ * patient's identity document;
+ * <li>the staff.
  * </ul>
  *
  * @param open whether everybody may see and change every booking
+ * @param credentials the passwords and access codes that the user has presented on this connection
  */
 record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials) {
     /** The user name of the staff, which also identifies them in the audit log. */
@@ -49,8 +50,8 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
     }
 
     /**
-     * Returns the code of a booking. If the user has not presented it, issues a new code and revokes the old one, which
-     * a stranger may have.
+     * Returns the access code of a booking. If the user has not presented the current code, issues a new code and
+     * revokes the old code, because a stranger may know the old code.
      */
     String getOrIssueCode(Booking booking) {
         return data.findCode(booking.cpf(), booking.id())
@@ -67,9 +68,9 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
     }
 
     /**
-     * Returns whether a logged-in patient may book {@code day} even though the same CPF has the booking {@code other},
-     * which the patient cannot access and a stranger may have made. That booking must be on another day, because a CPF
-     * can have only one booking per specialist and day.
+     * Returns whether the user may book {@code day} although the same CPF already has the booking {@code other}, which
+     * the user cannot access. A stranger may have made that booking, so it must not block a patient who is logged in
+     * with the password. The two days must differ, because a CPF can have only one booking per specialist and day.
      */
     boolean canBookDespite(Booking other, LocalDate day) {
         return isLoggedInWithPassword(other.cpf()) && !other.day().equals(day);

@@ -8,8 +8,8 @@ import java.util.List;
  *
  * @param clock the clock whose time zone determines today's date
  * @param capacity the number of appointments per specialist and day
- * @param vacancyFirst whether "day is full" (ERRO-110) takes precedence over "already booked" (ERRO-111) when both
- *     apply
+ * @param vacancyFirst which error a patient gets who already has a booking and asks for a full day: "day is full"
+ *     (ERRO-110) if true, and "already booked" (ERRO-111) if false
  * @param shiftTimes whether a cancellation moves later bookings of the day to earlier times
  * @param open whether anybody may look up and cancel any booking
  */

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "client", description = "Runs the clinic's appointment client in a terminal.")
 public final class ClinicClientCommand extends ClientCommand {
-    /** The number of elements of a booking in a reply. */
+    /** The number of fields that one booking takes in a reply of the server. */
     private static final int BOOKING_SIZE = 7;
 
     /** Whether the staff is logged in. */
@@ -30,13 +30,13 @@ public final class ClinicClientCommand extends ClientCommand {
     @Override
     protected void runMenus() throws IOException {
         new Menu(dialog.format("title"))
-                .addItem("1", () -> runAndLogOut(this::book))
+                .addItem("1", () -> runAndLogOut(this::bookAppointment))
                 .addItem("2", () -> runAndLogOut(() -> showBookings(logIn())))
-                .addItem("3", () -> runAndLogOut(() -> cancel(logIn())))
+                .addItem("3", () -> runAndLogOut(() -> cancelBooking(logIn())))
                 .addExitItem("4")
-                .addItem("5", () -> runAndLogOut(() -> move(logIn())))
+                .addItem("5", () -> runAndLogOut(() -> moveBooking(logIn())))
                 .addItem("6", () -> runAndLogOut(this::runStaffMenu))
-                .run(dialog);
+                .showUntilExit(dialog);
     }
 
     /** Runs an action and then logs out, because the next user of this terminal may be another patient. */
@@ -51,16 +51,17 @@ public final class ClinicClientCommand extends ClientCommand {
 
     // --- patients
 
-    private void book() throws IOException {
+    private void bookAppointment() throws IOException {
         Line list = client.call("LISTA");
         if (!list.isOk()) {
             showReply(list);
             return;
         }
-        List<Line> all = list.nestedLinesFrom(1);
+        List<Line> all = list.getNestedLinesFrom(1);
         for (int i = 0; i < all.size(); i++) {
             Line each = all.get(i);
-            dialog.showMessage("specialty", i + 1, addAccentToSpecialty(each.text(0)), each.text(1), each.text(2));
+            dialog.showMessage(
+                    "specialty", i + 1, addAccentToSpecialty(each.getText(0)), each.getText(1), each.getText(2));
         }
         Line chosen = all.get(dialog.askNumber(all.size(), "ask.specialty") - 1);
         String cpf = dialog.ask(Booking::validateCpf, "ask.cpf");
@@ -70,39 +71,39 @@ public final class ClinicClientCommand extends ClientCommand {
         Line request;
         Line reply;
         do {
-            String date = dialog.askLine("ask.date", chosen.text(2)).strip();
-            day = date.isEmpty() ? chosen.text(2) : date;
-            request = Line.of("AGEND", cpf, name, chosen.text(0), day, chosen.text(1), id);
+            String date = dialog.askLine("ask.date", chosen.getText(2)).strip();
+            day = date.isEmpty() ? chosen.getText(2) : date;
+            request = Line.of("AGEND", cpf, name, chosen.getText(0), day, chosen.getText(1), id);
             reply = client.call(request);
             showReply(reply);
             // All other fields were validated above, so code 400 means that the date is invalid.
         } while (reply.isError("400"));
         if (reply.verb().equals("ERRO-110") && dialog.confirm("ask.wait")) {
-            request = Line.of("ESPERA", cpf, name, chosen.text(0), day, chosen.text(1), id);
+            request = Line.of("ESPERA", cpf, name, chosen.getText(0), day, chosen.getText(1), id);
             reply = client.call(request);
             if (reply.verb().equals("OK")) {
-                dialog.showMessage("waiting", reply.text(2));
+                dialog.showMessage("waiting", reply.getText(2));
             } else {
                 // A place has become free in the meantime.
                 showReply(reply);
             }
         }
         if (reply.isOk()) {
-            showCode(callOnBookingConnection(request, Line.of("CODIGO", cpf, chosen.text(0))));
-            offerPassword(cpf, request);
+            showCode(callOnBookingConnection(request, Line.of("CODIGO", cpf, chosen.getText(0))));
+            askToLinkPassword(cpf, request);
         }
     }
 
     /** Shows the access code in {@code reply}, with which the patient can manage a booking without a password. */
     private void showCode(Line reply) {
-        dialog.showResult(reply, "code", reply.text(1, ""));
+        dialog.showResult(reply, "code", reply.getText(1, ""));
     }
 
     /**
      * Asks the patient to create a password or to enter the existing one, so that the password also gives access to the
      * given booking.
      */
-    private void offerPassword(String cpf, Line booking) throws IOException {
+    private void askToLinkPassword(String cpf, Line booking) throws IOException {
         boolean done = staff;
         while (!done) {
             String password = dialog.askSecret("ask.password.first");
@@ -138,7 +139,7 @@ public final class ClinicClientCommand extends ClientCommand {
             dialog.showRefusal(reply);
             return false;
         }
-        reply.textsFrom(1).forEach(notice -> dialog.show("* " + addAccentToSpecialty(notice)));
+        reply.getTextsFrom(1).forEach(notice -> dialog.show("* " + addAccentToSpecialty(notice)));
         return true;
     }
 
@@ -146,22 +147,22 @@ public final class ClinicClientCommand extends ClientCommand {
         showReply(client.call("BUSCA", cpf));
     }
 
-    private void cancel(String cpf) throws IOException {
+    private void cancelBooking(String cpf) throws IOException {
         Line booking = chooseBooking(cpf, "ask.cancel");
         Line cancelled =
-                client.call("CANCEL", cpf, booking.text(3), UUID.randomUUID().toString());
-        if (cancelled.isOk() && cancelled.text(1).equals("ESPERA")) {
-            dialog.showMessage("left", addAccentToSpecialty(cancelled.text(4)), cancelled.text(5));
+                client.call("CANCEL", cpf, booking.getText(3), UUID.randomUUID().toString());
+        if (cancelled.isOk() && cancelled.getText(1).equals("ESPERA")) {
+            dialog.showMessage("left", addAccentToSpecialty(cancelled.getText(4)), cancelled.getText(5));
         } else {
             showReply(cancelled);
         }
     }
 
-    private void move(String cpf) throws IOException {
+    private void moveBooking(String cpf) throws IOException {
         Line booking = chooseBooking(cpf, "ask.move");
         Line moved;
         do {
-            moved = client.call("REMARCAR", cpf, booking.text(3), dialog.ask("ask.date.new"));
+            moved = client.call("REMARCAR", cpf, booking.getText(3), dialog.ask("ask.date.new"));
             showReply(moved);
         } while (moved.isError("400"));
     }
@@ -184,16 +185,16 @@ public final class ClinicClientCommand extends ClientCommand {
         if (staff) {
             new Menu(dialog.format("title.staff"))
                     .addItem("staff.1", this::showAgenda)
-                    .addItem("staff.2", this::book)
-                    .addItem("staff.3", () -> cancel(logIn()))
-                    .addItem("staff.4", () -> move(logIn()))
-                    .addItem("staff.5", this::fetchCode)
+                    .addItem("staff.2", this::bookAppointment)
+                    .addItem("staff.3", () -> cancelBooking(logIn()))
+                    .addItem("staff.4", () -> moveBooking(logIn()))
+                    .addItem("staff.5", this::fetchAndShowAccessCode)
                     .addItem("staff.6", this::resetPassword)
-                    .addItem("staff.7", () -> setClosed("FECHAR"))
-                    .addItem("staff.8", () -> setClosed("REABRIR"))
-                    .addItem("staff.9", this::showChanges)
+                    .addItem("staff.7", () -> closeOrReopenDay("FECHAR"))
+                    .addItem("staff.8", () -> closeOrReopenDay("REABRIR"))
+                    .addItem("staff.9", this::showAuditLog)
                     .addExitItem("staff.0")
-                    .run(dialog);
+                    .showUntilExit(dialog);
         }
     }
 
@@ -206,20 +207,24 @@ public final class ClinicClientCommand extends ClientCommand {
             return;
         }
         String heading = "";
-        for (Line each : all.nestedLinesFrom(1)) {
-            String next = dialog.format("agenda.day", each.text(4), each.text(5), addAccentToSpecialty(each.text(3)));
+        for (Line each : all.getNestedLinesFrom(1)) {
+            String next = dialog.format(
+                    "agenda.day", each.getText(4), each.getText(5), addAccentToSpecialty(each.getText(3)));
             if (!next.equals(heading)) {
                 dialog.show(next);
             }
             heading = next;
-            dialog.showMessage("agenda." + each.verb(), each.text(6), each.text(2), each.text(1));
+            dialog.showMessage("agenda." + each.verb(), each.getText(6), each.getText(2), each.getText(1));
         }
-        dialog.showMessage("bookings", all.nestedLinesFrom(1).size());
+        dialog.showMessage("bookings", all.getNestedLinesFrom(1).size());
     }
 
-    private void fetchCode() throws IOException {
+    /**
+     * Asks for a patient and one of the patient's bookings, and shows the access code that the server returns for it.
+     */
+    private void fetchAndShowAccessCode() throws IOException {
         String cpf = logIn();
-        showCode(client.call("CODIGO", cpf, chooseBooking(cpf, "ask.code").text(3)));
+        showCode(client.call("CODIGO", cpf, chooseBooking(cpf, "ask.code").getText(3)));
     }
 
     private void resetPassword() throws IOException {
@@ -228,16 +233,21 @@ public final class ClinicClientCommand extends ClientCommand {
         dialog.showResult(client.call("SENHA", cpf, dialog.askNewPassword()), "reset.done");
     }
 
-    private void setClosed(String verb) throws IOException {
+    /** Asks for a day, and closes it for bookings (verb FECHAR) or opens it again (verb REABRIR). */
+    private void closeOrReopenDay(String verb) throws IOException {
         String day = dialog.ask("ask." + verb);
         Line reply = client.call(verb, day);
-        dialog.showResult(reply, "done." + verb, day, reply.isOk() ? Integer.parseInt(reply.text(1)) : 0);
+        dialog.showResult(reply, "done." + verb, day, reply.isOk() ? Integer.parseInt(reply.getText(1)) : 0);
     }
 
-    private void showChanges() throws IOException {
-        for (Line each : client.call("AUDITORIA").nestedLinesFrom(1)) {
+    private void showAuditLog() throws IOException {
+        for (Line each : client.call("AUDITORIA").getNestedLinesFrom(1)) {
             dialog.showMessage(
-                    "change", each.text(0), each.text(1), addAccentToSpecialty(each.text(2)), each.text(3, ""));
+                    "change",
+                    each.getText(0),
+                    each.getText(1),
+                    addAccentToSpecialty(each.getText(2)),
+                    each.getText(3, ""));
         }
     }
 
@@ -260,18 +270,21 @@ public final class ClinicClientCommand extends ClientCommand {
             dialog.showMessage(
                     "booking." + booking.verb(),
                     i + 1,
-                    booking.text(2),
-                    addAccentToSpecialty(booking.text(3)),
-                    booking.text(4),
-                    booking.text(5),
-                    booking.text(6));
+                    booking.getText(2),
+                    addAccentToSpecialty(booking.getText(3)),
+                    booking.getText(4),
+                    booking.getText(5),
+                    booking.getText(6));
         }
         if (reply.isOk() && (reply.size() - 1) % BOOKING_SIZE == 1) {
-            dialog.show("(" + reply.text(reply.size() - 1) + ")");
+            dialog.show("(" + reply.getText(reply.size() - 1) + ")");
         }
     }
 
-    /** Adds the accent of CLÍNICO GERAL, which requests and stored bookings leave out. */
+    /**
+     * Replaces CLINICO GERAL (general practitioner) by its correct spelling CLÍNICO GERAL, for display. Requests and
+     * stored bookings spell this specialty without the accent.
+     */
     private static String addAccentToSpecialty(String text) {
         return text.replace("CLINICO GERAL", "CLÍNICO GERAL");
     }

@@ -3,7 +3,10 @@ package dev.regente.examples.clinic;
 import dev.regente.examples.kit.demo.ScriptedDemoCommand;
 import picocli.CommandLine.Command;
 
-/** {@code regente clinic}: the commands of the clinic example. */
+/**
+ * Groups the subcommands of {@code regente clinic}, the appointment booking example: its server, its client and a
+ * scripted demonstration.
+ */
 @Command(
         name = "clinic",
         mixinStandardHelpOptions = true,

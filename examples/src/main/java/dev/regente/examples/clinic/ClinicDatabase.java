@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
  * Reads and writes the clinic's tables within one transaction. It contains all SQL and no business rules. Patients are
  * identified by their CPF, the Brazilian taxpayer number.
  *
- * <p>An access code is a short secret that gives access to one booking without a password. A notice is an entry of the
- * audit log (the history) that is also shown to the patient.
+ * <p>An access code is a short secret that gives access to one booking without a password. A booking is <em>linked</em>
+ * if the patient's password gives access to it too, and <em>unlinked</em> otherwise. A notice is an entry of the audit
+ * log (the history) that is also shown to the patient.
  */
 record ClinicDatabase(Sql db) {
     // The alphabet of booking codes omits characters that are easily confused, such as 0 and O.
@@ -70,8 +71,8 @@ record ClinicDatabase(Sql db) {
     }
 
     /**
-     * Returns a patient's bookings from the given day on, with one specialist or, if {@code specialty} is empty, with
-     * all.
+     * Returns a patient's bookings with one specialist from the given day on. An empty {@code specialty} selects all
+     * specialists.
      */
     List<Booking> findByPatient(String cpf, String specialty, LocalDate from) {
         return queryBookings("cpf = ? AND day >= ? AND ? IN (specialty, '')", cpf, from.toString(), specialty);
@@ -147,8 +148,8 @@ record ClinicDatabase(Sql db) {
     }
 
     /**
-     * Records that the staff has checked the patient's ID. Links all bookings of the CPF to the password, and
-     * revokes their codes.
+     * Records that the staff has checked the patient's identity document. Links all bookings of the CPF to the
+     * password, and revokes their access codes.
      */
     void markIdentityVerified(String cpf) {
         for (String table : List.of("checked", "apart", "codes")) {
@@ -157,11 +158,11 @@ record ClinicDatabase(Sql db) {
         db.update("INSERT INTO checked VALUES (?)", cpf);
     }
 
-    boolean isClosed(LocalDate day) {
+    boolean isDayClosed(LocalDate day) {
         return db.queryLong("SELECT COUNT(*) FROM closed_days WHERE day = ?", day.toString()) > 0;
     }
 
-    void setClosed(LocalDate day, boolean closed) {
+    void setDayClosed(LocalDate day, boolean closed) {
         db.update("DELETE FROM closed_days WHERE day = ?", day.toString());
         if (closed) {
             db.update("INSERT INTO closed_days VALUES (?)", day.toString());
@@ -197,8 +198,14 @@ record ClinicDatabase(Sql db) {
     }
 
     /**
-     * An entry of the audit log: who did what to which booking. If {@code notice} is true, it is also shown to the
-     * patient.
+     * An entry of the audit log.
+     *
+     * @param at the formatted date and time of the change
+     * @param cpf the patient whom the change concerns
+     * @param what a description of the change
+     * @param notice whether the entry is also shown to the patient
+     * @param actor who made the change
+     * @param id the id of the booking that was changed; empty if the change concerns no booking
      */
     record Entry(String at, String cpf, String what, boolean notice, String actor, String id) {}
 

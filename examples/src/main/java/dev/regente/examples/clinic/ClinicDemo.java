@@ -8,8 +8,8 @@ import dev.regente.examples.kit.demo.ScriptedDemo;
 import java.io.IOException;
 
 /**
- * Demonstrates degraded mode on real processes: two of three nodes are killed, and the remaining node can still look up
- * the clinic's bookings, but cannot change them.
+ * Demonstrates the clinic's read-only mode on real processes. Two of three nodes are killed, so no leader can be
+ * elected. The remaining node can still look up the bookings, but cannot change them.
  */
 final class ClinicDemo {
     private static final String CPF = "12312312312";
@@ -17,31 +17,36 @@ final class ClinicDemo {
 
     private ClinicDemo() {}
 
+    /**
+     * Runs the steps of the demonstration on the local cluster of {@code lesson}, which prints each step and the final
+     * checks.
+     */
     static void run(ScriptedDemo lesson) throws IOException, InterruptedException {
         lesson.showStep("demo.start");
         LocalCluster cluster = lesson.cluster();
         try (ClusterClient client = lesson.createClient()) {
-            Line specialty = client.call("LISTA").nestedLinesFrom(1).get(0);
-            Line bookingRequest =
-                    Line.of("AGEND", CPF, "Ana", specialty.text(0), specialty.text(2), specialty.text(1), "id-1");
+            Line specialty = client.call("LISTA").getNestedLinesFrom(1).get(0);
+            Line bookingRequest = Line.of(
+                    "AGEND", CPF, "Ana", specialty.getText(0), specialty.getText(2), specialty.getText(1), "id-1");
             Line booked = client.call(bookingRequest);
             showAppointment(lesson, booked, "OK-300", "demo.booked");
             Line password = client.call("SENHA", CPF, PASSWORD);
             if (!password.isOk() && client.call(bookingRequest).isOk()) {
-                // Another node has become the leader, so the booking was repeated on the new connection.
+                // The connection was lost, for example because another node became the leader. Only the connection that
+                // made the booking may set the password, so the condition above has repeated the booking.
                 password = client.call("SENHA", CPF, PASSWORD);
             }
             lesson.showReply(password, password.isOk(), "demo.password");
             int first = cluster.awaitCoordinator();
             lesson.showStep("demo.kill");
-            lesson.kill(first);
+            lesson.killNode(first);
             int second = cluster.awaitCoordinator();
             client.login("LOGIN", CPF, PASSWORD);
             Line found = client.call("BUSCA", CPF);
-            lesson.show("lesson.coordinator", second);
+            lesson.showMessage("lesson.coordinator", second);
             showAppointment(lesson, found, "OK-302", "demo.found");
             lesson.showStep("demo.minority");
-            lesson.kill(second);
+            lesson.killNode(second);
             int last = 6 - first - second;
             try (LineConnection alone = lesson.connect(last)) {
                 while (!alone.call("LOGIN", CPF, PASSWORD).isOk()) {
@@ -52,8 +57,8 @@ final class ClinicDemo {
                 Line cancel = alone.call("CANCEL", CPF);
                 lesson.showReply(cancel, cancel.isError("503"), "demo.not-cancelled");
                 lesson.showStep("demo.return");
-                cluster.start(first);
-                lesson.show("demo.started", first);
+                cluster.startNode(first);
+                lesson.showMessage("demo.started", first);
                 Line cancelled = client.call("CANCEL", CPF);
                 showAppointment(lesson, cancelled, "OK-301", "demo.cancelled");
                 lesson.showStep("lesson.checks");
@@ -69,6 +74,7 @@ final class ClinicDemo {
 
     /** Prints a sentence with the date and time of the appointment in a reply. */
     private static void showAppointment(ScriptedDemo lesson, Line reply, String expectedVerb, String sentence) {
-        lesson.showReply(reply, reply.verb().equals(expectedVerb), sentence, reply.text(5, ""), reply.text(7, ""));
+        lesson.showReply(
+                reply, reply.verb().equals(expectedVerb), sentence, reply.getText(5, ""), reply.getText(7, ""));
     }
 }

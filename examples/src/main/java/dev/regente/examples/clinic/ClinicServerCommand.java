@@ -58,8 +58,8 @@ public final class ClinicServerCommand extends ServerCommand {
     }
 
     /**
-     * Runs a single node. With {@code --nodes}, the parent command starts one process with this main method for each
-     * node.
+     * Runs the command in its own process. When a cluster is started with {@code --nodes}, each node is a child process
+     * that starts here.
      */
     public static void main(String[] args) {
         System.exit(CommandRunner.run(new ClinicServerCommand(), args));
@@ -80,7 +80,7 @@ public final class ClinicServerCommand extends ServerCommand {
     }
 
     @Override
-    protected void runLesson(ScriptedDemo lesson) throws IOException, InterruptedException {
+    protected void runDemoScript(ScriptedDemo lesson) throws IOException, InterruptedException {
         ClinicDemo.run(lesson);
     }
 }

@@ -4,13 +4,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The passwords and booking access codes that a client of the clinic has presented on its connection. {@link
- * BookingAccess} decides what they allow.
+ * The passwords and access codes that a client of the clinic has presented on its connection. An access code is a
+ * secret that belongs to one booking. {@link BookingAccess} decides what these credentials allow.
  *
- * @param staff whether the user knows the password of the staff
- * @param cpf the CPF (Brazilian taxpayer number) of the patient whose password the user knows, or an empty string
- * @param passwordHash the hash of that password; it no longer grants access after the password has changed
- * @param codes the booking codes that the user received or typed, each prefixed with the booking's CPF
+ * @param staff whether the user has logged in with the staff password
+ * @param cpf the CPF (Brazilian taxpayer number) of the patient whose password the user has presented, or an empty
+ *     string
+ * @param passwordHash the hash of that patient's password. It is kept so that this connection loses its access if the
+ *     password is changed later
+ * @param codes the access codes that the user received or typed, each prefixed with the booking's CPF
  */
 record Credentials(boolean staff, String cpf, String passwordHash, Set<String> codes) {
     static final Credentials NONE = new Credentials(false, "", "", Set.of());

@@ -1,7 +1,7 @@
 package dev.regente.examples.clinic;
 
-import dev.regente.examples.kit.PlainText;
 import dev.regente.examples.kit.Refusal;
+import dev.regente.examples.kit.UserTextSanitizer;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.temporal.TemporalAdjusters;
@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses dates as people type them: {@code 6/1/27}, {@code 06.01.2027}, {@code 2027-01-06}, {@code 6/1}, {@code
- * amanhã}.
+ * Parses dates as people type them, such as {@code 6/1/27}, {@code 06.01.2027}, {@code 2027-01-06}, {@code 6/1}, the
+ * name of a weekday, or {@code amanhã} (Portuguese for "tomorrow").
  */
 final class DateInputParser {
     private static final Pattern DAY_FIRST = Pattern.compile("(\\d{1,2})[/. -](\\d{1,2})(?:[/. -](\\d{4}|\\d{2}))?");
@@ -29,7 +29,7 @@ final class DateInputParser {
      */
     static LocalDate parse(String typed, LocalDate today) {
         try {
-            return parseNormalized(PlainText.normalize(typed), today);
+            return parseNormalized(UserTextSanitizer.normalize(typed), today);
         } catch (DateTimeException e) {
             throw new Refusal("400", "date.invalid", typed);
         }

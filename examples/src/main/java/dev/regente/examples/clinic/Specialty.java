@@ -1,7 +1,7 @@
 package dev.regente.examples.clinic;
 
-import dev.regente.examples.kit.PlainText;
 import dev.regente.examples.kit.Refusal;
+import dev.regente.examples.kit.UserTextSanitizer;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
@@ -40,7 +40,7 @@ record Specialty(String name, DayOfWeek day) {
         return new Specialty(parts[0].strip(), DayOfWeek.of(DAYS.indexOf(parts[1]) + 1));
     }
 
-    /** Returns the name of the day, such as {@code SEGUNDA-FEIRA}. */
+    /** Returns the Portuguese name of the doctor's weekday, such as {@code SEGUNDA-FEIRA} (Monday). */
     String dayName() {
         return DAYS.get(day.getValue() - 1);
     }
@@ -54,7 +54,7 @@ record Specialty(String name, DayOfWeek day) {
      * CLINICO GERAL.
      */
     boolean hasName(String typed) {
-        return PlainText.normalize(name).equals(PlainText.normalize(typed));
+        return UserTextSanitizer.normalize(name).equals(UserTextSanitizer.normalize(typed));
     }
 
     /**
@@ -62,18 +62,21 @@ record Specialty(String name, DayOfWeek day) {
      * Returns empty if {@code typed} is not a weekday.
      */
     static Optional<DayOfWeek> parseWeekday(String typed) {
-        String folded = PlainText.normalize(typed);
+        String folded = UserTextSanitizer.normalize(typed);
         return Stream.of(DayOfWeek.values())
                 .filter(each -> {
-                    String portuguese = PlainText.normalize(DAYS.get(each.getValue() - 1));
-                    return List.of(portuguese, portuguese.replace("-feira", ""), PlainText.normalize(each.name()))
+                    String portuguese = UserTextSanitizer.normalize(DAYS.get(each.getValue() - 1));
+                    return List.of(
+                                    portuguese,
+                                    portuguese.replace("-feira", ""),
+                                    UserTextSanitizer.normalize(each.name()))
                             .contains(folded);
                 })
                 .findFirst();
     }
 
-    /** Returns the next date on which the specialist works, which may be {@code from} itself. */
-    LocalDate nextDay(LocalDate from) {
+    /** Returns the first date, on or after {@code from}, on which the doctor sees patients. */
+    LocalDate findNextWorkingDay(LocalDate from) {
         return from.with(TemporalAdjusters.nextOrSame(day));
     }
 

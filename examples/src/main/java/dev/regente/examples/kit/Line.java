@@ -14,14 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An immutable request or reply in the example servers' line-based protocol: a JSON array that begins with a command or
- * a reply code, such as {@code ["SAQUE","a1","50,00"]}.
+ * An immutable request or reply in the example servers' line-based protocol. It is a JSON array that begins with a
+ * command or a reply code. For example, {@code ["SAQUE","a1","50,00"]} is a request to withdraw money.
  *
  * <p>Some clients send Python tuples; {@code ('SAQUE','a1','50,00')} is parsed as the same request. A tuple is parsed
  * as data and never run as code.
  *
- * <p>Elements are texts and arrays; numbers are converted to text. If an element is missing or of the wrong type, its
- * getter throws a {@link Refusal}, which the server sends as its reply.
+ * <p>Each element is a text or a nested array; numbers are read as text. If an element is missing or has the wrong
+ * type, the method that reads it throws a {@link Refusal}, which the server sends to the client as an error reply.
  */
 public final class Line {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -30,7 +30,10 @@ public final class Line {
             .withFeatures(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_TRAILING_COMMA);
 
     private final ArrayNode elements;
-    /** The JSON that is sent. It differs from {@link #elements} only for a request that arrived as an object. */
+    /**
+     * The JSON that {@link #toBytes} sends. It is normally the same as {@link #elements}. If the line was parsed from a
+     * JSON object instead of an array, it is that object.
+     */
     private final JsonNode written;
 
     private Line(ArrayNode elements, JsonNode written) {
@@ -103,7 +106,7 @@ public final class Line {
 
     /** Returns the first element: the command of a request, or the code of a reply. */
     public String verb() {
-        return text(0);
+        return getText(0);
     }
 
     /** Returns whether this is a successful reply, such as {@code OK} or {@code OK-300}. */
@@ -113,7 +116,7 @@ public final class Line {
 
     /** Returns whether this is the reply {@code ["ERRO", code, ...]}. */
     public boolean isError(String code) {
-        return verb().equals("ERRO") && text(1, "").equals(code);
+        return verb().equals("ERRO") && getText(1, "").equals(code);
     }
 
     /**
@@ -121,17 +124,17 @@ public final class Line {
      *
      * @throws Refusal with code 400 if the element is missing or is not text
      */
-    public String text(int index) {
-        return rawText(index).strip();
+    public String getText(int index) {
+        return getRawText(index).strip();
     }
 
     /** Returns the text at an index, or a default value if the line is shorter. */
-    public String text(int index, String defaultText) {
-        return index < elements.size() ? text(index) : defaultText;
+    public String getText(int index, String defaultText) {
+        return index < elements.size() ? getText(index) : defaultText;
     }
 
     /** Returns the text at an index without stripping white space, as needed for passwords and mail bodies. */
-    public String rawText(int index) {
+    public String getRawText(int index) {
         JsonNode element = elements.path(index);
         Refusal.unless(element.isTextual() || element.isNumber(), "400", "line.no-text", String.valueOf(index));
         return element.asText();
@@ -141,10 +144,11 @@ public final class Line {
      * Returns the text elements from the given index to the end. Nested arrays are flattened, so {@code ["a","b"]} and
      * {@code "a","b"} give the same result.
      */
-    public List<String> textsFrom(int index) {
+    public List<String> getTextsFrom(int index) {
         List<String> texts = new ArrayList<>();
         for (int i = index; i < elements.size(); i++) {
-            texts.addAll(elements.get(i) instanceof ArrayNode inner ? new Line(inner).textsFrom(0) : List.of(text(i)));
+            texts.addAll(
+                    elements.get(i) instanceof ArrayNode inner ? new Line(inner).getTextsFrom(0) : List.of(getText(i)));
         }
         return texts;
     }
@@ -164,7 +168,7 @@ public final class Line {
     }
 
     /** Returns the nested arrays from the given index to the end, each as a line. */
-    public List<Line> nestedLinesFrom(int index) {
+    public List<Line> getNestedLinesFrom(int index) {
         List<Line> lines = new ArrayList<>();
         for (int i = index; i < elements.size(); i++) {
             if (elements.get(i) instanceof ArrayNode inner) {

@@ -30,7 +30,7 @@ public final class LineReader {
      * @throws SocketTimeoutException if either timeout expires
      * @throws Refusal with code 413 if the line is too long; the rest of the line is not read
      */
-    public byte[] read(int maxBytes, Duration idleTimeout, Duration lineTimeout) throws IOException {
+    public byte[] readLine(int maxBytes, Duration idleTimeout, Duration lineTimeout) throws IOException {
         socket.setSoTimeout(Math.toIntExact(idleTimeout.toMillis()));
         int next = in.read();
         if (next < 0) {

@@ -9,8 +9,9 @@ import java.util.ResourceBundle;
 import java.util.stream.Stream;
 
 /**
- * The localized messages of an example, in Portuguese or English. They are read from {@code messages_pt.properties} and
- * {@code messages_en.properties} in the example's package, and then from the shared files in this package.
+ * The localized messages of an example program, in Portuguese or English. A message is looked up by its key, first in
+ * {@code messages_pt.properties} or {@code messages_en.properties} in the example's own package, and then in the files
+ * of the same name in this package, which all examples share.
  */
 public final class Messages {
     private static final ResourceBundle.Control NO_FALLBACK =
@@ -45,20 +46,20 @@ public final class Messages {
     }
 
     /**
-     * Like {@link #format}, but formats numbers without grouping separators, as needed for tokens, ports and process
-     * ids.
+     * Works like {@link #format}, but writes numbers without thousands separators, as needed for fencing tokens, ports
+     * and process ids.
      */
     public String formatWithPlainNumbers(String name, Object... values) {
         return format(name, Arrays.stream(values).map(String::valueOf).toArray());
     }
 
     /**
-     * Returns a message with its values filled in. Line breaks in the values are removed, because they may be user
-     * input.
+     * Returns the message with the key {@code name}, with the given values filled in. Line breaks in the values are
+     * replaced by spaces, because a value may be user input and must not be able to fake an extra line of output.
      */
     public String format(String name, Object... values) {
         Object[] plain = Arrays.stream(values)
-                .map(value -> value instanceof String typed ? PlainText.toSingleLine(typed) : value)
+                .map(value -> value instanceof String typed ? UserTextSanitizer.toSingleLine(typed) : value)
                 .toArray();
         String sentence = bundles.stream()
                 .filter(bundle -> bundle.containsKey(name))

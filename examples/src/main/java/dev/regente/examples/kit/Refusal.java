@@ -3,9 +3,9 @@ package dev.regente.examples.kit;
 import java.util.Arrays;
 
 /**
- * Thrown to refuse a request; the server sends it to the client as an error reply. A refused request has changed
- * nothing. The only exception is {@link #unknownOutcome}: such a request may have been executed, so the client must
- * retry it with the same id.
+ * Thrown to refuse a client's request. The server catches it and sends it to the client as an error reply. A refused
+ * request has normally changed nothing. The one special case is a refusal created by {@link #unknownOutcome}: that
+ * request may have been executed, so the client must retry it with the same request id.
  */
 public final class Refusal extends RuntimeException {
     private static final String UNKNOWN_OUTCOME = "outcome.unknown";
@@ -26,7 +26,7 @@ public final class Refusal extends RuntimeException {
         this.message = message;
     }
 
-    /** Creates a refusal of a request that may have been carried out. */
+    /** Creates the refusal that tells the client that its request failed, but may nevertheless have been executed. */
     public static Refusal unknownOutcome() {
         return new Refusal("503", UNKNOWN_OUTCOME);
     }
@@ -38,7 +38,10 @@ public final class Refusal extends RuntimeException {
         }
     }
 
-    /** Returns the reply: {@code ["ERRO", code, message]}, with {@code "?"} at its end if the outcome is unknown. */
+    /**
+     * Returns the error reply {@code ["ERRO", code, message]}. If the outcome of the request is unknown, {@code "?"} is
+     * appended as a fourth element. A refusal without a message gives just {@code [code]}.
+     */
     public Line toLine(Messages texts) {
         if (message.length == 0) {
             return Line.of(code);

@@ -8,7 +8,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Loads a server's TLS certificate and private key. */
+/** Creates the factory for a server's TLS sockets from a file with the server's certificate and private key. */
 public final class TlsServerSockets {
     private TlsServerSockets() {}
 

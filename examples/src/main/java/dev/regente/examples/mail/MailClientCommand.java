@@ -44,10 +44,10 @@ public final class MailClientCommand extends ClientCommand {
         try {
             new Menu(dialog.format("title"))
                     .addItem("1", this::chooseServer)
-                    .addItem("2", () -> runIfServerTested(this::register))
+                    .addItem("2", () -> runIfServerTested(this::registerAccount))
                     .addItem("3", () -> runIfServerTested(this::login))
                     .addExitItem("0")
-                    .run(dialog);
+                    .showUntilExit(dialog);
         } finally {
             client.close();
         }
@@ -89,7 +89,7 @@ public final class MailClientCommand extends ClientCommand {
         dialog.showMessage(tested ? "test.ok" : "test.failed", "");
     }
 
-    private void register() throws IOException {
+    private void registerAccount() throws IOException {
         String name = dialog.ask(MailService::validateName, "ask.name");
         String username = askFreeUsername();
         Line reply = client.call("CADASTRO", name, username, dialog.askNewPassword());
@@ -102,7 +102,7 @@ public final class MailClientCommand extends ClientCommand {
     private String askFreeUsername() throws IOException {
         while (true) {
             String username = dialog.ask(MailService::validateUsername, "ask.username");
-            if (client.call("VERIFICAR", username).text(1).equals("livre")) {
+            if (client.call("VERIFICAR", username).getText(1).equals("livre")) {
                 return username;
             }
             dialog.showMessage("username.taken");
@@ -115,12 +115,12 @@ public final class MailClientCommand extends ClientCommand {
             dialog.showRefusal(reply);
             return;
         }
-        new Menu(dialog.format("welcome", reply.text(2)))
+        new Menu(dialog.format("welcome", reply.getText(2)))
                 .addItem("4", () -> composeAndSend("", ""))
-                .addItem("5", this::receive)
-                .addItem("7", this::search)
+                .addItem("5", this::fetchNewMails)
+                .addItem("7", this::searchMails)
                 .addExitItem("6")
-                .run(dialog);
+                .showUntilExit(dialog);
         client.logout();
     }
 
@@ -128,7 +128,7 @@ public final class MailClientCommand extends ClientCommand {
      * Shows the error if the reply is a refusal, and returns the reply. Returns to the main menu if the session has
      * ended.
      */
-    private Line reportRefusal(Line reply) {
+    private Line showErrorIfRefused(Line reply) {
         if (!reply.isOk()) {
             dialog.showRefusal(reply);
             if (reply.isError("401")) {
@@ -143,8 +143,9 @@ public final class MailClientCommand extends ClientCommand {
         String subject = about.isEmpty() ? dialog.ask(MailClientCommand::validateSubject, "ask.subject") : about;
         List<Object> words = new ArrayList<>(List.of("ENVIAR", UUID.randomUUID().toString(), to, subject, askBody()));
         askAttachment().ifPresent(words::add);
-        while (!reportRefusal(client.call(words.toArray())).isOk()) {
-            // Ask only for the recipient, so that the user does not have to write the mail again.
+        while (!showErrorIfRefused(client.call(words.toArray())).isOk()) {
+            // The server refused the mail. Ask again only for the recipient, so that the user does not have to write
+            // the whole mail again.
             words.set(2, dialog.ask("ask.to.again"));
         }
         dialog.showMessage("sent");
@@ -190,38 +191,40 @@ public final class MailClientCommand extends ClientCommand {
     }
 
     /**
-     * Fetches new mails. The server keeps delivering a mail until the client asks it to store that mail (GUARDAR), so
-     * duplicates are recognized by their numbers.
+     * Fetches new mails, and asks the server to move each one to the user's stored mails (the command GUARDAR). Until
+     * that has happened, the server delivers the mail again, so mails are counted by their sequence numbers to avoid
+     * counting a mail twice.
      */
-    private void receive() throws IOException {
+    private void fetchNewMails() throws IOException {
         dialog.showMessage("receiving");
         Set<String> newNumbers = new HashSet<>();
         Line page = client.call("RECEBER");
-        while (page.isOk() && !page.nestedLinesFrom(2).isEmpty()) {
-            List<String> numbers =
-                    page.nestedLinesFrom(2).stream().map(mail -> mail.text(0)).toList();
+        while (page.isOk() && !page.getNestedLinesFrom(2).isEmpty()) {
+            List<String> numbers = page.getNestedLinesFrom(2).stream()
+                    .map(mail -> mail.getText(0))
+                    .toList();
             newNumbers.addAll(numbers);
             Line kept = client.call("GUARDAR", numbers);
             page = kept.isOk() ? client.call("RECEBER") : kept;
         }
-        reportRefusal(page);
+        showErrorIfRefused(page);
         dialog.showMessage("received", newNumbers.size());
-        listMails("");
+        browseMails("");
     }
 
     /**
      * Lists the received mails that are stored on the server and contain {@code words}, and shows each mail that the
      * user selects.
      */
-    private void listMails(String words) throws IOException {
+    private void browseMails(String words) throws IOException {
         while (true) {
             List<Line> mails = new ArrayList<>();
             Line page = client.call("CAIXA", "0", words);
             while (page.isOk() && page.size() > 1) {
-                mails.addAll(page.nestedLinesFrom(1));
-                page = client.call("CAIXA", mails.get(mails.size() - 1).text(0), words);
+                mails.addAll(page.getNestedLinesFrom(1));
+                page = client.call("CAIXA", mails.get(mails.size() - 1).getText(0), words);
             }
-            if (reportRefusal(page).isOk() && mails.isEmpty()) {
+            if (showErrorIfRefused(page).isOk() && mails.isEmpty()) {
                 dialog.showMessage("box.empty");
             }
             if (mails.isEmpty()) {
@@ -231,34 +234,41 @@ public final class MailClientCommand extends ClientCommand {
                 Line mail = mails.get(i);
                 String number = String.valueOf(i + 1);
                 dialog.showMessage(
-                        "mail.line", number, mail.text(1), mail.text(2), formatDate(mail.text(3)), mail.text(4));
+                        "mail.line",
+                        number,
+                        mail.getText(1),
+                        mail.getText(2),
+                        formatDate(mail.getText(3)),
+                        mail.getText(4));
             }
             int chosen = dialog.askNumber(mails.size(), "ask.number");
-            Line read = reportRefusal(client.call("LER", mails.get(chosen - 1).text(0)));
+            Line read =
+                    showErrorIfRefused(client.call("LER", mails.get(chosen - 1).getText(0)));
             if (read.isOk()) {
-                showMail(read.nestedLinesFrom(1).get(0));
+                showMail(read.getNestedLinesFrom(1).get(0));
             }
         }
     }
 
     private void showMail(Line mail) throws IOException {
-        dialog.showMessage("mail.from", mail.text(1), mail.text(5));
-        dialog.showMessage("mail.to", mail.text(6));
-        dialog.showMessage("mail.date", formatDate(mail.text(3)), mail.text(4));
-        dialog.showMessage("mail.about", mail.text(2));
-        dialog.show(mail.rawText(7));
-        if (!mail.text(8).isEmpty()) {
-            byte[] attachments = mail.text(8).getBytes(StandardCharsets.UTF_8);
-            Line.parse(attachments).nestedLinesFrom(0).forEach(this::saveAttachment);
+        dialog.showMessage("mail.from", mail.getText(1), mail.getText(5));
+        dialog.showMessage("mail.to", mail.getText(6));
+        dialog.showMessage("mail.date", formatDate(mail.getText(3)), mail.getText(4));
+        dialog.showMessage("mail.about", mail.getText(2));
+        dialog.show(mail.getRawText(7));
+        if (!mail.getText(8).isEmpty()) {
+            byte[] attachments = mail.getText(8).getBytes(StandardCharsets.UTF_8);
+            Line.parse(attachments).getNestedLinesFrom(0).forEach(this::saveAttachment);
         }
         String choice = dialog.askLine("ask.reply").strip();
         if (choice.equals(dialog.format("key.delete"))) {
-            if (reportRefusal(client.call("APAGAR", mail.text(0))).isOk()) {
+            if (showErrorIfRefused(client.call("APAGAR", mail.getText(0))).isOk()) {
                 dialog.showMessage("deleted");
             }
         } else if (choice.equals("r")) {
-            String about = "Re: " + mail.text(2);
-            composeAndSend(mail.text(5), about.substring(0, Math.min(about.length(), MailService.MAX_SUBJECT_LENGTH)));
+            String about = "Re: " + mail.getText(2);
+            composeAndSend(
+                    mail.getText(5), about.substring(0, Math.min(about.length(), MailService.MAX_SUBJECT_LENGTH)));
         }
     }
 
@@ -270,14 +280,14 @@ public final class MailClientCommand extends ClientCommand {
     /** Saves an attachment under a name that the user chooses, but never overwrites an existing file. */
     private void saveAttachment(Line attachment) {
         while (true) {
-            String where = dialog.askLine("ask.save", attachment.text(0)).strip();
+            String where = dialog.askLine("ask.save", attachment.getText(0)).strip();
             if (where.isEmpty()) {
                 return;
             }
             try {
                 Path file = Path.of(where);
-                Path target = Files.isDirectory(file) ? file.resolve(stripDirectories(attachment.text(0))) : file;
-                byte[] content = Base64.getDecoder().decode(attachment.text(1));
+                Path target = Files.isDirectory(file) ? file.resolve(stripDirectories(attachment.getText(0))) : file;
+                byte[] content = Base64.getDecoder().decode(attachment.getText(1));
                 Files.write(target, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
                 dialog.showMessage("attachment.saved", target.toString());
                 return;
@@ -293,17 +303,18 @@ public final class MailClientCommand extends ClientCommand {
     }
 
     /** Searches the sent mails, and then the received ones. */
-    private void search() throws IOException {
+    private void searchMails() throws IOException {
         String words = dialog.askLine("ask.words").strip();
-        Line sent = reportRefusal(client.call("BUSCAR", words));
-        dialog.showMessage("found", sent.nestedLinesFrom(1).size());
-        for (Line mail : sent.nestedLinesFrom(1)) {
-            String state = dialog.format(mail.text(4).equals("recebido") ? "state.received" : "state.waiting");
-            dialog.showMessage("sent.line", formatDate(mail.text(2)), mail.text(3), mail.text(0), mail.text(1), state);
+        Line sent = showErrorIfRefused(client.call("BUSCAR", words));
+        dialog.showMessage("found", sent.getNestedLinesFrom(1).size());
+        for (Line mail : sent.getNestedLinesFrom(1)) {
+            String state = dialog.format(mail.getText(4).equals("recebido") ? "state.received" : "state.waiting");
+            dialog.showMessage(
+                    "sent.line", formatDate(mail.getText(2)), mail.getText(3), mail.getText(0), mail.getText(1), state);
         }
         if (!words.isEmpty()) {
             dialog.showMessage("found.received");
-            listMails(words);
+            browseMails(words);
         }
     }
 }

@@ -51,7 +51,7 @@ public final class MailServerCommand extends ServerCommand {
     }
 
     @Override
-    protected void runLesson(ScriptedDemo lesson) throws IOException, InterruptedException {
-        MailDemo.run(lesson);
+    protected void runDemoScript(ScriptedDemo lesson) throws IOException, InterruptedException {
+        MailDemo.runScript(lesson);
     }
 }

@@ -3,7 +3,7 @@ package dev.regente.examples.mail;
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.Refusal;
 import dev.regente.examples.kit.server.ClusterNode;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.Service;
 import dev.regente.examples.kit.server.Session;
 import dev.regente.examples.kit.server.Sql;
@@ -18,16 +18,20 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The mail server. It takes the sender of a mail and the owner of a mailbox from the login of the connection, and sets
- * the date itself. A mail is delivered again until its recipient confirms it. Each mail has a sequence number, by which
+ * Answers the requests of mail clients. The commands of the protocol are Portuguese words. The server does not trust a
+ * client to name the sender of a mail or the owner of a mailbox: both are always the user who is logged in on the
+ * connection. The server also sets the date of each mail.
+ *
+ * <p>A mail is delivered again and again until its recipient confirms it. Each mail has a sequence number, by which
  * clients recognize duplicates.
  *
  * @param clock the clock for the dates of mails
  * @param quotaBytes the maximum size of one mailbox
- * @param explainsFailedLogin whether a failed login says if the user name or the password was wrong. This reveals which
- *     accounts exist, but so does an attempt to register a name that is taken
+ * @param explainsFailedLogin whether the reply to a failed login says which of the user name and the password was
+ *     wrong. This reveals which accounts exist, but an attempt to register a name that is taken reveals that too
  */
-record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords passwords, boolean explainsFailedLogin)
+record MailService(
+        ClusterNode cluster, Clock clock, long quotaBytes, PasswordChecker passwords, boolean explainsFailedLogin)
         implements Service {
     private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
     /**
@@ -67,7 +71,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
         return text.toLowerCase(Locale.ROOT);
     }
 
-    private <T> T read(Function<Mailboxes, T> work) {
+    private <T> T readMailboxes(Function<Mailboxes, T> work) {
         return cluster.read(db -> work.apply(new Mailboxes(db)));
     }
 
@@ -91,38 +95,40 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
                 case "TESTE" -> Line.ok("Serviço Disponível");
                 // Third-party clients send msgTeste instead of TESTE.
                 case "msgTeste" -> request;
-                case "VERIFICAR" -> checkAvailable(validateUsername(request.text(1)));
-                case "CADASTRO" -> register(request.text(1), validateUsername(request.text(2)), request.text(3));
-                case "LOGIN" -> login(request.text(1).toLowerCase(Locale.ROOT), request.text(2));
-                case "ENVIAR" -> send(request);
-                case "RECEBER" -> receive();
+                case "VERIFICAR" -> checkUsernameAvailable(validateUsername(request.getText(1)));
+                case "CADASTRO" ->
+                    registerAccount(request.getText(1), validateUsername(request.getText(2)), request.getText(3));
+                case "LOGIN" -> login(request.getText(1).toLowerCase(Locale.ROOT), request.getText(2));
+                case "ENVIAR" -> sendMail(request);
+                case "RECEBER" -> listWaitingMails();
                 case "CONFIRMAR" -> applyChange(request, Mailboxes::confirm);
                 case "GUARDAR" -> applyChange(request, Mailboxes::keep);
-                case "APAGAR" -> applyChange(request, Mailboxes::delete);
-                case "CAIXA" -> listKept(parseMailNumber(request.text(1, "0")), request.text(2, ""));
-                case "LER" -> readMail(parseMailNumber(request.text(1)));
-                case "ENVIADOS" -> listSent("");
-                case "BUSCAR" -> listSent(request.text(1));
+                case "APAGAR" -> applyChange(request, Mailboxes::deleteKeptMail);
+                case "CAIXA" -> listKeptMails(parseMailNumber(request.getText(1, "0")), request.getText(2, ""));
+                case "LER" -> readMail(parseMailNumber(request.getText(1)));
+                case "ENVIADOS" -> listSentMails("");
+                case "BUSCAR" -> listSentMails(request.getText(1));
                 case "LOGOUT" -> logout();
                 default -> throw new Refusal("400", "command.unknown", COMMANDS);
             };
         }
 
-        private Line checkAvailable(String name) {
-            boolean taken = read(boxes -> boxes.findUser(name)).isPresent();
+        private Line checkUsernameAvailable(String name) {
+            boolean taken = readMailboxes(boxes -> boxes.findUser(name)).isPresent();
             return Line.ok(taken ? "em uso" : "livre");
         }
 
-        private Line register(String name, String username, String password) {
+        private Line registerAccount(String name, String username, String password) {
             validateName(name);
-            Optional<Mailboxes.User> known = read(boxes -> boxes.findUser(username));
+            Optional<Mailboxes.User> known = readMailboxes(boxes -> boxes.findUser(username));
             boolean repeated = known.isPresent()
                     && known.get().name().equals(name)
                     && passwords.verify(username, password, known.map(Mailboxes.User::passwordHash));
             if (!repeated) {
-                // Create the account only once: a client repeats the request if the first reply was lost.
+                // A client repeats its request if the reply was lost. Such a repetition gets the same reply, but the
+                // account is created only once.
                 String hash = passwords.hash(password);
-                write(boxes -> boxes.register(new Mailboxes.User(username, name, hash)));
+                write(boxes -> boxes.createAccount(new Mailboxes.User(username, name, hash)));
                 cluster.log().write("CADASTRO " + username);
             }
             return Line.ok("Conta cadastrada");
@@ -130,7 +136,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
 
         private Line login(String username, String password) {
             user = null;
-            Optional<Mailboxes.User> known = read(boxes -> boxes.findUser(username));
+            Optional<Mailboxes.User> known = readMailboxes(boxes -> boxes.findUser(username));
             boolean correct = passwords.verify(username, password, known.map(Mailboxes.User::passwordHash));
             cluster.log()
                     .write("LOGIN " + username + " "
@@ -143,20 +149,21 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
             throw new Refusal("401", known.isPresent() ? "password.wrong" : "user.missing");
         }
 
-        private Line send(Line request) {
+        private Line sendMail(Line request) {
             Mailboxes.Mail mail = parseMail(request);
             Mailboxes.Timestamp stamp = write(boxes -> boxes.send(mail, clock, quotaBytes));
             cluster.log()
-                    .write("ENVIAR de " + mail.sender() + " para " + mail.recipients() + " " + mail.bytes() + " bytes");
+                    .write("ENVIAR de " + mail.sender() + " para " + mail.recipients() + " " + mail.countBytes()
+                            + " bytes");
             return Line.ok("E-mail enviado com sucesso", stamp.date(), stamp.time());
         }
 
         private Mailboxes.Mail parseMail(Line request) {
             String sender = requireLogin().username();
-            String id = request.text(1);
+            String id = request.getText(1);
             List<String> to = parseRecipients(request);
-            String subject = request.text(3);
-            String body = request.rawText(4);
+            String subject = request.getText(3);
+            String body = request.getRawText(4);
             Refusal.unless(id.matches("[\\w.-]{1,64}"), "400", "mail.id-invalid");
             Refusal.unless(!to.isEmpty() && to.size() <= MAX_RECIPIENTS, "400", "mail.recipients", MAX_RECIPIENTS);
             boolean hasSubject = !subject.isEmpty() && subject.length() <= MAX_SUBJECT_LENGTH;
@@ -164,7 +171,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
             Refusal.unless(!body.isBlank(), "400", "mail.empty");
             boolean fits = body.getBytes(StandardCharsets.UTF_8).length <= MAX_BODY_BYTES;
             Refusal.unless(fits, "400", "mail.long");
-            List<Line> files = request.nestedLinesFrom(5);
+            List<Line> files = request.getNestedLinesFrom(5);
             boolean valid = files.size() == Math.max(0, request.size() - 5)
                     && files.stream().allMatch(UserSession::isAttachment);
             Refusal.unless(valid, "400", "mail.attachment");
@@ -174,13 +181,13 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
         }
 
         /**
-         * Returns whether an element is a valid attachment. The server must check this, because the recipient's client
-         * does not.
+         * Returns whether an element is a valid attachment: a file name followed by the content in Base64. The server
+         * must check this, because the recipient's client does not.
          */
         private static boolean isAttachment(Line each) {
             try {
-                int bytes = Base64.getDecoder().decode(each.rawText(1)).length;
-                return each.size() == 2 && !each.text(0).isEmpty() && bytes >= 0;
+                int bytes = Base64.getDecoder().decode(each.getRawText(1)).length;
+                return each.size() == 2 && !each.getText(0).isEmpty() && bytes >= 0;
             } catch (Refusal | IllegalArgumentException e) {
                 return false;
             }
@@ -188,7 +195,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
 
         private static List<String> parseRecipients(Line request) {
             List<String> all = new ArrayList<>();
-            for (String part : request.slice(2, 3).textsFrom(0)) {
+            for (String part : request.slice(2, 3).getTextsFrom(0)) {
                 for (String one : part.split("[,; ]+")) {
                     String name = one.toLowerCase(Locale.ROOT);
                     if (!name.isEmpty() && !all.contains(name)) {
@@ -199,20 +206,23 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
             return all;
         }
 
-        private Line receive() {
+        private Line listWaitingMails() {
             String owner = requireLogin().username();
-            List<Line> page = read(boxes -> boxes.receive(owner));
-            long waiting = read(boxes -> boxes.countWaiting(owner));
+            List<Line> page = readMailboxes(boxes -> boxes.receive(owner));
+            long waiting = readMailboxes(boxes -> boxes.countWaitingMails(owner));
             cluster.log().writeMessage("log.received", owner, page.size(), waiting);
             List<Object> elements = new ArrayList<>(List.of(String.valueOf(waiting)));
             elements.addAll(page);
             return Line.ok(elements.toArray());
         }
 
-        /** Changes mails of the logged-in user: confirms their receipt, keeps them on the server, or deletes them. */
+        /**
+         * Applies a change, such as confirming, keeping or deleting, to each of the logged-in user's mails whose number
+         * is in the request. The reply holds the number of changed mails.
+         */
         private Line applyChange(Line request, MailChange change) {
             String owner = requireLogin().username();
-            List<Long> numbers = request.textsFrom(1).stream()
+            List<Long> numbers = request.getTextsFrom(1).stream()
                     .map(UserSession::parseMailNumber)
                     .toList();
             int changed = write(boxes -> numbers.stream()
@@ -227,9 +237,9 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
             return Long.parseLong(text);
         }
 
-        private Line listKept(long after, String words) {
+        private Line listKeptMails(long after, String words) {
             String owner = requireLogin().username();
-            return Line.ok(read(boxes -> words.isEmpty()
+            return Line.ok(readMailboxes(boxes -> words.isEmpty()
                             ? boxes.listKeptMails(owner, after)
                             : boxes.searchKeptMails(owner, after, words))
                     .toArray());
@@ -237,14 +247,15 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
 
         private Line readMail(long number) {
             String owner = requireLogin().username();
-            return read(boxes -> boxes.findKeptMail(owner, number))
+            return readMailboxes(boxes -> boxes.findKeptMail(owner, number))
                     .map(Line::ok)
                     .orElseThrow(() -> new Refusal("404", "mail.missing"));
         }
 
-        private Line listSent(String words) {
+        private Line listSentMails(String words) {
             String sender = requireLogin().username();
-            return Line.ok(read(boxes -> boxes.findSent(sender, words)).toArray());
+            return Line.ok(
+                    readMailboxes(boxes -> boxes.searchSentMails(sender, words)).toArray());
         }
 
         private Line logout() {

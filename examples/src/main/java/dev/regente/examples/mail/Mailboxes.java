@@ -1,8 +1,8 @@
 package dev.regente.examples.mail;
 
 import dev.regente.examples.kit.Line;
-import dev.regente.examples.kit.PlainText;
 import dev.regente.examples.kit.Refusal;
+import dev.regente.examples.kit.UserTextSanitizer;
 import dev.regente.examples.kit.server.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
@@ -16,12 +16,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Stores accounts and mails within one transaction, so a mail reaches either all of its recipients or none.
+ * Reads and writes the mail server's accounts and mails in the database. All changes through one instance belong to one
+ * transaction, so a mail reaches either all of its recipients or none.
  *
- * <p>A mail is identified by its sender and an id from the sender's client. In the recipient's box (inbox) the mail
- * also has a sequence number, which is never reused. The mail leaves the box only when the owner confirms that number.
- * The owner may also keep the mail on the server; a kept mail is a complete copy that remains when the sender's copy is
- * deleted.
+ * <p>A mail is identified by its sender and by an id that the sender's client chooses. In each recipient's box (inbox),
+ * the mail also gets a sequence number, which is never reused. The mail stays in the box until the recipient confirms
+ * that number. The recipient may instead "keep" the mail, which moves it from the box to permanent storage on the
+ * server. A kept mail is a complete copy, so it remains when the sender's copy is deleted.
  */
 record Mailboxes(Sql db) {
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("dd-MM-uuuu");
@@ -36,11 +37,11 @@ record Mailboxes(Sql db) {
 
     /** A mail to send; {@code attachments} is a JSON array of names and contents, or empty. */
     record Mail(String sender, String id, List<String> recipients, String subject, String body, String attachments) {
-        long bytes() {
+        long countBytes() {
             return subject.length() + (long) body.getBytes(StandardCharsets.UTF_8).length + attachments.length();
         }
 
-        String allRecipients() {
+        String joinRecipients() {
             return String.join(", ", recipients);
         }
     }
@@ -74,13 +75,19 @@ record Mailboxes(Sql db) {
                 username);
     }
 
-    /** Creates an account. Checking that the name is free and taking it are one step of the transaction. */
-    int register(User user) {
+    /**
+     * Creates an account, or throws a {@link Refusal} if the user name is taken. The check and the insert are in the
+     * same transaction, so two clients cannot get the same name.
+     */
+    int createAccount(User user) {
         Refusal.unless(findUser(user.username()).isEmpty(), "409", "user.taken");
         return db.update("INSERT INTO users VALUES (?, ?, ?, 0)", user.username(), user.name(), user.passwordHash());
     }
 
-    /** Puts a mail into the boxes of all its recipients; a repeat of the same mail changes nothing. */
+    /**
+     * Puts a mail into the boxes of all its recipients, and returns the time at which it was accepted. Sending the same
+     * mail again changes nothing, and returns the original time.
+     */
     Timestamp send(Mail mail, Clock clock, long quotaBytes) {
         Optional<Timestamp> before = db.queryFirst(
                 row -> new Timestamp(row.getString(1), row.getString(2)),
@@ -101,7 +108,7 @@ record Mailboxes(Sql db) {
                 "INSERT INTO mails VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 mail.sender(),
                 mail.id(),
-                mail.allRecipients(),
+                mail.joinRecipients(),
                 mail.subject(),
                 mail.body(),
                 mail.attachments(),
@@ -118,7 +125,7 @@ record Mailboxes(Sql db) {
                 "SELECT COUNT(*) FROM mails WHERE sender = ? AND id = ? AND recipients = ? AND subject = ? AND body = ?",
                 mail.sender(),
                 mail.id(),
-                mail.allRecipients(),
+                mail.joinRecipients(),
                 mail.subject(),
                 mail.body());
         Refusal.unless(same > 0, "409", "mail.id-taken", mail.id());
@@ -127,13 +134,13 @@ record Mailboxes(Sql db) {
     private void deliver(String recipient, Mail mail, long quotaBytes) {
         long used = db.queryLong("SELECT COALESCE(SUM(bytes), 0) FROM boxes WHERE owner = ?", recipient)
                 + db.queryLong("SELECT COALESCE(SUM(bytes), 0) FROM kept WHERE owner = ?", recipient);
-        Refusal.unless(used + mail.bytes() <= quotaBytes, "507", "mail.box-full", recipient);
+        Refusal.unless(used + mail.countBytes() <= quotaBytes, "507", "mail.box-full", recipient);
         db.update("UPDATE users SET received = received + 1 WHERE username = ?", recipient);
         db.update(
                 "INSERT INTO boxes SELECT username, received, ?, ?, ? FROM users WHERE username = ?",
                 mail.sender(),
                 mail.id(),
-                mail.bytes(),
+                mail.countBytes(),
                 recipient);
     }
 
@@ -145,7 +152,7 @@ record Mailboxes(Sql db) {
                     AND id NOT IN (SELECT id FROM boxes WHERE sender = ?)""", sender, sender, sender);
     }
 
-    long countWaiting(String owner) {
+    long countWaitingMails(String owner) {
         return db.queryLong("SELECT COUNT(*) FROM boxes WHERE owner = ?", owner);
     }
 
@@ -216,7 +223,7 @@ record Mailboxes(Sql db) {
         String sql = "SELECT number FROM kept WHERE owner = ? AND number > ? ORDER BY number";
         return db.queryAll(row -> row.getLong(1), sql, owner, after).stream()
                 .flatMap(number -> findKeptMail(owner, number).stream())
-                .filter(mail -> anyTextContains(words, mail.text(1), mail.text(2), mail.rawText(7)))
+                .filter(mail -> anyTextContains(words, mail.getText(1), mail.getText(2), mail.getRawText(7)))
                 .map(mail -> mail.slice(0, 6))
                 .limit(MAX_LIST)
                 .toList();
@@ -224,7 +231,8 @@ record Mailboxes(Sql db) {
 
     /** Returns whether any of {@code texts} contains the search text {@code words}; accents and case are ignored. */
     private static boolean anyTextContains(String words, String... texts) {
-        return Stream.of(texts).anyMatch(text -> PlainText.normalize(text).contains(PlainText.normalize(words)));
+        return Stream.of(texts)
+                .anyMatch(text -> UserTextSanitizer.normalize(text).contains(UserTextSanitizer.normalize(words)));
     }
 
     Optional<Line> findKeptMail(String owner, long number) {
@@ -236,7 +244,7 @@ record Mailboxes(Sql db) {
                 number);
     }
 
-    int delete(String owner, long number) {
+    int deleteKeptMail(String owner, long number) {
         return db.update("DELETE FROM kept WHERE owner = ? AND number = ?", owner, number);
     }
 
@@ -244,10 +252,10 @@ record Mailboxes(Sql db) {
      * Returns the sent mails whose subject or body contains {@code words}, the newest first. Each result has the
      * recipients, subject, day, time and delivery status. The search ignores accents and case.
      */
-    List<Line> findSent(String sender, String words) {
+    List<Line> searchSentMails(String sender, String words) {
         // The LIKE pattern accepts any character in place of a letter that may have an accent, so the results are
         // filtered again below.
-        String escaped = PlainText.normalize(words).replaceAll("([!%_])", "!$1");
+        String escaped = UserTextSanitizer.normalize(words).replaceAll("([!%_])", "!$1");
         String pattern = "%" + escaped.replaceAll("[aceinouy]|\\P{ASCII}", "_") + "%";
         return db.queryAll(Mailboxes::toLine, """
                         SELECT recipients, subject, day, time,
@@ -255,7 +263,7 @@ record Mailboxes(Sql db) {
                                 THEN 'a receber' ELSE 'recebido' END, body
                         FROM mails m WHERE sender = ? AND (LOWER(subject) LIKE ? ESCAPE '!' OR LOWER(body) LIKE ? ESCAPE '!')
                         ORDER BY millis DESC""", sender, pattern, pattern).stream()
-                .filter(mail -> anyTextContains(words, mail.text(1), mail.rawText(5)))
+                .filter(mail -> anyTextContains(words, mail.getText(1), mail.getRawText(5)))
                 .map(mail -> mail.slice(0, 5))
                 .limit(MAX_LIST)
                 .toList();

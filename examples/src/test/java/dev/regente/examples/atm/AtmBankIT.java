@@ -179,7 +179,7 @@ class AtmBankIT {
     private void transfer(ClusterClient atm, String operation, Line request, boolean again) throws IOException {
         Line reply = atm.call(request);
         if (reply.isOk()) {
-            acknowledged.put(operation, reply.text(1));
+            acknowledged.put(operation, reply.getText(1));
         } else {
             assertThat(reply).as("%s", reply).is(refused("402"));
             refused.incrementAndGet();
@@ -228,7 +228,7 @@ class AtmBankIT {
 
     private void kill(String fault, LocalCluster cluster, int node) throws Exception {
         cluster.processes().kill(node);
-        cluster.start(node);
+        cluster.startNode(node);
         faults.merge(fault, 1, Integer::sum);
     }
 

@@ -12,7 +12,7 @@ import dev.regente.examples.kit.demo.CommandRunner;
 import dev.regente.examples.kit.demo.Script;
 import dev.regente.examples.kit.demo.Terminal;
 import dev.regente.examples.kit.demo.TerminalDialog;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.TestCluster;
 import dev.regente.kit.FaultProxy;
 import java.io.ByteArrayOutputStream;
@@ -42,13 +42,13 @@ class AtmClientIT {
     private static String runClient(TestCluster cluster, String language, Script script) throws IOException {
         return script.play(AtmClientCommand.class, language, dialog -> {
             try (ClusterClient client = cluster.createClient(dialog)) {
-                new AtmClientCommand().run(dialog, client);
+                new AtmClientCommand().runMenusWith(dialog, client);
             }
         });
     }
 
     private TestCluster cluster(Clock clock, long dailyLimitCents) throws IOException {
-        Passwords passwords = new Passwords(4, System::nanoTime);
+        PasswordChecker passwords = new PasswordChecker(4, System::nanoTime);
         return new TestCluster(
                 "atm",
                 dir,

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.server.LineServer;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.TestCluster;
 import dev.regente.support.Postgres;
 import java.io.IOException;
@@ -40,7 +40,7 @@ class AtmPostgresIT {
 
     @Test
     void operationsAreDoneOnceAndSurviveTheirCoordinator() throws IOException {
-        Passwords passwords = new Passwords(4, System::nanoTime);
+        PasswordChecker passwords = new PasswordChecker(4, System::nanoTime);
         String url = postgres.url();
         try (TestCluster cluster = new TestCluster(
                         "atm",
@@ -51,12 +51,12 @@ class AtmPostgresIT {
                 ClusterClient atm = cluster.createClient()) {
             assertThat(atm.login("LOGIN", "20230001", "123456")).is(OK);
             Line first = atm.call("TRANSFERENCIA", "t1", "20230002", "10,00");
-            assertThat(first.text(1)).isEqualTo("990,00");
+            assertThat(first.getText(1)).isEqualTo("990,00");
             cluster.stop(cluster.awaitActive());
             assertThat(atm.call("TRANSFERENCIA", "t1", "20230002", "10,00")).isEqualTo(first);
             assertThat(atm.call("SAQUE", "s1", "990,01")).is(refused("402"));
             assertThat(atm.call("SAQUE", "s2", "990,00")).isEqualTo(Line.ok("0,00", "Saque de R$ 990,00 realizado"));
-            assertThat(atm.call("EXTRATO").nestedLinesFrom(1)).hasSize(2);
+            assertThat(atm.call("EXTRATO").getNestedLinesFrom(1)).hasSize(2);
         }
     }
 }

@@ -9,7 +9,7 @@ import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.client.ClientCallbacks;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.client.LineConnection;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.TestCluster;
 import dev.regente.kit.FaultProxy;
 import java.io.IOException;
@@ -55,7 +55,7 @@ class AtmServerIT {
                         node,
                         Clock.systemUTC(),
                         100_000,
-                        new Passwords(4, System::nanoTime),
+                        new PasswordChecker(4, System::nanoTime),
                         AtmServerCommand.SAMPLES));
     }
 
@@ -121,14 +121,14 @@ class AtmServerIT {
             assertThat(atm.call("TRANSFERENCIA", "t2", "999", "1")).is(refused("404"));
             assertThat(atm.call("TRANSFERENCIA", "t2", own, "1")).is(refused("400"));
             Line statement = atm.call("EXTRATO");
-            assertThat(statement.nestedLinesFrom(1).stream().map(entry -> entry.text(2)))
+            assertThat(statement.getNestedLinesFrom(1).stream().map(entry -> entry.getText(2)))
                     .containsExactly("940,50", "950,50", "950,00", "1000,00");
             assertThat(atm.call("FOO")).is(refused("400"));
             assertThat(atm.call("SAIR")).isEqualTo(Line.ok("Até logo"));
         }
         try (LineConnection atm = logIn(other)) {
             assertThat(atm.call("SALDO")).isEqualTo(Line.ok("11,00"));
-            assertThat(atm.call("EXTRATO").nestedLinesFrom(1).get(0).text(1))
+            assertThat(atm.call("EXTRATO").getNestedLinesFrom(1).get(0).getText(1))
                     .isEqualTo("Transferência de R$ 10,00 de " + own + " recebida");
         }
     }
@@ -156,8 +156,8 @@ class AtmServerIT {
         String number = openAccount("30,00");
         try (LineConnection one = logIn(number);
                 LineConnection two = logIn(number)) {
-            assertThat(one.call("SAQUE", "a", "10,00").text(1)).isEqualTo("20,00");
-            assertThat(two.call("SALDO").text(1)).isEqualTo("20,00");
+            assertThat(one.call("SAQUE", "a", "10,00").getText(1)).isEqualTo("20,00");
+            assertThat(two.call("SALDO").getText(1)).isEqualTo("20,00");
         }
     }
 
@@ -176,7 +176,7 @@ class AtmServerIT {
                         .as(amount)
                         .is(refused("400"));
             }
-            assertThat(atm.call("SALDO").text(1)).isEqualTo("30,00");
+            assertThat(atm.call("SALDO").getText(1)).isEqualTo("30,00");
         }
     }
 
@@ -194,8 +194,8 @@ class AtmServerIT {
             System.arraycopy(balance, 0, both, 0, balance.length);
             System.arraycopy(balance, 0, both, balance.length, balance.length);
             atm.send(both);
-            assertThat(atm.receive().text(1)).isEqualTo("30,00");
-            assertThat(atm.receive().text(1)).isEqualTo("30,00");
+            assertThat(atm.receive().getText(1)).isEqualTo("30,00");
+            assertThat(atm.receive().getText(1)).isEqualTo("30,00");
         }
     }
 
@@ -208,7 +208,7 @@ class AtmServerIT {
             }
         }
         try (LineConnection atm = logIn(number)) {
-            assertThat(atm.call("SALDO").text(1)).isEqualTo("30,00");
+            assertThat(atm.call("SALDO").getText(1)).isEqualTo("30,00");
         }
     }
 
@@ -223,7 +223,7 @@ class AtmServerIT {
             }
             silent.get(500).send("[\"SAL".getBytes(StandardCharsets.UTF_8));
             try (LineConnection atm = logIn(number)) {
-                assertThat(atm.call("SALDO").text(1)).isEqualTo("30,00");
+                assertThat(atm.call("SALDO").getText(1)).isEqualTo("30,00");
             }
             assertThat(silent.get(0).call("NOS")).is(OK);
         } finally {
@@ -283,8 +283,8 @@ class AtmServerIT {
         try (ClusterClient atm = cluster.createClient()) {
             assertThat(atm.login("LOGIN", number, PASSWORD)).is(refused("401"));
             assertThat(atm.login("LOGIN", number, "654321")).is(OK);
-            assertThat(atm.call("SALDO").text(1)).isEqualTo("30,00");
-            assertThat(atm.call("EXTRATO").nestedLinesFrom(1)).hasSize(1);
+            assertThat(atm.call("SALDO").getText(1)).isEqualTo("30,00");
+            assertThat(atm.call("EXTRATO").getNestedLinesFrom(1)).hasSize(1);
         } finally {
             cluster.start(active);
         }
@@ -301,7 +301,7 @@ class AtmServerIT {
             assertThat(first).isEqualTo(Line.ok("20,00", "Saque de R$ 10,00 realizado"));
             assertThat(atm.call("SAQUE", "once", "10")).isEqualTo(first);
             assertThat(atm.call("SAQUE", "once", "11,00")).is(refused("409"));
-            assertThat(atm.call("SALDO").text(1)).isEqualTo("20,00");
+            assertThat(atm.call("SALDO").getText(1)).isEqualTo("20,00");
             assertThat(atm.call("SAQUE", "no spaces please", "1")).is(refused("400"));
         }
     }
@@ -324,7 +324,7 @@ class AtmServerIT {
             assertThat(atm.call("TROCAR", "another", "654321", "first"))
                     .as("the id of a deposit")
                     .is(refused("409"));
-            assertThat(atm.call("EXTRATO").nestedLinesFrom(1))
+            assertThat(atm.call("EXTRATO").getNestedLinesFrom(1))
                     .as("no money moved")
                     .hasSize(1);
         }
@@ -409,8 +409,8 @@ class AtmServerIT {
         }
         try (LineConnection first = logIn(number);
                 LineConnection second = logIn(other)) {
-            assertThat(first.call("SALDO").text(1)).isEqualTo("2,00");
-            assertThat(second.call("SALDO").text(1)).isEqualTo("99,00");
+            assertThat(first.call("SALDO").getText(1)).isEqualTo("2,00");
+            assertThat(second.call("SALDO").getText(1)).isEqualTo("99,00");
         }
     }
 }

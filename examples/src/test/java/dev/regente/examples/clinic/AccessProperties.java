@@ -6,7 +6,7 @@ import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.Messages;
 import dev.regente.examples.kit.Refusal;
 import dev.regente.examples.kit.server.ClusterNode;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.Session;
 import dev.regente.examples.kit.server.TestCluster;
 import java.io.IOException;
@@ -95,7 +95,7 @@ class AccessProperties {
         cluster = new TestCluster("clinic", directory, 1, started -> {
             node = started;
             clinic = new ClinicService(
-                    started, RULES, new Passwords(4, () -> NANOS.addAndGet(HOUR)), Optional.of("equipe1"));
+                    started, RULES, new PasswordChecker(4, () -> NANOS.addAndGet(HOUR)), Optional.of("equipe1"));
             return clinic;
         });
     }
@@ -152,14 +152,15 @@ class AccessProperties {
         }
 
         private static String day(Specialty specialty, int week) {
-            return Specialty.formatDate(specialty.nextDay(LocalDate.now(CLOCK)).plusWeeks(week));
+            return Specialty.formatDate(
+                    specialty.findNextWorkingDay(LocalDate.now(CLOCK)).plusWeeks(week));
         }
 
         private Set<String> allBookings() {
             Set<String> all = new HashSet<>();
             Line found = send(observer, "BUSCA", CPF);
             for (int i = 1; found.isOk() && i < found.size(); i += 7) {
-                all.add(found.text(i + 4));
+                all.add(found.getText(i + 4));
             }
             return all;
         }
@@ -236,7 +237,7 @@ class AccessProperties {
         /** The staff tells the patient each code that it gets. */
         private Line keepCode(Person who, Line reply) {
             if (reply.isOk()) {
-                codes.get(who == Person.STAFF ? Person.PATIENT : who).add(reply.text(1));
+                codes.get(who == Person.STAFF ? Person.PATIENT : who).add(reply.getText(1));
             }
             return reply;
         }
@@ -250,7 +251,7 @@ class AccessProperties {
                 send(session, "LOGIN", CPF, credentials);
                 Line found = send(session, "BUSCA", CPF);
                 for (int i = 1; found.verb().equals("OK-302") && i < found.size(); i += 7) {
-                    seen.add(found.text(i + 4));
+                    seen.add(found.getText(i + 4));
                 }
             }
             assertThat(seen).containsAll(patientDays);

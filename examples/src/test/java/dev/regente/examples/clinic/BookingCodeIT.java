@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.client.LineConnection;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.TestCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ class BookingCodeIT {
     @BeforeAll
     static void start() throws IOException {
         BookingRules rules = new BookingRules(CLOCK, Specialty.DEFAULTS, 5, false, false, false);
-        Passwords passwords = new Passwords(4, System::nanoTime);
+        PasswordChecker passwords = new PasswordChecker(4, System::nanoTime);
         cluster =
                 new TestCluster("clinic", dir, 1, node -> new ClinicService(node, rules, passwords, Optional.empty()));
     }
@@ -85,8 +85,8 @@ class BookingCodeIT {
             }
             assertThat(stranger.call("AGEND", cpf, "Ana de Teste", GENERAL, "01/01/2024", "SEGUNDA"))
                     .isEqualTo(Line.of("ERRO-111"));
-            assertThat(patient.call("BUSCA", cpf, GENERAL).text(5)).isEqualTo("25/12/2023");
-            assertThat(stranger.call("BUSCA", cpf, GENERAL).text(5)).isEqualTo("18/12/2023");
+            assertThat(patient.call("BUSCA", cpf, GENERAL).getText(5)).isEqualTo("25/12/2023");
+            assertThat(stranger.call("BUSCA", cpf, GENERAL).getText(5)).isEqualTo("18/12/2023");
         }
     }
 
@@ -99,7 +99,7 @@ class BookingCodeIT {
         try (LineConnection patient = connect()) {
             assertThat(patient.call("CODIGO", cpf, GENERAL)).is(refused("401"));
             book(patient, cpf, GENERAL, monday);
-            code = patient.call("CODIGO", cpf, GENERAL).text(1);
+            code = patient.call("CODIGO", cpf, GENERAL).getText(1);
         }
         try (LineConnection stranger = connect();
                 LineConnection patient = connect()) {
@@ -120,12 +120,12 @@ class BookingCodeIT {
             assertThat(patient.call("LOGIN", cpf, code))
                     .as("goes with the booking")
                     .is(OK);
-            assertThat(patient.call("CANCEL", cpf).text(4)).isEqualTo(GENERAL);
+            assertThat(patient.call("CANCEL", cpf).getText(4)).isEqualTo(GENERAL);
             book(patient, cpf, FOOD, monday);
             assertThat(stranger.call("BUSCA", cpf).size()).as("nor later ones").isEqualTo(1 + 7);
-            String later = patient.call("CODIGO", cpf, FOOD).text(1);
+            String later = patient.call("CODIGO", cpf, FOOD).getText(1);
             assertThat(patient.call("LOGIN", cpf, later)).is(OK);
-            assertThat(patient.call("BUSCA", cpf).text(4)).isEqualTo(FOOD);
+            assertThat(patient.call("BUSCA", cpf).getText(4)).isEqualTo(FOOD);
         }
     }
 
@@ -134,7 +134,7 @@ class BookingCodeIT {
         String cpf = cpf();
         try (LineConnection clinic = connect()) {
             book(clinic, cpf, GENERAL, MONDAY.plusWeeks(1));
-            String code = clinic.call("CODIGO", cpf, GENERAL).text(1);
+            String code = clinic.call("CODIGO", cpf, GENERAL).getText(1);
             for (int i = 0; i < 5; i++) {
                 assertThat(clinic.call("LOGIN", cpf, "AAAAA" + i)).is(refused("401"));
             }
@@ -152,7 +152,7 @@ class BookingCodeIT {
             assertThat(clinic.receive().verb()).isEqualTo("OK-300");
             assertThat(clinic.call("SENHA", cpf, PASSWORD)).is(OK);
             clinic.send(("('BUSCA','" + cpf + "')\n").getBytes(StandardCharsets.UTF_8));
-            assertThat(clinic.receive().text(2)).isEqualTo(cpf.replaceAll("[.-]", ""));
+            assertThat(clinic.receive().getText(2)).isEqualTo(cpf.replaceAll("[.-]", ""));
         }
     }
 }

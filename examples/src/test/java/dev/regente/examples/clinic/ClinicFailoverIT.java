@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.client.ClusterClient;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class ClinicFailoverIT {
     void bookingsAreNeitherLostNorDuplicated() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try (TestCluster cluster = new TestCluster("clinic", dir, 3, node -> {
-            Passwords passwords = new Passwords(4, System::nanoTime);
+            PasswordChecker passwords = new PasswordChecker(4, System::nanoTime);
             BookingRules rules = new BookingRules(Clock.systemUTC(), Specialty.DEFAULTS, 5, false, false, false);
             return new ClinicService(node, rules, passwords, Optional.of("equipe1"));
         })) {
@@ -61,7 +61,7 @@ class ClinicFailoverIT {
             }
             try (ClusterClient staff = cluster.createClient()) {
                 assertThat(staff.login("LOGIN", "equipe", "equipe1")).is(OK);
-                List<Line> agenda = staff.call("AGENDA").nestedLinesFrom(1);
+                List<Line> agenda = staff.call("AGENDA").getNestedLinesFrom(1);
                 assertThat(agenda).containsExactlyInAnyOrderElementsOf(booked);
                 assertThat(agenda.stream().map(each -> each.slice(3, 7)))
                         .as("specialist, day and time")
@@ -79,7 +79,8 @@ class ClinicFailoverIT {
     private List<Line> book(TestCluster cluster, int number) throws IOException {
         List<Line> booked = new ArrayList<>();
         Specialty general = Specialty.DEFAULTS.get(0);
-        LocalDate first = general.nextDay(LocalDate.now(ZoneId.of("UTC")).plusDays(1));
+        LocalDate first =
+                general.findNextWorkingDay(LocalDate.now(ZoneId.of("UTC")).plusDays(1));
         try (ClusterClient client = cluster.createClient()) {
             for (int i = 0; i < EACH; i++) {
                 int patient = number * EACH + i;

@@ -13,7 +13,7 @@ import dev.regente.examples.kit.demo.Script;
 import dev.regente.examples.kit.server.ClusterNode;
 import dev.regente.examples.kit.server.LineServer;
 import dev.regente.examples.kit.server.OperationLog;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.Service;
 import dev.regente.examples.kit.server.SharedStore;
 import dev.regente.examples.kit.server.TestCluster;
@@ -70,7 +70,7 @@ class ClinicServerIT {
     }
 
     private static TestCluster start(Path directory, int nodes, BookingRules rules) throws IOException {
-        Passwords passwords = new Passwords(4, System::nanoTime);
+        PasswordChecker passwords = new PasswordChecker(4, System::nanoTime);
         return new TestCluster(
                 "clinic",
                 Files.createDirectories(directory),
@@ -113,7 +113,7 @@ class ClinicServerIT {
     }
 
     private static String verbAndTime(Line reply) {
-        return reply.verb() + (reply.size() > 7 ? " " + reply.text(7) : "");
+        return reply.verb() + (reply.size() > 7 ? " " + reply.getText(7) : "");
     }
 
     @Test
@@ -132,7 +132,7 @@ class ClinicServerIT {
     void repliesAreAsDocumented() throws IOException {
         String cpf = cpf();
         try (LineConnection clinic = connect()) {
-            assertThat(clinic.call("LISTA").nestedLinesFrom(1).stream().map(each -> each.slice(0, 2)))
+            assertThat(clinic.call("LISTA").getNestedLinesFrom(1).stream().map(each -> each.slice(0, 2)))
                     .containsExactly(Line.of(GENERAL, MONDAY), Line.of(SKIN, WEDNESDAY), Line.of(FOOD, FRIDAY));
             LocalDate monday = week();
             String date = Specialty.formatDate(monday.plusDays(2));
@@ -207,7 +207,7 @@ class ClinicServerIT {
                     .isEqualTo("OK-300 10:30");
             assertThat(clinic.call("SENHA", patients.get(6), PASSWORD)).is(OK);
             assertThat(clinic.call("CANCEL", patients.get(1))).is(OK);
-            assertThat(clinic.call("LOGIN", patients.get(6), PASSWORD).text(1))
+            assertThat(clinic.call("LOGIN", patients.get(6), PASSWORD).getText(1))
                     .isEqualTo("seu horário mudou de 10:30 para: CLINICO GERAL 18/12/2023 10:00");
         }
     }
@@ -275,18 +275,18 @@ class ClinicServerIT {
             book(clinic, cpf, GENERAL, monday);
             clinic.call("SENHA", cpf, PASSWORD);
             assertThat(clinic.call("BUSCA", cpf).size()).as("all three").isEqualTo(1 + 3 * 7);
-            assertThat(clinic.call("BUSCA", cpf, SKIN).text(4)).isEqualTo(SKIN);
-            assertThat(clinic.call("CANCEL", cpf, FOOD).text(4)).isEqualTo(FOOD);
-            assertThat(clinic.call("CANCEL", cpf).text(4))
+            assertThat(clinic.call("BUSCA", cpf, SKIN).getText(4)).isEqualTo(SKIN);
+            assertThat(clinic.call("CANCEL", cpf, FOOD).getText(4)).isEqualTo(FOOD);
+            assertThat(clinic.call("CANCEL", cpf).getText(4))
                     .as("else the next one")
                     .isEqualTo(GENERAL);
-            assertThat(clinic.call("BUSCA", cpf).text(4)).isEqualTo(SKIN);
+            assertThat(clinic.call("BUSCA", cpf).getText(4)).isEqualTo(SKIN);
             assertThat(clinic.call("AGENDA")).is(refused("401"));
             assertThat(clinic.call("AUDITORIA")).is(refused("401"));
             assertThat(clinic.call("LOGIN", "equipe", "wrong!!")).is(refused("401"));
             assertThat(clinic.call("LOGIN", "equipe", "equipe1")).is(OK);
             assertThat(clinic.call("AGENDA", Specialty.formatDate(monday.plusDays(2)))
-                            .nestedLinesFrom(1))
+                            .getNestedLinesFrom(1))
                     .containsExactly(Line.of(
                             "AGEND",
                             cpf,
@@ -460,7 +460,7 @@ class ClinicServerIT {
         new CommandLine(command).parseArgs();
         return script.play(ClinicClientCommand.class, "pt", dialog -> {
             try (ClusterClient client = to.createClient(dialog)) {
-                command.run(dialog, client);
+                command.runMenusWith(dialog, client);
             }
         });
     }
@@ -520,7 +520,7 @@ class ClinicServerIT {
                     .isEqualTo(Line.of("ERRO-110"));
             assertThat(clinic.call("REMARCAR", first, SKIN, Specialty.formatDate(monday.plusDays(2))))
                     .isEqualTo(Line.of("ERRO-113"));
-            assertThat(clinic.call("LOGIN", waiting, PASSWORD).text(1))
+            assertThat(clinic.call("LOGIN", waiting, PASSWORD).getText(1))
                     .startsWith("saiu da lista de espera: CLINICO GERAL");
             clinic.call("LOGIN", "equipe", "equipe1");
             assertThat(clinic.call("AUDITORIA").toString())
@@ -599,7 +599,7 @@ class ClinicServerIT {
             assertThat(left.sliceFrom(1)).isEqualTo(waits);
             assertThat(clinic.call("BUSCA", leaving)).isEqualTo(Line.of("ERRO-112"));
             staff.call("LOGIN", "equipe", "equipe1");
-            assertThat(staff.call("BUSCA", next).text(7)).as("moves up").isEqualTo("1");
+            assertThat(staff.call("BUSCA", next).getText(7)).as("moves up").isEqualTo("1");
             assertThat(staff.call("CANCEL", first)).is(OK);
             assertThat(verbAndTime(staff.call("BUSCA", next))).isEqualTo("OK-302 08:00");
             assertThat(staff.call("BUSCA", leaving)).isEqualTo(Line.of("ERRO-112"));
@@ -752,8 +752,8 @@ class ClinicServerIT {
                 LineConnection control = own.connect()) {
             assertThat(book(one, cpf, GENERAL, LocalDate.of(2023, 12, 18))).is(OK);
             assertThat(book(other, cpf, SKIN, LocalDate.of(2023, 12, 18))).is(OK);
-            String code = one.call("CODIGO", cpf, GENERAL).text(1);
-            one.call("LOGIN", cpf, other.call("CODIGO", cpf, SKIN).text(1));
+            String code = one.call("CODIGO", cpf, GENERAL).getText(1);
+            one.call("LOGIN", cpf, other.call("CODIGO", cpf, SKIN).getText(1));
             other.call("LOGIN", cpf, code);
             control.call("CONGELAR", "60000");
             one.send(Line.of("SENHA", cpf, "secret1").toBytes());
@@ -784,12 +784,12 @@ class ClinicServerIT {
         LocalDate today = LocalDate.of(2023, 12, 18);
         try (TestCluster own = start(dir.resolve("today"), 1, defaultRules(monday));
                 LineConnection clinic = own.connect()) {
-            assertThat(clinic.call("LISTA").nestedLinesFrom(1).get(0))
+            assertThat(clinic.call("LISTA").getNestedLinesFrom(1).get(0))
                     .isEqualTo(Line.of(GENERAL, MONDAY, Specialty.formatDate(today), 2));
             assertThat(verbAndTime(book(clinic, cpf(), GENERAL, today))).isEqualTo("OK-300 09:30");
             assertThat(verbAndTime(book(clinic, cpf(), GENERAL, today))).isEqualTo("OK-300 10:00");
             assertThat(book(clinic, cpf(), GENERAL, today)).isEqualTo(Line.of("ERRO-110"));
-            assertThat(clinic.call("LISTA").nestedLinesFrom(1).get(0))
+            assertThat(clinic.call("LISTA").getNestedLinesFrom(1).get(0))
                     .isEqualTo(Line.of(GENERAL, MONDAY, Specialty.formatDate(today.plusWeeks(1)), 5));
         }
     }
@@ -845,7 +845,7 @@ class ClinicServerIT {
         Path own = Files.createDirectories(dir.resolve("degraded"));
         TestCluster.Setup setup = new TestCluster.Setup(
                 own.resolve("clinic.db").toString(), LineServer.Limits.DEFAULT, Duration.ofSeconds(1));
-        Passwords passwords = new Passwords(4, System::nanoTime);
+        PasswordChecker passwords = new PasswordChecker(4, System::nanoTime);
         try (TestCluster cluster = new TestCluster(
                 "clinic",
                 own,
@@ -866,12 +866,12 @@ class ClinicServerIT {
                     login = clinic.call("LOGIN", cpf, PASSWORD); // it may not have noticed yet
                 }
                 Line found = clinic.call("BUSCA", cpf);
-                assertThat(found.slice(0, 8).text(7)).isEqualTo("08:00");
-                assertThat(found.text(8)).matches("somente leitura, sem coordenador: dados de \\d+ s atrás");
-                while (found.text(8).contains(" 0 s ") && System.nanoTime() - end < 0) {
+                assertThat(found.slice(0, 8).getText(7)).isEqualTo("08:00");
+                assertThat(found.getText(8)).matches("somente leitura, sem coordenador: dados de \\d+ s atrás");
+                while (found.getText(8).contains(" 0 s ") && System.nanoTime() - end < 0) {
                     found = clinic.call("BUSCA", cpf);
                 }
-                assertThat(found.text(8)).as("it grows old").matches(".* de [1-9]\\d* s atrás");
+                assertThat(found.getText(8)).as("it grows old").matches(".* de [1-9]\\d* s atrás");
                 assertThat(clinic.call("LISTA").toString()).contains("sem coordenador");
                 assertThat(clinic.call("CANCEL", cpf)).is(refused("503"));
                 assertThat(clinic.call("AGEND", cpf, "Ana", SKIN, "20/12/2023", WEDNESDAY))
@@ -909,7 +909,7 @@ class ClinicServerIT {
                         log);
                 LineServer clients = new LineServer(address, Optional.empty(), LineServer.Limits.DEFAULT, log)) {
             Service served = new ClinicService(
-                    node, defaultRules(CLOCK), new Passwords(4, System::nanoTime), Optional.of("equipe1"));
+                    node, defaultRules(CLOCK), new PasswordChecker(4, System::nanoTime), Optional.of("equipe1"));
             node.start(served);
             clients.start(served::newSession, node::answer);
             try (LineConnection clinic = new LineConnection(address)) {

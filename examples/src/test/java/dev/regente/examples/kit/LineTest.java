@@ -19,10 +19,10 @@ class LineTest {
         assertThat(new String(line.toBytes(), StandardCharsets.UTF_8))
                 .isEqualTo("[\"OK\",\"a\\nb\",5,[\"x\",\"y\"],[\"in\",\"side\"]]\n");
         Line read = parse(new String(line.toBytes(), StandardCharsets.UTF_8));
-        assertThat(read.rawText(1)).isEqualTo("a\nb");
-        assertThat(read.text(2)).isEqualTo("5");
-        assertThat(read.slice(3, 4).textsFrom(0)).containsExactly("x", "y");
-        assertThat(read.nestedLinesFrom(1)).containsExactly(Line.of("x", "y"), Line.of("in", "side"));
+        assertThat(read.getRawText(1)).isEqualTo("a\nb");
+        assertThat(read.getText(2)).isEqualTo("5");
+        assertThat(read.slice(3, 4).getTextsFrom(0)).containsExactly("x", "y");
+        assertThat(read.getNestedLinesFrom(1)).containsExactly(Line.of("x", "y"), Line.of("in", "side"));
         assertThat(read).is(OK);
     }
 
@@ -41,25 +41,25 @@ class LineTest {
     void firstMessageOfOriginalMailClientIsSentBackUnchanged() {
         Line first = parse("{\"msgTeste\": \"Hellow\"}");
         assertThat(first.verb()).isEqualTo("msgTeste");
-        assertThat(first.text(1)).isEqualTo("Hellow");
+        assertThat(first.getText(1)).isEqualTo("Hellow");
         assertThat(new String(first.toBytes(), StandardCharsets.UTF_8)).isEqualTo("{\"msgTeste\":\"Hellow\"}\n");
         assertThatThrownBy(() -> parse("{\"a\":1,\"b\":2}")).isInstanceOf(Refusal.class);
     }
 
     @Test
     void listMayBeNestedOrAtEndOfLine() {
-        assertThat(parse("[\"C\",[\"1\",\"2\"]]").textsFrom(1)).containsExactly("1", "2");
-        assertThat(parse("[\"C\",\"1\",\"2\"]").textsFrom(1)).containsExactly("1", "2");
-        assertThat(parse("[\"C\"]").textsFrom(1)).isEmpty();
+        assertThat(parse("[\"C\",[\"1\",\"2\"]]").getTextsFrom(1)).containsExactly("1", "2");
+        assertThat(parse("[\"C\",\"1\",\"2\"]").getTextsFrom(1)).containsExactly("1", "2");
+        assertThat(parse("[\"C\"]").getTextsFrom(1)).isEmpty();
     }
 
     @Test
     void missingOrInvalidArgumentIsRejected() {
         for (String text : List.of("[\"C\"]", "[\"C\",null]", "[\"C\",{}]", "[\"C\",true]", "[\"C\",[]]")) {
-            assertThatThrownBy(() -> parse(text).text(1)).as(text).isInstanceOf(Refusal.class);
+            assertThatThrownBy(() -> parse(text).getText(1)).as(text).isInstanceOf(Refusal.class);
         }
         assertThatThrownBy(() -> parse("[{\"a\":1}]").verb()).isInstanceOf(Refusal.class);
-        assertThat(parse("[\"C\"]").text(1, "else")).isEqualTo("else");
+        assertThat(parse("[\"C\"]").getText(1, "else")).isEqualTo("else");
     }
 
     @Test
@@ -67,10 +67,10 @@ class LineTest {
         Messages portuguese = new Messages("pt", LineTest.class);
         Refusal refusal = new Refusal("413", "line.too-long", "5");
         assertThat(refusal.toLine(portuguese)).isEqualTo(Line.of("ERRO", "413", "a linha passa de 5 bytes"));
-        assertThat(refusal.toLine(new Messages("en", LineTest.class)).text(2))
+        assertThat(refusal.toLine(new Messages("en", LineTest.class)).getText(2))
                 .isEqualTo("the line is longer than 5 bytes");
         assertThat(new Refusal("ERRO-110").toLine(portuguese)).isEqualTo(Line.of("ERRO-110"));
-        assertThat(Refusal.unknownOutcome().toLine(portuguese).text(3)).isEqualTo("?");
+        assertThat(Refusal.unknownOutcome().toLine(portuguese).getText(3)).isEqualTo("?");
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.examples.kit.HostPort;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.demo.Script;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,8 @@ class MailClientIT {
                 "mail",
                 dir,
                 1,
-                node -> new MailService(node, Clock.systemUTC(), 1_000_000, new Passwords(4, System::nanoTime), true));
+                node -> new MailService(
+                        node, Clock.systemUTC(), 1_000_000, new PasswordChecker(4, System::nanoTime), true));
     }
 
     private static String runClient(TestCluster cluster, String... lines) throws IOException {
@@ -42,7 +43,7 @@ class MailClientIT {
         new CommandLine(command).parseArgs(words.toArray(String[]::new));
         return script.play(MailClientCommand.class, "pt", dialog -> {
             try (ClusterClient client = cluster.createClient(dialog)) {
-                command.run(dialog, client);
+                command.runMenusWith(dialog, client);
             }
         });
     }

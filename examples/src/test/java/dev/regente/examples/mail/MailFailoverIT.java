@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.client.ClusterClient;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ class MailFailoverIT {
                 dir,
                 3,
                 node -> new MailService(
-                        node, Clock.systemUTC(), 1_000_000, new Passwords(4, System::nanoTime), true))) {
+                        node, Clock.systemUTC(), 1_000_000, new PasswordChecker(4, System::nanoTime), true))) {
             try (ClusterClient client = cluster.createClient()) {
                 for (String name : List.of("box", "user0", "user1", "user2")) {
                     assertThat(client.call("CADASTRO", "Ana de Teste", name, PASSWORD))
@@ -95,11 +95,12 @@ class MailFailoverIT {
         try (ClusterClient client = cluster.createClient()) {
             assertThat(client.login("LOGIN", "box", PASSWORD)).is(OK);
             while (received.size() < SENDERS * EACH) {
-                List<Line> page = client.call("RECEBER").nestedLinesFrom(2);
+                List<Line> page = client.call("RECEBER").getNestedLinesFrom(2);
                 for (Line mail : page) {
-                    received.put(mail.text(0), mail.text(5) + " " + mail.text(2));
+                    received.put(mail.getText(0), mail.getText(5) + " " + mail.getText(2));
                 }
-                client.call("CONFIRMAR", page.stream().map(mail -> mail.text(0)).toList());
+                client.call(
+                        "CONFIRMAR", page.stream().map(mail -> mail.getText(0)).toList());
             }
             assertThat(client.call("RECEBER")).isEqualTo(Line.ok("0"));
         }

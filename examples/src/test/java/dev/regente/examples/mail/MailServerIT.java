@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.client.LineConnection;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.TestCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +48,7 @@ class MailServerIT {
                 "mail",
                 dir,
                 3,
-                node -> new MailService(node, CLOCK, QUOTA_BYTES, new Passwords(4, System::nanoTime), true));
+                node -> new MailService(node, CLOCK, QUOTA_BYTES, new PasswordChecker(4, System::nanoTime), true));
     }
 
     @AfterAll
@@ -127,7 +127,7 @@ class MailServerIT {
                     .isEqualTo(Line.ok("E-mail enviado com sucesso", "06-05-2030", "12:34:56"));
             assertThat(mail.call("ENVIAR", "m2", "nobody", "Oi", "?"))
                     .isEqualTo(Line.of("ERRO", "404", "Destinatário Inexistente"));
-            assertThat(mail.call("ENVIADOS").nestedLinesFrom(1).get(0))
+            assertThat(mail.call("ENVIADOS").getNestedLinesFrom(1).get(0))
                     .isEqualTo(Line.of(bia, "Oi", "06-05-2030", "12:34:56", "a receber"));
             assertThat(mail.call("LOGOUT")).isEqualTo(Line.ok("Logout"));
             assertThat(mail.call("ENVIAR", "m3", bia, "Oi", "?")).is(refused("401"));
@@ -183,7 +183,7 @@ class MailServerIT {
             assertThat(nobody.call("CONFIRMAR", "1")).is(refused("401"));
         }
         try (LineConnection mail = logIn(owner)) {
-            assertThat(mail.call("RECEBER").text(1)).isEqualTo("1");
+            assertThat(mail.call("RECEBER").getText(1)).isEqualTo("1");
         }
     }
 
@@ -196,7 +196,8 @@ class MailServerIT {
                     .is(OK);
         }
         try (LineConnection mail = logIn(owner)) {
-            assertThat(mail.call("RECEBER").nestedLinesFrom(2).get(0).text(5)).isEqualTo(sender);
+            assertThat(mail.call("RECEBER").getNestedLinesFrom(2).get(0).getText(5))
+                    .isEqualTo(sender);
         }
     }
 
@@ -216,7 +217,7 @@ class MailServerIT {
             assertThat(mail.call("ENVIAR", "two", owner, "second", "another")).is(refused("409"));
         }
         try (LineConnection mail = logIn(owner)) {
-            assertThat(mail.call("RECEBER").nestedLinesFrom(2).stream().map(each -> each.text(2)))
+            assertThat(mail.call("RECEBER").getNestedLinesFrom(2).stream().map(each -> each.getText(2)))
                     .containsExactly("first", "second");
         }
     }
@@ -239,14 +240,14 @@ class MailServerIT {
         List<String> subjects = new ArrayList<>();
         try (LineConnection mail = logIn(owner)) {
             for (Line page = mail.call("RECEBER"); page.size() > 2; page = mail.call("RECEBER")) {
-                for (Line each : page.nestedLinesFrom(2)) {
-                    subjects.add(each.text(2));
-                    assertThat(each.rawText(7)).isEqualTo(each.text(2).equals("long") ? twoMegabytes : kilobyte);
+                for (Line each : page.getNestedLinesFrom(2)) {
+                    subjects.add(each.getText(2));
+                    assertThat(each.getRawText(7)).isEqualTo(each.getText(2).equals("long") ? twoMegabytes : kilobyte);
                 }
                 assertThat(mail.call(
                                 "CONFIRMAR",
-                                page.nestedLinesFrom(2).stream()
-                                        .map(each -> each.text(0))
+                                page.getNestedLinesFrom(2).stream()
+                                        .map(each -> each.getText(0))
                                         .toList()))
                         .is(OK);
             }
@@ -306,7 +307,7 @@ class MailServerIT {
         Line again;
         try (LineConnection mail = logIn(owner)) {
             again = mail.call("RECEBER");
-            assertThat(again.text(1)).isEqualTo("1");
+            assertThat(again.getText(1)).isEqualTo("1");
         }
         int active = cluster.awaitActive();
         cluster.stop(active);
@@ -317,7 +318,7 @@ class MailServerIT {
                     .isEqualTo(again);
             assertThat(mail.call("CONFIRMAR", "1")).isEqualTo(Line.ok("1"));
             assertThat(mail.call("ENVIAR", "twice", owner, "s", "b")).is(OK);
-            assertThat(mail.call("RECEBER").nestedLinesFrom(2).get(0).text(0))
+            assertThat(mail.call("RECEBER").getNestedLinesFrom(2).get(0).getText(0))
                     .as("no number comes twice")
                     .isEqualTo("2");
         } finally {
@@ -330,9 +331,9 @@ class MailServerIT {
         String owner = registerUser();
         try (LineConnection mail = logIn(owner)) {
             assertThat(mail.call("ENVIAR", "a", owner, "Assunto", "b")).is(OK);
-            Line received = mail.call("RECEBER").nestedLinesFrom(2).get(0);
+            Line received = mail.call("RECEBER").getNestedLinesFrom(2).get(0);
             assertThat(received.slice(1, 3)).isEqualTo(Line.of("Ana de Teste", "Assunto"));
-            assertThat(mail.call("ENVIAR", "b", "nobody", "s", "b").text(2)).isEqualTo("Destinatário Inexistente");
+            assertThat(mail.call("ENVIAR", "b", "nobody", "s", "b").getText(2)).isEqualTo("Destinatário Inexistente");
         }
     }
 
@@ -353,7 +354,7 @@ class MailServerIT {
                     Line.of("ENVIAR", "a", owner, "s", "b", List.of("name", List.of())))) {
                 Line reply = mail.call(wrong);
                 assertThat(reply).as("%s: %s", wrong, reply).is(refused("400"));
-                assertThat(reply.text(2)).startsWith("Falha no envio do e-mail: ");
+                assertThat(reply.getText(2)).startsWith("Falha no envio do e-mail: ");
             }
             assertThat(mail.call("RECEBER")).isEqualTo(Line.ok("0"));
         }
@@ -366,7 +367,8 @@ class MailServerIT {
                         "mail",
                         other,
                         1,
-                        node -> new MailService(node, CLOCK, QUOTA_BYTES, new Passwords(4, System::nanoTime), false));
+                        node -> new MailService(
+                                node, CLOCK, QUOTA_BYTES, new PasswordChecker(4, System::nanoTime), false));
                 ClusterClient mail = hidden.createClient()) {
             assertThat(mail.call("CADASTRO", "Ana de Teste", "ana", PASSWORD)).is(OK);
             assertThat(mail.call("LOGIN", "ana", "wrong!"))
@@ -386,19 +388,19 @@ class MailServerIT {
                     .is(OK);
             assertThat(mail.call("ENVIAR", "none", List.of(b, "nobody"), "s", "b"))
                     .isEqualTo(Line.of("ERRO", "404", "Destinatário Inexistente: nobody"));
-            assertThat(mail.call("BUSCAR", "PLANS").nestedLinesFrom(1)).hasSize(1);
-            assertThat(mail.call("BUSCAR", "%").nestedLinesFrom(1)).isEmpty();
+            assertThat(mail.call("BUSCAR", "PLANS").getNestedLinesFrom(1)).hasSize(1);
+            assertThat(mail.call("BUSCAR", "%").getNestedLinesFrom(1)).isEmpty();
             assertThat(mail.call("ENVIAR", "accents", a, "FÉRIAS", "body")).is(OK);
-            assertThat(mail.call("BUSCAR", "FÉRIAS").nestedLinesFrom(1)).hasSize(1);
-            assertThat(mail.call("BUSCAR", "férias").nestedLinesFrom(1)).hasSize(1);
-            Line received = mail.call("RECEBER").nestedLinesFrom(2).get(0);
-            assertThat(Line.parse(received.text(8).getBytes(StandardCharsets.UTF_8))
-                            .nestedLinesFrom(0))
+            assertThat(mail.call("BUSCAR", "FÉRIAS").getNestedLinesFrom(1)).hasSize(1);
+            assertThat(mail.call("BUSCAR", "férias").getNestedLinesFrom(1)).hasSize(1);
+            Line received = mail.call("RECEBER").getNestedLinesFrom(2).get(0);
+            assertThat(Line.parse(received.getText(8).getBytes(StandardCharsets.UTF_8))
+                            .getNestedLinesFrom(0))
                     .containsExactly(attachment);
         }
         for (String recipient : List.of(b, c)) {
             try (LineConnection mail = logIn(recipient)) {
-                assertThat(mail.call("RECEBER").text(1)).as("all or none").isEqualTo("1");
+                assertThat(mail.call("RECEBER").getText(1)).as("all or none").isEqualTo("1");
                 assertThat(mail.call("CONFIRMAR", "1")).is(OK);
             }
         }

@@ -4,7 +4,7 @@ import dev.regente.sales.client.controller.AccountCommands;
 import dev.regente.sales.client.controller.CatalogCommands;
 import dev.regente.sales.client.controller.ExportCommand;
 import dev.regente.sales.client.controller.ImportCommand;
-import dev.regente.sales.client.controller.Menu;
+import dev.regente.sales.client.controller.InteractiveMenu;
 import dev.regente.sales.client.controller.QueryCommands;
 import dev.regente.sales.client.controller.SalesAction;
 import dev.regente.sales.client.controller.SalesOptions;
@@ -28,20 +28,20 @@ import picocli.CommandLine.Mixin;
             SellCommand.class,
             ImportCommand.class,
             VoidCommands.VoidSales.class,
-            VoidCommands.Imports.class,
+            VoidCommands.ListImports.class,
             VoidCommands.Restore.class,
             QueryCommands.Report.class,
-            QueryCommands.Sales.class,
+            QueryCommands.ListSales.class,
             ExportCommand.class,
             QueryCommands.Status.class,
             WatchCommand.class,
-            CatalogCommands.Stores.class,
-            CatalogCommands.Chains.class,
-            CatalogCommands.Sellers.class,
+            CatalogCommands.ListStores.class,
+            CatalogCommands.ListChains.class,
+            CatalogCommands.ListSellers.class,
             AccountCommands.AddUser.class,
             AccountCommands.CloseUser.class,
             AccountCommands.ResetPassword.class,
-            AccountCommands.Register.class,
+            AccountCommands.SignUp.class,
             AccountCommands.Password.class,
             CatalogCommands.AddChain.class,
             CatalogCommands.AddStore.class,
@@ -65,8 +65,9 @@ public final class SalesCommand extends SalesAction {
         options = new SalesOptions(terminal);
     }
 
+    /** Shows the interactive menu. This method is called only if no subcommand was given. */
     @Override
     protected void run() {
-        new Menu(options.newClient(), terminal(), texts()).run();
+        new InteractiveMenu(options.newClient(), terminal(), texts()).run();
     }
 }

@@ -53,7 +53,7 @@ class ImportViewTest {
         ImportView view = new ImportView(new LocalizedMessages(Locale.ENGLISH));
 
         assertThatThrownBy(() -> SalesFile.open(file, ImportOptions.NONE, KNOWN)
-                        .<SaleVisitor<RuntimeException>>check(() -> row -> {}))
+                        .<SaleVisitor<RuntimeException>>checkAndDetectFormat(() -> row -> {}))
                 .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(view.formatUnusableFile(e))
                         .contains(message));
     }

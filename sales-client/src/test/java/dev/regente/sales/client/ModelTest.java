@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.sales.client.model.NodeAddress;
-import dev.regente.sales.client.model.NodeList;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.Session;
 import dev.regente.sales.client.model.SessionFile;
+import dev.regente.sales.client.model.TrustedNodes;
 import dev.regente.sales.file.text.TextSanitizer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,23 +65,23 @@ class ModelTest {
 
     @Test
     void reportedPlainHttpNodeIsIgnoredIfKnownNodesUseHttps() {
-        NodeList nodes = new NodeList(List.of(NodeAddress.parse("https://a.example")));
+        TrustedNodes nodes = new TrustedNodes(List.of(NodeAddress.parse("https://a.example")));
 
         nodes.addMembers(List.of(NodeAddress.parse("http://b.example"), NodeAddress.parse("https://c.example")));
 
-        assertThat(nodes.inPreferredOrder()).hasToString("[https://a.example:443, https://c.example:443]");
+        assertThat(nodes.listInPreferredOrder()).hasToString("[https://a.example:443, https://c.example:443]");
     }
 
     @Test
     void coordinatorIsTriedFirst() {
         NodeAddress one = NodeAddress.parse("http://a:1");
         NodeAddress two = NodeAddress.parse("http://b:1");
-        NodeList nodes = new NodeList(List.of(one, two));
+        TrustedNodes nodes = new TrustedNodes(List.of(one, two));
 
         nodes.setCoordinator(two);
         nodes.setCoordinator(NodeAddress.parse("http://foreign:1"));
 
-        assertThat(nodes.inPreferredOrder()).containsExactly(two, one);
+        assertThat(nodes.listInPreferredOrder()).containsExactly(two, one);
         assertThat(nodes.nextAfter(two)).isEqualTo(one);
     }
 
@@ -89,7 +89,7 @@ class ModelTest {
     void nodesAreTriedFromHighestToLowest() {
         List<NodeAddress> three = List.of(
                 NodeAddress.parse("http://a:1"), NodeAddress.parse("http://b:1"), NodeAddress.parse("http://c:1"));
-        NodeList nodes = new NodeList(three);
+        TrustedNodes nodes = new TrustedNodes(three);
         nodes.setCoordinator(three.get(2));
 
         assertThat(nodes.nextAfter(three.get(2))).isEqualTo(three.get(1));
@@ -99,11 +99,11 @@ class ModelTest {
 
     @Test
     void untrustedTextIsReducedToOneBoundedLine() {
-        assertThat(TextSanitizer.of("a\r\nb\u001b[2Jc\u202ed")).isEqualTo("a  b [2Jc d");
-        assertThat(TextSanitizer.of("👩‍👩‍👧 \u200Fשלום"))
+        assertThat(TextSanitizer.sanitize("a\r\nb\u001b[2Jc\u202ed")).isEqualTo("a  b [2Jc d");
+        assertThat(TextSanitizer.sanitize("👩‍👩‍👧 \u200Fשלום"))
                 .as("joined and ordered")
                 .isEqualTo("👩‍👩‍👧 \u200Fשלום");
-        assertThat(TextSanitizer.of("x".repeat(5000))).hasSize(300);
+        assertThat(TextSanitizer.sanitize("x".repeat(5000))).hasSize(300);
     }
 
     @Test
@@ -113,7 +113,7 @@ class ModelTest {
                 "servers":["http://127.0.0.1:8101","https://sales.example:8102"]}""");
 
         assertThat(new SessionFile(file).read())
-                .contains(new SessionFile.Saved(
+                .contains(new SessionFile.SavedSession(
                         new Session("a-token", "João", "seller"),
                         List.of(
                                 NodeAddress.parse("http://127.0.0.1:8101"),
@@ -124,7 +124,7 @@ class ModelTest {
     void sessionIsSavedInFileForOwnerOnly(@TempDir Path directory) throws Exception {
         Path file = directory.resolve("new").resolve("session.json");
         SessionFile sessions = new SessionFile(file);
-        SessionFile.Saved saved = new SessionFile.Saved(
+        SessionFile.SavedSession saved = new SessionFile.SavedSession(
                 new Session("secret", "Ana", "manager"), List.of(NodeAddress.parse("http://127.0.0.1:8101")));
 
         assertThat(sessions.read()).isEmpty();

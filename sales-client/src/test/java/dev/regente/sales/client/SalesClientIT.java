@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.regente.sales.client.model.FailureOutcome;
 import dev.regente.sales.client.model.NodeAddress;
-import dev.regente.sales.client.model.NodeList;
 import dev.regente.sales.client.model.NodeStatus;
 import dev.regente.sales.client.model.Receipt;
 import dev.regente.sales.client.model.ReportQuery;
@@ -16,6 +15,7 @@ import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.SalesException.Kind;
 import dev.regente.sales.client.model.Session;
+import dev.regente.sales.client.model.TrustedNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +56,7 @@ class SalesClientIT {
         // every node here answers in the end, so a busy machine must not cause a time-out
         RetryPolicy retryPolicy =
                 new RetryPolicy(deadline, Duration.ofMinutes(5), Duration.ofMillis(2), Duration.ofMillis(20));
-        SalesClient client = new SalesClient(new NodeList(List.of(known)), retryPolicy, Locale.ENGLISH, false);
+        SalesClient client = new SalesClient(new TrustedNodes(List.of(known)), retryPolicy, Locale.ENGLISH, false);
         client.resumeSession(new Session("secret", "Ana", "seller"));
         return client;
     }

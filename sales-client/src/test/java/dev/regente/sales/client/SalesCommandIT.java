@@ -475,8 +475,8 @@ class SalesCommandIT {
     private static List<SaleRow> rows(Path path) throws Exception {
         List<SaleRow> rows = new ArrayList<>();
         SalesFile file = SalesFile.open(path, ImportOptions.NONE, StoreAndSellerCatalog.acceptingAll());
-        file.<SaleVisitor<RuntimeException>>check(() -> row -> {});
-        file.<RuntimeException>read(rows::add);
+        file.<SaleVisitor<RuntimeException>>checkAndDetectFormat(() -> row -> {});
+        file.<RuntimeException>readSales(rows::add);
         return rows;
     }
 

@@ -15,8 +15,12 @@ import java.util.UUID;
 
 /**
  * Finds the sales of a file that the servers have already recorded. The date, store, seller and amount of a sale are
- * called its <em>content</em> here. A sale is the <em>same</em> if its id matches. It is <em>similar</em> if only its
- * content matches, as happens when a file is exported again in another order or format.
+ * called its <em>content</em> here. A line of the file is the <em>same</em> as a recorded sale if their ids match. It
+ * is <em>similar</em> if only their content matches, as happens when a file is exported again in another order or
+ * format.
+ *
+ * <p>First pass every sale of the file to {@link #add}, then call {@link #compareWithRecordedSales}, and finally call
+ * {@link #selectSaleToRecord} for each line.
  */
 public final class DuplicateFinder {
     /** How a line of the file relates to the recorded sales. */
@@ -40,8 +44,8 @@ public final class DuplicateFinder {
     private final BitSet voided = new BitSet();
 
     /**
-     * The sales that were recorded without payment method and customer, because the first release did not import these
-     * fields.
+     * Marks the sales that were recorded without payment method and customer, as by the first release, which did not
+     * import these fields. The bits are indexed like {@link #ids}.
      */
     private final BitSet withoutDetails = new BitSet();
 
@@ -52,16 +56,16 @@ public final class DuplicateFinder {
     private int[] similar;
 
     /**
-     * Whether the servers have any sale for the stores and days of the file. The lists of hashes are only completed and
-     * sorted once this is true.
+     * Whether the servers have any sale for the stores and days of the file. Only then is there anything to search for,
+     * so {@link #ids} is completed, and {@link #ids} and {@link #contents} are sorted, only when this becomes true.
      */
     private boolean serverHasSales;
 
     /** Whether the file was imported before. */
     private boolean wasImported;
     /**
-     * An id that occurs both in the file and on the servers, and may be a receipt number of another till; null if there
-     * is none.
+     * An id that occurs both in the file and on the servers, but may belong to two different sales, because it looks
+     * like a receipt number and another cash register may use the same numbers. Null if there is no such id.
      */
     private String conflictingId;
 
@@ -98,12 +102,14 @@ public final class DuplicateFinder {
     }
 
     /**
-     * Compares the file with the recorded sales of the same stores and days.
+     * Compares the file with the recorded sales of the same stores and days, and counts the matches.
      *
      * @param name the file name to show to users
+     * @param stores the totals of the file by store id, which tell the period to search for each store
      * @param idsAreGlobal whether an id in the file always means the same sale, even if that sale was imported from
      *     another file
-     * @throws UnusableFileException if {@code idsAreGlobal} is false and the ids already belong to sales from another source
+     * @throws UnusableFileException if {@code idsAreGlobal} is false and the file's ids already belong to sales from
+     *     another source
      */
     public <E extends Exception> void compareWithRecordedSales(
             RecordedSales<E> recordedSales,
@@ -118,10 +124,10 @@ public final class DuplicateFinder {
         int[] voidedCounts = new int[contents.size()];
         for (Map.Entry<String, FileSummary.Sum> store : stores.entrySet()) {
             FileSummary.Sum sum = store.getValue();
-            recordedSales.forEach(store.getKey(), sum.from(), sum.to(), sale -> {
+            recordedSales.forEachSale(store.getKey(), sum.from(), sum.to(), sale -> {
                 if (!serverHasSales) {
                     serverHasSales = true;
-                    file.forEachId(ids::add);
+                    file.forEachGeneratedId(ids::add);
                     ids.sort();
                     contents.sort();
                 }
@@ -133,10 +139,10 @@ public final class DuplicateFinder {
         }
         for (int index = 0; index < similar.length; index++) {
             if (wasImported && sameCounts[index] > 1) {
-                changedCount += Math.max(0, sameCounts[index] - contents.count(index));
+                changedCount += Math.max(0, sameCounts[index] - contents.countOccurrences(index));
             }
             if (similar[index] + voidedCounts[index] > 0) {
-                int unmatched = Math.max(0, contents.count(index) - sameCounts[index]);
+                int unmatched = Math.max(0, contents.countOccurrences(index) - sameCounts[index]);
                 similar[index] = Math.min(similar[index], unmatched);
                 similarCount += similar[index];
                 voidedCount += Math.min(voidedCounts[index], unmatched - similar[index]);
@@ -152,7 +158,8 @@ public final class DuplicateFinder {
                 voided.set(id);
                 voidedCounts[content]++;
             } else if (id >= 0 && SaleIdGenerator.isGenerated(sale.id())) {
-                // An earlier import recorded this line with different options.
+                // The id matches but the content does not, so an earlier import read this line with different import
+                // options.
                 voided.set(id);
                 voidedCount++;
             }
@@ -189,9 +196,10 @@ public final class DuplicateFinder {
         if (!serverHasSales) {
             return Optional.of(row);
         }
-        Match match = classify(row);
-        // A generated id is derived from the content, so an equal id means an equal sale. A sale whose id came from
-        // another file is sent anyway, so that the server can compare the content.
+        Match match = classifyAndConsumeMatch(row);
+        // A sale with a recorded id is skipped if this file was imported before, or if the id was generated. A
+        // generated id is derived from the content, so an equal id means an equal sale. In all other cases the recorded
+        // sale may come from another file, so the line is sent anyway, and the server compares the content.
         boolean recordedBefore = match == Match.SAME && (wasImported || SaleIdGenerator.isGenerated(row.id()));
         if (recordedBefore || (match == Match.SIMILAR && !includeSimilar)) {
             return Optional.empty();
@@ -199,7 +207,7 @@ public final class DuplicateFinder {
         // A voided sale stays voided, so the line is recorded under a new id.
         SaleRow one = match == Match.VOIDED ? row.withId(UUID.randomUUID().toString()) : row;
         int id = ids.indexOf(row.id());
-        return Optional.of(id >= 0 && withoutDetails.get(id) ? one.withoutDetails() : one);
+        return Optional.of(id >= 0 && withoutDetails.get(id) ? one.withoutPaymentAndCustomer() : one);
     }
 
     /** Returns whether the servers have a sale with the id of {@code row}. */
@@ -209,7 +217,7 @@ public final class DuplicateFinder {
     }
 
     /** Classifies a line. If it matches a similar recorded sale, that sale is consumed and cannot match again. */
-    private Match classify(SaleRow row) {
+    private Match classifyAndConsumeMatch(SaleRow row) {
         if (isRecorded(row)) {
             return Match.SAME;
         }

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 /**
- * Summarizes a file before its sales are recorded: sales by store, invalid lines, and the data that
- * {@link DuplicateFinder} needs.
+ * Summarizes a file of sales before the sales are recorded. It visits each line, and collects the totals of each store,
+ * the invalid lines, and the data that {@link DuplicateFinder} needs to recognize sales that are already recorded.
  */
 public final class FileSummary implements SaleVisitor<RuntimeException> {
     /** The maximum number of invalid lines to keep; the others are only counted. */
@@ -23,10 +23,15 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
 
     private static final int MAX_NOTES = 20;
 
-    /** A remark for the user about how the file was read: a message key and its arguments. */
+    /**
+     * A remark for the user about how the file was read.
+     *
+     * @param word the key of the message
+     * @param arguments the values to insert into the message
+     */
     public record Note(String word, List<Object> arguments) {}
 
-    /** The number, total and period of the sales of one store, or of all. */
+    /** The totals of a group of sales: their number, the sum of their amounts, and their first and last date. */
     public record Sum(int count, BigDecimal total, LocalDate from, LocalDate to) {
         private static final Sum NONE = new Sum(0, BigDecimal.ZERO, LocalDate.MAX, LocalDate.MIN);
 
@@ -106,8 +111,8 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
     }
 
     /**
-     * Returns the totals of the lines for returned goods. These lines are included in {@link #all}, and their total is
-     * negative.
+     * Returns the totals of the lines for returned goods, whose sum is negative. These lines are also included in
+     * {@link #overallTotals}.
      */
     public Sum returnTotals() {
         return returns;
@@ -132,7 +137,7 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
         return voidedCount;
     }
 
-    /** Returns the number of lines with a value that the user said to skip. */
+    /** Returns the number of lines that were left out because they contain a value that the user chose to skip. */
     public int skippedCount() {
         return skippedCount;
     }

@@ -25,11 +25,11 @@ public interface RecordedSales<E extends Exception> {
     boolean hasSale(String id) throws E;
 
     /**
-     * Looks up an import and returns the name of its file. The result is empty if there is no such import, and an empty
-     * string if the import exists but the user may not see it.
+     * Returns the name of the file from which the import with this id was made. Returns {@code Optional.empty()} if
+     * there is no such import. Returns an empty string if the import exists but the user may not see it.
      */
     Optional<String> findImportedFileName(UUID id) throws E;
 
     /** Passes the sales of a store in a period to {@code each}. */
-    void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws E;
+    void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws E;
 }

@@ -10,17 +10,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
-/** Sales of a file that are sent together: the servers record all of them or none. */
+/**
+ * A group of sales from a file that is sent to the servers in one request. The servers record either all of these sales
+ * or none.
+ */
 public record SaleBatch(List<SaleRow> rows) {
     /**
-     * The number of sales in a full batch. It is below the maximum that the server accepts, and small enough to keep a
-     * progress bar moving.
+     * The number of sales in a full batch. It is below the maximum that the server accepts, and small enough that a
+     * progress bar, which advances after each batch, moves often.
      */
     public static final int SIZE = 500;
 
     /**
-     * Returns an id that depends on the content of the batch: a repeated batch has the same id, a changed one has a new
-     * id. This matters because the server checks for conflicting sales only in a batch with a new id.
+     * Computes the id of this batch from its content. A batch that is sent again has the same id, so the server
+     * recognizes it as a retry. A batch whose content has changed gets a new id, which is necessary because the server
+     * checks for conflicting sales only if the batch's id is new.
      */
     public UUID id() {
         StringBuilder content = new StringBuilder();
@@ -29,7 +33,7 @@ public record SaleBatch(List<SaleRow> rows) {
                     row.id(), row.store(), row.amount(), row.date(), row.seller(), row.product(), row.note())) {
                 content.append(Objects.requireNonNullElse(field, "")).append('\n');
             }
-            if (row.hasDetails() || row.details().original() != null) {
+            if (row.hasPaymentOrCustomer() || row.details().original() != null) {
                 SaleDetails details = row.details();
                 // The servers store batch ids, so the format of this text must never change.
                 content.append("SaleDetails[returned=")

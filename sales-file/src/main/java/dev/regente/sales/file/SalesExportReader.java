@@ -21,8 +21,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a CSV file in the machine-readable export format of the client and the server. Unlike {@link SalesFile}, it
- * detects nothing: each line is one sale with its recorded id, and a file in any other format is rejected.
+ * Reads a CSV file of sales that the sales client or server has exported in its format for programs. Each line is one
+ * sale with the id under which it was recorded. Unlike {@link SalesFile}, this class does not try to detect the file's
+ * format, and rejects a file in any other format.
  */
 public final class SalesExportReader implements Closeable {
     private static final List<String> REQUIRED = List.of("id", "date", "store", "seller", "amount", "voided");
@@ -31,14 +32,14 @@ public final class SalesExportReader implements Closeable {
     /** The maximum line length in characters, which is several times that of any exported line. */
     private static final int MAX_LINE = 8192;
 
-    /** One line of the file. */
+    /** The sale on one line of the file, and whether that sale was voided (cancelled). */
     public record Entry(SaleRow sale, boolean voided) {}
 
     /** Thrown if a line is not in the export format. */
-    public static final class NotAnExport extends IOException {
+    public static final class NotAnExportException extends IOException {
         private final int line;
 
-        NotAnExport(int line) {
+        NotAnExportException(int line) {
             super("line " + line + " is not in the export format");
             this.line = line;
         }
@@ -59,13 +60,13 @@ public final class SalesExportReader implements Closeable {
     }
 
     /** Reads and returns the next sale, or empty at the end of the file. */
-    public Optional<Entry> next() throws IOException {
+    public Optional<Entry> readNextSale() throws IOException {
         if (line == 0) {
-            columns = split(readNonEmptyLine().orElse("").replace("\uFEFF", ""));
-            require(columns.containsAll(REQUIRED));
+            columns = splitIntoFields(readNonEmptyLine().orElse("").replace("\uFEFF", ""));
+            requireExportFormat(columns.containsAll(REQUIRED));
         }
         Optional<String> text = readNonEmptyLine();
-        return text.isEmpty() ? Optional.empty() : Optional.of(parse(text.get()));
+        return text.isEmpty() ? Optional.empty() : Optional.of(parseLine(text.get()));
     }
 
     /** Returns the next line that is not empty. */
@@ -77,21 +78,21 @@ public final class SalesExportReader implements Closeable {
                 if (c == '\n') {
                     line++;
                 } else if (c != '\r') {
-                    require(text.length() < MAX_LINE);
+                    requireExportFormat(text.length() < MAX_LINE);
                     text.append((char) c);
                 }
             }
         } catch (CharacterCodingException e) {
-            throw new NotAnExport(line);
+            throw new NotAnExportException(line);
         }
         return text.isEmpty() ? Optional.empty() : Optional.of(text.toString());
     }
 
-    private List<String> split(String text) throws NotAnExport {
+    private List<String> splitIntoFields(String text) throws NotAnExportException {
         List<String> fields = new ArrayList<>();
         Matcher field = FIELD.matcher(text);
         do {
-            require(field.find());
+            requireExportFormat(field.find());
             String plain =
                     field.group(1) == null ? field.group(2) : field.group(1).replace("\"\"", "\"");
             fields.add(CsvEscaper.unescape(plain, false));
@@ -99,18 +100,18 @@ public final class SalesExportReader implements Closeable {
         return fields;
     }
 
-    private Entry parse(String text) throws NotAnExport {
-        List<String> fields = split(text);
-        require(fields.size() == columns.size());
+    private Entry parseLine(String text) throws NotAnExportException {
+        List<String> fields = splitIntoFields(text);
+        requireExportFormat(fields.size() == columns.size());
         Map<String, String> cells = new HashMap<>();
         for (int i = 0; i < fields.size(); i++) {
             if (!fields.get(i).isEmpty()) {
                 cells.put(columns.get(i), fields.get(i));
             }
         }
-        require(cells.keySet().containsAll(REQUIRED));
+        requireExportFormat(cells.keySet().containsAll(REQUIRED));
         String amount = cells.get("amount");
-        require(SaleIdGenerator.VALID_ID.matcher(cells.get("id")).matches()
+        requireExportFormat(SaleIdGenerator.VALID_ID.matcher(cells.get("id")).matches()
                 && amount.matches("-?[0-9]+\\.[0-9]{2}")
                 && cells.get("voided").matches("yes|no")
                 && isDate(cells.get("date")));
@@ -137,9 +138,9 @@ public final class SalesExportReader implements Closeable {
         }
     }
 
-    private void require(boolean condition) throws NotAnExport {
+    private void requireExportFormat(boolean condition) throws NotAnExportException {
         if (!condition) {
-            throw new NotAnExport(line);
+            throw new NotAnExportException(line);
         }
     }
 

@@ -31,15 +31,17 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A file of sales as shops, tills, web shops and spreadsheets save it: separated text or an Excel workbook. One line
- * has the headings; there may be titles above it and totals below the sales. The file is read line by line, twice:
- * {@link #check} detects the formats of dates and amounts, {@link #read} returns the sales with their ids. Not
- * thread-safe.
+ * A file of sales to import, as saved by a till (cash register), a web shop or a spreadsheet. It is either a text file
+ * with separators, such as CSV, or an Excel workbook. One line has the column headings; there may be titles above that
+ * line, and totals below the sales. Not thread-safe.
  *
- * <p>A sale without an id gets one that is generated from the digest of all lines and the position of the sale's line.
- * Importing the same file again gives the same ids, so that an interrupted import can simply be repeated. Changes that
- * a spreadsheet makes when it saves the file again (line breaks, quotes, a byte-order mark, the format of a date or an
- * amount) do not change the ids.
+ * <p>The file is read line by line, in two steps. First {@link #checkAndDetectFormat} detects the formats of dates and amounts. Then
+ * {@link #readSales} passes the sales, with their ids, to a visitor.
+ *
+ * <p>If the file gives no id for a sale, an id is generated from a digest (hash) of all lines and from the position of
+ * the sale's line. Importing the same file again gives the same ids, so an interrupted import can simply be repeated.
+ * The ids also stay the same if a spreadsheet saves the file again and changes only line breaks, quotes, the byte-order
+ * mark, or the format of dates or amounts.
  */
 public final class SalesFile {
     /**
@@ -88,8 +90,9 @@ public final class SalesFile {
     private List<ColumnBreakdown> breakdowns = List.of();
 
     /**
-     * The generators of sale ids, one for each way in which an earlier import may have assigned roles to the columns.
-     * The list is empty until the file has been checked.
+     * The generators of sale ids. Generated ids depend on which columns were taken to be the amount, the date and so
+     * on, and an earlier import of this file may have chosen differently. So there is one generator for each choice
+     * that an earlier import may have made. The list is empty until the file has been checked.
      */
     private List<SaleIdGenerator> idGenerators = List.of();
 
@@ -113,7 +116,10 @@ public final class SalesFile {
         return open(FileContent.of(path), options, catalog);
     }
 
-    /** Opens a file as {@link #open(Path, ImportOptions, Catalog)} does. */
+    /**
+     * Opens a file that is given by its content, and detects its headings. If the catalog has only one store, the file
+     * does not need a store column.
+     */
     public static SalesFile open(FileContent content, ImportOptions options, StoreAndSellerCatalog catalog)
             throws IOException {
         try {
@@ -137,7 +143,7 @@ public final class SalesFile {
                 options.store() == null ? EnumSet.of(SaleField.STORE, SaleField.AMOUNT) : EnumSet.of(SaleField.AMOUNT);
         TableFile file = new TableFile(
                 content, needed, options.sheet(), options.encoding(), options.renamed(), options.answers());
-        if (catalog.needsSeller() && options.seller() == null && !file.columns().has(SaleField.SELLER)) {
+        if (catalog.needsSeller() && options.seller() == null && !file.columns().hasField(SaleField.SELLER)) {
             throw new UnusableFileException("file-seller")
                     .withHeadings(file.columns().header());
         }
@@ -145,21 +151,21 @@ public final class SalesFile {
     }
 
     /**
-     * Reads the file to detect its format and find its {@link #questions}. The visitor receives null for generated ids,
-     * which are not known yet.
+     * Reads the whole file to detect its format and to find the {@link #questions} for the user. Generated ids are not
+     * known yet, so a sale that needs one reaches the visitor with a null id.
      *
-     * @param visitors creates a visitor for each attempt: the file is read again if later lines show that the guessed
-     *     format was wrong
-     * @return the visitor of the last attempt
+     * @param visitors creates a new visitor for each pass over the file. There are several passes if later lines show
+     *     that the guessed format was wrong.
+     * @return the visitor of the last pass
      */
-    public <V extends SaleVisitor<RuntimeException>> V check(Supplier<V> visitors) throws IOException {
+    public <V extends SaleVisitor<RuntimeException>> V checkAndDetectFormat(Supplier<V> visitors) throws IOException {
         ScanResult<V> last = detectFormat(file.buildColumnsForIds(), visitors);
         finishCheck(last.pass());
         addNotes(last.visitor());
         return last.visitor();
     }
 
-    /** Reads a file as {@link #check} does, but without looking for questions or generating ids. */
+    /** Reads a file as {@link #checkAndDetectFormat} does, but without looking for questions or generating ids. */
     private static <V extends SaleVisitor<RuntimeException>> V scanForPreview(
             FileContent content, ImportOptions options, StoreAndSellerCatalog catalog, Supplier<V> visitors)
             throws IOException {
@@ -235,19 +241,24 @@ public final class SalesFile {
         digest = chosen.finishDigests().sales();
     }
 
-    /** Returns the questions about the file that {@link #check} found. */
+    /**
+     * Returns the questions that {@link #checkAndDetectFormat} raised for the user, about parts of the file whose meaning is unclear.
+     */
     public List<ImportQuestion> questions() {
         return questions;
     }
 
-    /** Returns the totals by value for columns that have few distinct values and raised no question. */
+    /**
+     * Returns a breakdown of the sales for each column that has few distinct values and raised no question. A breakdown
+     * lists the total of the sales for each value in the column.
+     */
     public List<ColumnBreakdown> breakdowns() {
         return breakdowns;
     }
 
     /**
-     * Returns those of the user's answers (import options) that make no difference to the sales of this file. Reads the
-     * file once more for each answer.
+     * Returns the answers in {@code given} that make no difference to the sales of this file. An answer is an import
+     * option with which the user resolves one of the {@link #questions}. Reads the file once more for each answer.
      */
     public List<String> findAnswersWithoutEffect(ImportAnswers given) throws IOException {
         return preview.findAnswersWithoutEffect(given.toTexts());
@@ -263,7 +274,7 @@ public final class SalesFile {
     }
 
     /**
-     * Throws unless the total that {@link #check} found equals the expected one. The exception lists the options and
+     * Throws unless the total that {@link #checkAndDetectFormat} found equals the expected one. The exception lists the options and
      * columns that would explain the difference.
      *
      * @param expected the expected total, or null to accept any total
@@ -311,11 +322,13 @@ public final class SalesFile {
     }
 
     /**
-     * Reads the file in the formats that {@link #check} detected.
+     * Reads the file in the formats that {@link #checkAndDetectFormat} detected, and passes its sales and invalid lines to the
+     * visitor.
      *
-     * @throws UnusableFileException if a question must be answered first; this is thrown before the visitor receives any line
+     * @throws UnusableFileException if a question must be answered first; this is thrown before the visitor receives
+     *     any line
      */
-    public <E extends Exception> void read(SaleVisitor<E> visitor) throws IOException, E {
+    public <E extends Exception> void readSales(SaleVisitor<E> visitor) throws IOException, E {
         requireAnswers();
         new SalesFileScanner<>(file, options, catalog, format, List.of(), idGenerator.createIdSupplier(digest), visitor)
                 .scan(Integer.MAX_VALUE);
@@ -334,11 +347,14 @@ public final class SalesFile {
     }
 
     /**
-     * Chooses the digest from which sale ids are generated. By default ids do not depend on receipt numbers or times,
-     * so two tills with equal sales would get equal ids. If the servers already have these ids from another file, the
-     * digest of all columns is used instead.
+     * Chooses how the ids of this file's sales are generated, and finds out whether the file was imported before. If it
+     * was, the id generator of that import is chosen, so that the sales get the same ids again.
      *
-     * @param name the file name to show to users
+     * <p>By default, ids come from a digest that leaves out receipt numbers and times, so the files of two tills with
+     * equal sales would get equal ids. If the servers already have these ids from another file, the digest of all
+     * columns is used instead.
+     *
+     * @param name the name of the file, as it is shown to users
      * @return whether this file was imported before, perhaps in part
      */
     <E extends Exception> boolean chooseIdSchemeAndDetectReimport(RecordedSales<E> recorded, String name) throws E {
@@ -386,10 +402,11 @@ public final class SalesFile {
     }
 
     /**
-     * Throws if an id supplied by this file belongs to a recorded sale from another source, such as another till with
-     * its own numbering.
+     * Throws if an id in this file's id column belongs to a recorded sale from another source, such as another till
+     * with its own numbering.
      *
-     * @param found an id known to conflict, or null to look up the file's first ids on the servers
+     * @param found an id that is already known to conflict. If it is null, the first ids in the file that look like
+     *     receipt numbers are looked up on the servers.
      */
     <E extends Exception> void rejectConflictingIds(RecordedSales<E> recorded, String found)
             throws E, UnusableFileException {
@@ -413,10 +430,10 @@ public final class SalesFile {
     }
 
     /**
-     * Passes the generated id of each line to {@code ids}; this includes lines that have their own id and do not use
-     * the generated one.
+     * Passes the generated id of each line to {@code ids}. An id is generated even for a line that has its own id in
+     * the file, although such a line does not use the generated id.
      */
-    void forEachId(Consumer<String> ids) {
+    void forEachGeneratedId(Consumer<String> ids) {
         idGenerator.positions().forEach(place -> ids.accept(SaleIdGenerator.generateId(digest, place)));
     }
 }

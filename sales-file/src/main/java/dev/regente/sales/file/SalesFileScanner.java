@@ -37,8 +37,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads a file once, from its first line to its last: passes the sales to a visitor, and detects the formats of dates
- * and amounts.
+ * Makes one pass over a file of sales, from its first line to its last. It passes the sales to a visitor, and detects
+ * the formats of dates and amounts along the way.
  *
  * @param <E> the exception that the visitor may throw to stop reading
  */
@@ -56,8 +56,9 @@ final class SalesFileScanner<E extends Exception> {
     private final FileFormat format;
     private final Supplier<String> ids;
     /**
-     * The generators of sale ids. There is one for each way in which an earlier import may have assigned roles to the
-     * columns; see {@link TableFile#buildColumnsForIds}.
+     * The generators of sale ids. Generated ids depend on which columns were taken to be the amount, the date and so
+     * on. There is one generator for each choice that an earlier import of this file may have made; see {@link
+     * TableFile#buildColumnsForIds}.
      */
     private final List<SaleIdGenerator> idGenerators;
 
@@ -65,7 +66,10 @@ final class SalesFileScanner<E extends Exception> {
     private final AmbiguityDetector ambiguityDetector;
     private final OrderLineMerger orders;
     private final Set<String> reportedNotes = new HashSet<>();
-    /** For each unrecognized column, whether all its values so far could be spreadsheet serial dates. */
+    /**
+     * For each unrecognized column, whether all its values so far could be dates that a spreadsheet stored as a number
+     * of days, such as 46023.5.
+     */
     private final Map<Integer, Boolean> onlySerialDays = new TreeMap<>();
 
     private final SaleVisitor<E> visitor;
@@ -82,8 +86,8 @@ final class SalesFileScanner<E extends Exception> {
     private boolean inOtherTable;
     private boolean encodingReported;
     /**
-     * The number of sale lines, valid or not. {@link #splitAmounts} counts those in which a decimal comma seems to have
-     * been read as a field separator.
+     * The number of sale lines, valid or not. {@link #splitAmounts} counts the lines among them whose amount seems to
+     * have been split into two fields at its decimal comma.
      */
     private int saleLines;
 
@@ -93,10 +97,11 @@ final class SalesFileScanner<E extends Exception> {
      * Creates a scanner for one pass over the file.
      *
      * @param format the format in which to read the file
-     * @param idColumns the column assignments for which to hash the file; sale ids are later derived from these hashes.
-     *     If the list is empty, the scanner also skips the detection of ambiguities.
-     * @param ids supplies the id of each line that is not blank, or null during the first pass, when the ids are not
-     *     known yet
+     * @param idColumns the assignments of roles (amount, date and so on) to columns. The file is hashed once for each
+     *     assignment, and sale ids are later derived from these hashes. If the list is empty, the scanner also skips
+     *     the detection of ambiguities.
+     * @param ids supplies the generated id for each line that is not blank. The supplier is null in the passes that
+     *     detect the format, when the ids are not known yet.
      */
     SalesFileScanner(
             TableFile file,
@@ -117,7 +122,7 @@ final class SalesFileScanner<E extends Exception> {
         parser = new SaleParser(file, catalog, options);
         ambiguityDetector = idColumns.isEmpty()
                 ? null
-                : new AmbiguityDetector(columns, options, parser.valueAnswers(), format.decimals());
+                : new AmbiguityDetector(columns, options, parser.cellValueRules(), format.decimals());
         orders = new OrderLineMerger(columns, options.answers(), format, parser);
         totals = new TotalLineDetector(columns, catalog);
         encodingReported = file.guessedEncoding().isEmpty();
@@ -146,7 +151,9 @@ final class SalesFileScanner<E extends Exception> {
             for (Table.Line line = table.next(); line != null && line.number() <= lastLine; line = table.next()) {
                 if (line.number() > file.headerLine()) {
                     readLine(line);
-                } else if (line.number() < file.headerLine() && !line.isBlank() && !TableFile.isSeparatorLine(line)) {
+                } else if (line.number() < file.headerLine()
+                        && !line.isBlank()
+                        && !TableFile.isSeparatorDeclaration(line)) {
                     readTitle(line.text());
                 }
             }
@@ -159,15 +166,15 @@ final class SalesFileScanner<E extends Exception> {
                     && !MEASUREMENT_HEADING
                             .matcher(columns.normalizedHeading(column.getKey()))
                             .find()) {
-                throw columns.unknownDateError(column.getKey());
+                throw columns.createUnknownDateError(column.getKey());
             }
         }
         return detector.buildFormat(
                 options.order() != null
                         ? options.order()
                         : options.answers().dateOrder().orElse(null),
-                tables.finish(),
-                orders.computeRemaining());
+                tables.finishAndListExcludedSections(),
+                orders.computeRemainingAmounts());
     }
 
     private void readTitle(String text) {
@@ -179,13 +186,13 @@ final class SalesFileScanner<E extends Exception> {
     }
 
     private void readLine(Table.Line line) throws IOException, E {
-        if (line.isBlank() || TableFile.isSeparatorLine(line)) {
+        if (line.isBlank() || TableFile.isSeparatorDeclaration(line)) {
             tables.endSection();
             return;
         }
         String id = ids == null ? null : ids.get();
         for (SaleIdGenerator idGenerator : idGenerators) {
-            idGenerator.add(line);
+            idGenerator.addLine(line);
         }
         reportEncoding(line.text());
         if (columns.isRepeatedHeader(line.cells())) {
@@ -197,7 +204,7 @@ final class SalesFileScanner<E extends Exception> {
                             "other-table", "another table begins here: delete it, or import it as a file of its own")
                     .toBadLine(line));
         } else if (!inOtherTable) {
-            switch (totals.classify(line, format, visitor)) {
+            switch (totals.classifyAndReportLine(line, format, visitor)) {
                 case TOTAL -> {
                     if (columns.cellText(SaleField.AMOUNT, line.cells()).isEmpty()) {
                         tables.endSection(line.text());
@@ -212,12 +219,12 @@ final class SalesFileScanner<E extends Exception> {
     }
 
     private void readSale(Table.Line line, String id) throws IOException, E {
-        OrderLineMerger.Item item = orders.add(line, dateAbove);
+        OrderLineMerger.Item item = orders.assignLineToOrder(line, dateAbove);
         if (item != null && item.first() != line.number()) {
             readAdditionalItem(item);
             return;
         }
-        detectFormat(line);
+        updateFormatDetection(line);
         rejectMisreadColumns(line);
         int firstLine = tables.registerLine(line.number());
         boolean repeated = format.repeatedTables().contains(firstLine);
@@ -230,7 +237,7 @@ final class SalesFileScanner<E extends Exception> {
         try {
             SaleRow row = parser.parse(format, dateAbove, id);
             if (ids == null) {
-                tables.add(row);
+                tables.addSale(row);
             }
             if (!repeated) {
                 acceptSale(line, row, item != null);
@@ -250,7 +257,7 @@ final class SalesFileScanner<E extends Exception> {
 
     private void acceptSale(Table.Line line, SaleRow row, boolean beginsOrder) throws E {
         BigDecimal amount = new BigDecimal(row.amount());
-        totals.add(amount, line);
+        totals.addSale(amount, line);
         if (ambiguityDetector != null) {
             ambiguityDetector.addSale(line, parser.buildGroupKey(format, dateAbove), beginsOrder, row);
             String ownId = parser.fieldText(SaleField.ID);
@@ -263,7 +270,10 @@ final class SalesFileScanner<E extends Exception> {
         visitor.onSale(row);
     }
 
-    /** Reads a line that belongs, or may belong, to an order whose total was counted at an earlier line. */
+    /**
+     * Reads a further item of an order. The order's total was already counted at its first line, so this line is not a
+     * sale of its own. If it is uncertain whether the line belongs to that order, the line is rejected.
+     */
     private void readAdditionalItem(OrderLineMerger.Item item) throws E {
         Table.Line line = item.whole();
         parser.setLine(line);
@@ -283,12 +293,13 @@ final class SalesFileScanner<E extends Exception> {
     }
 
     /**
-     * Rejects a line that may repeat the total of the order above it. If the line is left out for a reason of its own,
-     * such as a refund, that reason is reported instead.
+     * Reports a line as invalid because its amount may be either the repeated total of the order above or the price of
+     * another item. If the line has an error of its own ({@code fault}), such as being refunded, that error is reported
+     * instead.
      */
     private void rejectRepeatedTotal(Table.Line line, InvalidLineException fault) throws E {
         if (ambiguityDetector != null && fault == null) {
-            ambiguityDetector.addRepeatedOrder(line, parser.buildGroupKey(format, dateAbove));
+            ambiguityDetector.addLineWithRepeatedTotal(line, parser.buildGroupKey(format, dateAbove));
         } else if (ambiguityDetector != null) {
             ambiguityDetector.addExcludedLine(line, parser.buildGroupKey(format, dateAbove), false, fault);
         }
@@ -307,14 +318,14 @@ final class SalesFileScanner<E extends Exception> {
     }
 
     /**
-     * Rejects the file if a line has both a debit and a credit. Also rejects a file without a date column if an
-     * unrecognized column holds dates.
+     * Rejects the whole file if this line shows that the columns were misunderstood. That is the case if the line has
+     * both a debit and a credit, or if no date column was recognized although an unrecognized column holds a date.
      */
     private void rejectMisreadColumns(Table.Line line) throws UnusableFileException {
         if (columns.hasBothDebitAndCredit(line.cells())) {
-            throw columns.debitCreditError();
+            throw columns.createDebitCreditError();
         }
-        for (int index : columns.has(SaleField.DATE) ? List.<Integer>of() : columns.unknownColumns()) {
+        for (int index : columns.hasField(SaleField.DATE) ? List.<Integer>of() : columns.unknownColumns()) {
             String text = ColumnMapping.cellAt(line.cells(), index);
             if (text.length() > ParsedDate.MAX_LENGTH || !DATE.matcher(text).matches()) {
                 continue;
@@ -323,7 +334,7 @@ final class SalesFileScanner<E extends Exception> {
             if (DECIMAL_NUMBER.matcher(text).matches()) {
                 onlySerialDays.merge(index, isDate, Boolean::logicalAnd);
             } else if (isDate) {
-                throw columns.unknownDateError(index);
+                throw columns.createUnknownDateError(index);
             }
         }
     }
@@ -336,22 +347,27 @@ final class SalesFileScanner<E extends Exception> {
                     .filter(messageKey -> !TextNormalizer.isAscii(messageKey))
                     .findFirst()
                     .orElse("");
-            visitor.onNote("encoding", file.guessedEncoding().get(), TextSanitizer.of(example));
+            visitor.onNote("encoding", file.guessedEncoding().get(), TextSanitizer.sanitize(example));
         }
     }
 
-    private void detectFormat(Table.Line line) {
+    private void updateFormatDetection(Table.Line line) {
         String day = parser.fieldText(SaleField.DATE);
         Optional<ParsedDate> read = day.isEmpty() ? Optional.empty() : parser.parseDate(day);
         if (ids == null && line.fault() == null) {
             String amount = parser.fieldText(SaleField.AMOUNT);
-            detector.add(
-                    day, read, amount, line.cells(), parser.entryClassifier().isPayment(line.cells()));
+            detector.examineLine(
+                    day,
+                    read,
+                    amount,
+                    line.cells(),
+                    parser.entryClassifier().hasPaymentMethodAsEntryType(line.cells()));
             saleLines++;
             boolean isSplit = file.isCommaSeparated()
                     && splitAmounts == saleLines - 1
                     && amount.matches("\\d+")
-                    && columns.textAfter(SaleField.AMOUNT, line.cells()).matches("\\d{2}");
+                    && columns.getTextInNextColumn(SaleField.AMOUNT, line.cells())
+                            .matches("\\d{2}");
             splitAmounts += isSplit ? 1 : 0;
         }
         if (format.carriesDatesDown() && !day.isEmpty()) {

@@ -20,7 +20,7 @@ public final class AmountParser {
         POINT
     }
 
-    /** The currency in which the sales system shows all amounts. */
+    /** The code of the Brazilian real, the currency in which the sales system shows all amounts. */
     public static final String REAL = "brl";
 
     private static final Pattern NAMES_OF_REAL = Pattern.compile("\\b(r\\$|(brl|reais|real)\\b)");
@@ -45,9 +45,10 @@ public final class AmountParser {
     private AmountParser() {}
 
     /**
-     * Parses an amount and returns it with two decimals, or empty if the text is not an amount. {@code 1.234} has
-     * different values in Brazil and in the United States: such an amount is accepted only if the decimal separator of
-     * the file is known.
+     * Parses an amount and returns it with two decimals, or empty if the text is not an amount. A text such as {@code
+     * 1.234} is ambiguous, because the point separates thousands in Brazil and decimals in the United States. Such a
+     * text is accepted only if {@code decimals}, the decimal separator of the file, shows that the point separates
+     * thousands.
      */
     public static Optional<BigDecimal> parse(String written, Decimals decimals) {
         long simple = parseSimpleCents(written);
@@ -124,8 +125,8 @@ public final class AmountParser {
     }
 
     /**
-     * Returns a currency name in lower case and without punctuation. All names of the Brazilian real give
-     * {@link #REAL}.
+     * Returns a currency name in lower case and without punctuation. All names of the Brazilian real give {@link
+     * #REAL}. A numeric ISO 4217 code gives its letter code, or an empty string if the number is not known.
      */
     public static String normalizeCurrency(String written) {
         String text = TextNormalizer.normalize(written);

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The names by which the user's import options ({@link ImportAnswers}) refer to columns: their headings, or {@code #3} for
- * the third column.
+ * Creates and looks up column labels. A label is the name by which an import option ({@link ImportAnswers}) refers to a
+ * column: either the column's heading, or its position, such as {@code #3} for the third column.
  */
 public final class ColumnLabels {
     private ColumnLabels() {}
@@ -18,21 +18,21 @@ public final class ColumnLabels {
      */
     public static List<String> createLabels(List<String> header) {
         Map<String, Integer> counts = new HashMap<>();
-        header.forEach(heading -> counts.merge(ImportAnswers.comparisonKey(heading), 1, Integer::sum));
+        header.forEach(heading -> counts.merge(ImportAnswers.toComparisonKey(heading), 1, Integer::sum));
         List<String> labels = new ArrayList<>();
         for (String written : header) {
             String heading = ImportAnswers.toDisplayText(written);
             boolean isUsable = !heading.isEmpty()
                     && Character.isLetterOrDigit(heading.charAt(0))
                     && heading.indexOf('=') < 0
-                    && counts.get(ImportAnswers.comparisonKey(written)) == 1;
+                    && counts.get(ImportAnswers.toComparisonKey(written)) == 1;
             labels.add(isUsable ? heading : "#" + (labels.size() + 1));
         }
         return labels;
     }
 
     /** Returns the index of the column with the given label, or -1 unless exactly one column has that label. */
-    public static int find(List<String> header, String label) {
+    public static int findColumnIndex(List<String> header, String label) {
         if (label.matches("#[1-9]\\d{0,3}")) {
             int number = Integer.parseInt(label.substring(1));
             return number <= header.size() ? number - 1 : -1;
@@ -42,10 +42,10 @@ public final class ColumnLabels {
     }
 
     private static List<Integer> findMatchingColumns(List<String> header, String heading) {
-        String key = ImportAnswers.comparisonKey(heading);
+        String key = ImportAnswers.toComparisonKey(heading);
         return IntStream.range(0, header.size())
                 .filter(i -> !header.get(i).isEmpty()
-                        && ImportAnswers.comparisonKey(header.get(i)).equals(key))
+                        && ImportAnswers.toComparisonKey(header.get(i)).equals(key))
                 .boxed()
                 .toList();
     }

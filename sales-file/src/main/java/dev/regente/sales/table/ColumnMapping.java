@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Maps the columns of a table of sales to their roles, such as amount, date or store. A role is a {@link SaleField}. It is
- * recognised by the column's heading, or assigned by the user.
+ * Maps the columns of a table of sales to their roles, such as amount, date or store. A role is a {@link SaleField},
+ * and is also called a field here. A column's role is recognised by its heading, or assigned by the user.
  */
 public final class ColumnMapping {
     /** Matches an amount with a debit or credit suffix, as in bank statements: {@code 50,00 D}. */
@@ -39,8 +39,8 @@ public final class ColumnMapping {
 
     private final Map<SaleField, List<Integer>> indexes = new EnumMap<>(SaleField.class);
     /**
-     * For each field, the rank of the heading that matched, where a lower rank means a better match; see {@link
-     * Field#hasName(String, int)}.
+     * For each field, how well its column's heading matched: 0 for a primary name, 1 for an alternative name, 2 for a
+     * pattern and 3 for a fallback name. See {@link SaleField#matchesHeading(String, int)}.
      */
     private final Map<SaleField, Integer> ranks = new EnumMap<>(SaleField.class);
 
@@ -74,19 +74,19 @@ public final class ColumnMapping {
         this.header = List.copyOf(header);
         labels = ColumnLabels.createLabels(header);
         names = newNames.stream().map(HeadingPatterns::normalize).toList();
-        answers.forEach(answer -> answered.put(ColumnLabels.find(header, answer.label()), answer.role()));
+        answers.forEach(answer -> answered.put(ColumnLabels.findColumnIndex(header, answer.label()), answer.role()));
         for (SaleField field : SaleField.values()) {
-            findColumns(field);
+            assignColumnsToField(field);
         }
-        if (!has(SaleField.AMOUNT)) {
+        if (!hasField(SaleField.AMOUNT)) {
             indexes.put(
                     SaleField.AMOUNT,
                     HeadingPatterns.findCreditAndDebitColumns(names).stream().anyMatch(answered::containsKey)
                             ? List.of()
                             : HeadingPatterns.findCreditAndDebitColumns(names));
             ranks.put(SaleField.AMOUNT, 1);
-            if (has(SaleField.AMOUNT) && hasCardColumns()) {
-                recordHeaderError(debitCreditError(), false);
+            if (hasField(SaleField.AMOUNT) && hasCardColumns()) {
+                recordHeaderError(createDebitCreditError(), false);
             }
         }
         unknown = IntStream.range(0, names.size())
@@ -99,11 +99,11 @@ public final class ColumnMapping {
                 .toList();
         instalmentAmounts = unknown.stream()
                 .anyMatch(i -> names.get(i).matches("(valor|amount|preco).*\\b(parcela|instal+ment)\\b.*"));
-        amountsInCents = has(SaleField.AMOUNT)
+        amountsInCents = hasField(SaleField.AMOUNT)
                 && HeadingPatterns.IN_CENTS
                         .matcher(HeadingPatterns.normalize(heading(SaleField.AMOUNT)))
                         .matches();
-        mayHaveOrderTotals = has(SaleField.AMOUNT)
+        mayHaveOrderTotals = hasField(SaleField.AMOUNT)
                 && normalizedAmountHeading().matches(".*\\btotal\\b.*")
                 && names.stream()
                         .noneMatch(name -> HeadingPatterns.QUANTITIES.contains(name)
@@ -120,7 +120,7 @@ public final class ColumnMapping {
         rejectUnknownDate();
     }
 
-    private void findColumns(SaleField field) {
+    private void assignColumnsToField(SaleField field) {
         List<Integer> found = new ArrayList<>();
         answered.forEach((index, role) -> {
             if (role == field) {
@@ -128,17 +128,17 @@ public final class ColumnMapping {
             }
         });
         int rank = 0;
-        if (found.isEmpty() || mayHaveSeveral(field)) {
-            List<Integer> named = findIndexes(field, rank);
+        if (found.isEmpty() || allowsSeveralColumns(field)) {
+            List<Integer> named = findColumnsByHeading(field, rank);
             while (named.isEmpty() && rank < SaleField.LAST_RANK) {
-                named = findIndexes(field, ++rank);
+                named = findColumnsByHeading(field, ++rank);
             }
             found.addAll(named);
             found.sort(null);
         }
-        if (found.size() > 1 && !mayHaveSeveral(field)) {
+        if (found.size() > 1 && !allowsSeveralColumns(field)) {
             String both = header.get(found.get(0)) + ", " + header.get(found.get(1));
-            String answer = ImportAnswers.assignColumnRole(field, label(found.get(0)));
+            String answer = ImportAnswers.formatColumnRoleAnswer(field, label(found.get(0)));
             recordHeaderError(new UnusableFileException("file-columns", both, answer), field == SaleField.AMOUNT);
             found.subList(1, found.size()).clear();
         }
@@ -146,13 +146,14 @@ public final class ColumnMapping {
         ranks.put(field, rank);
     }
 
-    static boolean mayHaveSeveral(SaleField field) {
+    static boolean allowsSeveralColumns(SaleField field) {
         return JOINED_FIELDS.contains(field);
     }
 
     /**
-     * Remembers why the table cannot be read. Only the first reason is kept. However, if the first reason concerns the
-     * choice of the amount column, a later reason of another kind replaces it.
+     * Remembers why the table cannot be read. Normally only the first reason is kept. An unclear amount column is a
+     * lesser problem, because the table can still be read to preview the candidates, so a later reason of another kind
+     * replaces it.
      */
     private void recordHeaderError(UnusableFileException reason, boolean isAboutAmount) {
         if (refusal == null || (amountUnclear && !isAboutAmount)) {
@@ -167,8 +168,8 @@ public final class ColumnMapping {
     }
 
     /**
-     * Returns whether the {@link #refusal} concerns only the choice of the amount column. The table can then still be
-     * read, to show the total of each candidate.
+     * Returns whether the only {@link #headerError} is that it is unclear which column holds the amounts. The table can
+     * then still be read, to show the total that each candidate column would give.
      */
     public boolean isAmountUnclear() {
         return amountUnclear;
@@ -176,7 +177,7 @@ public final class ColumnMapping {
 
     /** Returns whether the user chose the column for {@code field}. */
     public boolean isAssignedByUser(SaleField field) {
-        return answered.containsValue(field) || (has(field) && isRenamed(firstIndex(field)));
+        return answered.containsValue(field) || (hasField(field) && isRenamed(getFirstColumnIndex(field)));
     }
 
     /** Returns whether the user renamed the column at {@code index}. */
@@ -185,17 +186,17 @@ public final class ColumnMapping {
     }
 
     /** Returns the indexes of the columns that hold a field. */
-    public List<Integer> indexes(SaleField field) {
+    public List<Integer> getColumnIndexes(SaleField field) {
         return indexes.get(field);
     }
 
     /** Returns the index of the first column that holds a field. The table must have the field. */
-    public int firstIndex(SaleField field) {
+    public int getFirstColumnIndex(SaleField field) {
         return indexes.get(field).get(0);
     }
 
     private String normalizedAmountHeading() {
-        return names.get(firstIndex(SaleField.AMOUNT));
+        return names.get(getFirstColumnIndex(SaleField.AMOUNT));
     }
 
     /** Returns the heading of a column without case, accents and punctuation. */
@@ -209,9 +210,10 @@ public final class ColumnMapping {
     }
 
     /**
-     * Returns the error for a table whose debit and credit columns could mean either card types or money out and in.
+     * Creates the error for a table whose "debit" and "credit" columns are ambiguous: they could mean payments by debit
+     * card and by credit card, or money going out and coming in.
      */
-    public UnusableFileException debitCreditError() {
+    public UnusableFileException createDebitCreditError() {
         String both = String.join(
                 ", ", indexes.get(SaleField.AMOUNT).stream().map(header::get).toList());
         return new UnusableFileException("file-debit-credit", both).withHeadings(header);
@@ -232,10 +234,10 @@ public final class ColumnMapping {
      * silently get today's date.
      */
     private void rejectUnknownDate() {
-        for (int i = 0; i < names.size() && !has(SaleField.DATE); i++) {
+        for (int i = 0; i < names.size() && !hasField(SaleField.DATE); i++) {
             if (!answered.containsKey(i)
                     && HeadingPatterns.DATE_WORD.matcher(names.get(i)).find()) {
-                recordHeaderError(unknownDateError(i), false);
+                recordHeaderError(createUnknownDateError(i), false);
                 return;
             }
         }
@@ -245,25 +247,25 @@ public final class ColumnMapping {
      * Returns the error for a table that has no recognized date column, although the column at {@code index} may hold
      * dates.
      */
-    public UnusableFileException unknownDateError(int index) {
+    public UnusableFileException createUnknownDateError(int index) {
         String label = label(index);
         return new UnusableFileException(
                         "file-date",
                         ImportAnswers.toDisplayText(header.get(index)),
-                        ImportAnswers.assignColumnRole(SaleField.DATE, label),
-                        ImportAnswers.assignColumnRole(null, label))
+                        ImportAnswers.formatColumnRoleAnswer(SaleField.DATE, label),
+                        ImportAnswers.formatColumnRoleAnswer(null, label))
                 .withHeadings(header);
     }
 
     /** Rejects the table if it has a quantity column and its amount column may hold unit prices rather than totals. */
     private void rejectUnitPrice() {
-        if (!has(SaleField.AMOUNT)
+        if (!hasField(SaleField.AMOUNT)
                 || answered.containsValue(SaleField.AMOUNT)
                 || names.stream().noneMatch(HeadingPatterns.QUANTITIES::contains)) {
             return;
         }
-        int column = firstIndex(SaleField.AMOUNT);
-        boolean total = !findIndexes(SaleField.AMOUNT, 1).isEmpty();
+        int column = getFirstColumnIndex(SaleField.AMOUNT);
+        boolean total = !findColumnsByHeading(SaleField.AMOUNT, 1).isEmpty();
         if (HeadingPatterns.PRICES.contains(names.get(column)) || (total && ranks.get(SaleField.AMOUNT) == 0)) {
             recordHeaderError(new UnusableFileException("file-price", header.get(column)), true);
         }
@@ -282,7 +284,9 @@ public final class ColumnMapping {
         return mayHaveOrderTotals;
     }
 
-    /** Returns the columns that identify the till. Each till may have its own sequence of order numbers. */
+    /**
+     * Returns the columns that identify the till (cash register). Each till may have its own sequence of order numbers.
+     */
     public List<Integer> tillColumns() {
         return tills;
     }
@@ -304,7 +308,7 @@ public final class ColumnMapping {
         }
         List<String> found = HeadingPatterns.normalizeAll(cells);
         long known = found.stream()
-                .filter(name -> Arrays.stream(SaleField.values()).anyMatch(field -> field.hasName(name)))
+                .filter(name -> Arrays.stream(SaleField.values()).anyMatch(field -> field.matchesHeading(name)))
                 .count();
         return known > 1 && known * 2 >= found.size() && HeadingPatterns.hasHeading(SaleField.AMOUNT, cells);
     }
@@ -313,13 +317,13 @@ public final class ColumnMapping {
         return !cells.isEmpty() && !TextNormalizer.hasDigit(cellText(SaleField.AMOUNT, cells), '0');
     }
 
-    private List<Integer> findIndexes(SaleField field, int rank) {
+    private List<Integer> findColumnsByHeading(SaleField field, int rank) {
         List<Integer> found = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             Matcher zone = HeadingPatterns.ZONE.matcher(names.get(i));
             boolean zoned = rank == 2 && field == SaleField.DATE && zone.matches();
             if (!answered.containsKey(i)
-                    && (zoned ? field.hasName(zone.group(1)) : field.hasName(names.get(i), rank))) {
+                    && (zoned ? field.matchesHeading(zone.group(1)) : field.matchesHeading(names.get(i), rank))) {
                 found.add(i);
             }
         }
@@ -336,16 +340,19 @@ public final class ColumnMapping {
 
     /** Returns the heading of the first column of a field, as it is in the file. */
     public String heading(SaleField field) {
-        return header.get(firstIndex(field));
+        return header.get(getFirstColumnIndex(field));
     }
 
-    public boolean has(SaleField field) {
+    /** Returns whether some column of the table holds the given field. */
+    public boolean hasField(SaleField field) {
         return !indexes.get(field).isEmpty();
     }
 
     /** Returns whether the heading of the dates says that their times are in UTC. */
     public boolean hasTimesInUtc() {
-        Matcher zone = has(SaleField.DATE) ? HeadingPatterns.ZONE.matcher(names.get(firstIndex(SaleField.DATE))) : null;
+        Matcher zone = hasField(SaleField.DATE)
+                ? HeadingPatterns.ZONE.matcher(names.get(getFirstColumnIndex(SaleField.DATE)))
+                : null;
         return zone != null
                 && zone.matches()
                 && !zone.group(2).equals("brt")
@@ -393,16 +400,19 @@ public final class ColumnMapping {
     }
 
     /** Returns whether the heading of the column at {@code index} says that its amounts are prices of single items. */
-    public boolean isPrice(int index) {
+    public boolean isUnitPriceColumn(int index) {
         return HeadingPatterns.isPrice(names.get(index));
     }
 
     /** Returns whether the column at {@code index} holds quantities. */
-    public boolean isQuantity(int index) {
+    public boolean isQuantityColumn(int index) {
         return HeadingPatterns.QUANTITIES.contains(names.get(index));
     }
 
-    /** Returns whether "debit" and "credit" mean card types in this file. */
+    /**
+     * Returns whether some heading mentions cards or payment methods. In such a file, "debit" and "credit" are taken to
+     * mean card types rather than money going out and coming in.
+     */
     public boolean hasCardColumns() {
         return names.stream()
                 .anyMatch(name -> HeadingPatterns.CARD.matcher(name).matches());
@@ -434,7 +444,7 @@ public final class ColumnMapping {
     public int lastRequiredIndex() {
         int last = 0;
         for (SaleField field : List.of(SaleField.STORE, SaleField.AMOUNT, SaleField.DATE)) {
-            last = Math.max(last, has(field) ? firstIndex(field) : 0);
+            last = Math.max(last, hasField(field) ? getFirstColumnIndex(field) : 0);
         }
         return last;
     }
@@ -467,11 +477,14 @@ public final class ColumnMapping {
     }
 
     /**
-     * Returns the text of a field for generating a sale's id. To keep ids stable, the text is empty for columns that
-     * earlier releases did not recognize. If the store and amount columns have their primary headings (rank 0, as
-     * opposed to synonyms), the first release recognized only primary headings in the other columns too.
+     * Returns the text that a field contributes to the generated id of a sale. This is normally the field's text in the
+     * given line. However, a file must get the same ids in every release, so the result is empty for a column that the
+     * first release did not recognize.
+     *
+     * <p>That release recognized primary and alternative headings (ranks 0 and 1). If both the store and the amount
+     * column had a primary heading, it recognized only primary headings in the other columns too.
      */
-    public String textForId(SaleField field, List<String> cells) {
+    public String getTextForGeneratedId(SaleField field, List<String> cells) {
         boolean primaryHeadings = ranks.get(SaleField.STORE) == 0 && ranks.get(SaleField.AMOUNT) == 0;
         return ranks.get(field) > (primaryHeadings ? 0 : 1) ? "" : cellText(field, cells);
     }
@@ -482,13 +495,13 @@ public final class ColumnMapping {
     }
 
     /** Returns the cell to the right of the column of {@code field}. */
-    public String textAfter(SaleField field, List<String> cells) {
-        return has(field) ? cellAt(cells, firstIndex(field) + 1) : "";
+    public String getTextInNextColumn(SaleField field, List<String> cells) {
+        return hasField(field) ? cellAt(cells, getFirstColumnIndex(field) + 1) : "";
     }
 
     /** Returns the role of the column to the right of the column of {@code field}. */
-    public Optional<SaleField> fieldAfter(SaleField field) {
-        return has(field) ? fieldAt(firstIndex(field) + 1) : Optional.empty();
+    public Optional<SaleField> findFieldOfNextColumn(SaleField field) {
+        return hasField(field) ? fieldAt(getFirstColumnIndex(field) + 1) : Optional.empty();
     }
 
     /** Returns a cell of a line, or an empty string if the line is too short. */

@@ -14,8 +14,9 @@ final class EncodingDetector {
     static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
     /**
-     * The first byte of most accented letters in UTF-8. In Windows-1252 this byte is a letter, and the second byte of
-     * the UTF-8 sequence is a symbol that never follows a letter. Such a pair of bytes therefore indicates UTF-8.
+     * The first of the two bytes with which UTF-8 encodes most accented letters. Read as Windows-1252, the two bytes
+     * would be a letter followed by a symbol, which does not occur in ordinary text. Such a pair of bytes therefore
+     * indicates UTF-8.
      */
     private static final int UTF8_LEAD = 0xC3;
 
@@ -32,7 +33,7 @@ final class EncodingDetector {
      * Detects UTF-16 by its byte-order mark or by zero bytes. Any other file is read as UTF-8 if it is entirely valid
      * UTF-8, and as Windows-1252 otherwise.
      */
-    static Charset detect(FileContent content, byte[] start) throws IOException {
+    static Charset detectCharset(FileContent content, byte[] start) throws IOException {
         int first = start[0] & 0xFF;
         int second = start.length > 1 ? start[1] & 0xFF : 1;
         if ((first == 0xFF && second == 0xFE) || (first == 0xFE && second == 0xFF)) {
@@ -53,12 +54,17 @@ final class EncodingDetector {
         }
     }
 
+    /**
+     * Throws if a file that is not valid UTF-8 does not look like Windows-1252 either, because it seems to use an
+     * MS-DOS or classic Mac encoding, or to be partly in UTF-8.
+     */
     private static void rejectOtherEncodings(FileContent content) throws IOException {
         try (InputStream in = new BufferedInputStream(content.open())) {
             int before = 0;
             boolean euro = false;
             for (int next = in.read(); next >= 0; next = in.read()) {
-                // A euro sign inside a word is really a Ç in an MS-DOS encoding.
+                // The byte 0x80 is a euro sign in Windows-1252. Between two letters, it must be the Ç of an MS-DOS
+                // encoding instead.
                 boolean letters = euro && Character.isLetter(next);
                 euro = next == 0x80 && Character.isLetter(before);
                 if (letters || (OTHER_LETTERS.indexOf(next) >= 0 && Character.isLetter(before))) {

@@ -6,9 +6,10 @@ import java.time.Duration;
  * The limits on memory and time for reading one file.
  *
  * @param lines the maximum number of lines, including empty ones
- * @param unpackedBytes the maximum uncompressed size of the files inside a workbook's ZIP archive, and of all its cells
- *     as text
- * @param keptBytes the maximum memory for a workbook's shared strings, formulas and formats
+ * @param unpackedBytes the maximum uncompressed size of the files inside an Excel workbook, which is a ZIP archive. The
+ *     same limit applies to the total length of the texts of all cells
+ * @param keptBytes the maximum size of the parts of a workbook that are kept in memory: its shared strings, formulas
+ *     and formats
  * @param deadlineNanos the value of {@link System#nanoTime} after which reading is aborted
  */
 public record FileReadLimits(int lines, long unpackedBytes, long keptBytes, long deadlineNanos) {
@@ -46,11 +47,11 @@ public record FileReadLimits(int lines, long unpackedBytes, long keptBytes, long
     }
 
     /**
-     * Throws if a measure of a workbook exceeds its limit.
+     * Throws if {@code amount}, which is a size or count found in a workbook, exceeds {@code limit}.
      *
      * @param what the name of the limit, used in JSON output and as a message key
      */
-    static void check(String what, long amount, long limit) throws UnusableFileException {
+    static void checkWithinLimit(String what, long amount, long limit) throws UnusableFileException {
         if (amount > limit) {
             throw new UnusableFileException("file-too-large", what, String.valueOf(limit));
         }

@@ -8,8 +8,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Patterns and helpers for column headings that match no {@link SaleField} of a sale, such as quantities, tills and fees.
- * The patterns match headings that went through {@link #normalize}.
+ * Recognizes column headings such as quantities, tills (cash registers) and fees. Such columns have no role ({@link
+ * SaleField}) of their own in a sale, but they affect how the amounts are read. The patterns expect headings that have
+ * been passed through {@link #normalize}.
  */
 public final class HeadingPatterns {
     static final Set<String> QUANTITIES = Set.of(
@@ -37,12 +38,12 @@ public final class HeadingPatterns {
                     + "impostos?|descontos?|discounts?|acrescimos?|juros|multa|frete|shipping|comissao|commission|servico|surcharge|"
                     + "net|liquido|refund\\w*|reembols\\w*|estorn\\w*|devolvid\\w*|devoluc\\w*|trocas?|cashback|trinkgeld|rabatt)\\b.*");
 
-    /** Headings of amounts without a decimal separator: {@code 1990} is 19.90. */
+    /** Headings that say that the amounts are in cents, so that {@code 1990} means 19.90. */
     static final Pattern IN_CENTS = Pattern.compile(".*\\b(centavos?|cents?|centimos?)\\b.*");
 
     /**
-     * Headings typical of card terminal reports and totals by payment method. In such files, debit and credit are card
-     * types.
+     * Headings that are typical of card terminal reports and of totals by payment method. In such files, "debit" and
+     * "credit" mean card types rather than money going out and coming in.
      */
     static final Pattern CARD = Pattern.compile(
             "forma|.*\\b(bandeira|card|cartao|tarjeta|modalidade|nsu|stone|maquininha|parcelas?|installments?|adquirente|brand|pix|dinheiro|cash)\\b.*");
@@ -60,8 +61,8 @@ public final class HeadingPatterns {
     private HeadingPatterns() {}
 
     /**
-     * Returns a heading without case, accents, currency and punctuation: {@code Valor (R$)} and {@code VALOR:} are
-     * {@code valor}.
+     * Returns a heading in lower case and without accents, currency and punctuation. For example, {@code Valor (R$)}
+     * and {@code VALOR:} both become {@code valor}.
      */
     public static String normalize(String name) {
         String plain = REAIS.matcher(TextNormalizer.normalize(name)).replaceAll(" ");
@@ -104,7 +105,7 @@ public final class HeadingPatterns {
     /** Returns whether one of the given cells is a heading for {@code field}. */
     static boolean hasHeading(SaleField field, List<String> cells) {
         List<String> names = cells.stream().map(HeadingPatterns::normalize).toList();
-        return names.stream().anyMatch(field::hasName)
+        return names.stream().anyMatch(field::matchesHeading)
                 || (field == SaleField.AMOUNT
                         && !findCreditAndDebitColumns(names).isEmpty());
     }

@@ -26,8 +26,8 @@ public final class ImportAnswers {
     public static final String EACH_LINE = "each-line";
 
     /**
-     * The answer that turns off all questions. Every line not recognized as something else is then a sale, as in
-     * release 0.3.
+     * The answer that turns off all questions. The import then treats every line as a sale, unless it recognizes the
+     * line as something else.
      */
     public static final String GUESS = "guess";
 
@@ -39,8 +39,9 @@ public final class ImportAnswers {
     private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Z}\\p{Cc}\\p{Cf}]+");
 
     /**
-     * How to treat the lines that have a certain value. If several answers apply to a line, the constant declared last
-     * wins.
+     * How to treat the lines that have a certain cell value: as sales, as returns, or by skipping them. If several
+     * answers apply to one line, {@code SKIP} takes precedence over {@code RETURN}, and {@code RETURN} over {@code
+     * SALE}.
      */
     public enum Meaning {
         SALE,
@@ -64,7 +65,9 @@ public final class ImportAnswers {
     /** Maps a store name in the file to the id of a store. */
     private record StoreName(String name, String store) {}
 
-    /** The meaning of a value in a column. */
+    /**
+     * The user's answer that the lines with {@code value} in {@code column} are to be treated as {@code meaning} says.
+     */
     public record Value(String column, String value, Meaning meaning) {}
 
     /**
@@ -88,7 +91,7 @@ public final class ImportAnswers {
     public ImportAnswers withAdded(List<String> texts) {
         Map<String, Answer> all = new LinkedHashMap<>(byQuestion);
         for (String text : texts) {
-            add(text, all);
+            parseAndAddAnswer(text, all);
             if (all.size() > MAX_ANSWERS) {
                 throw new IllegalArgumentException("too many import options: at most " + MAX_ANSWERS + " are allowed");
             }
@@ -103,42 +106,45 @@ public final class ImportAnswers {
         return new ImportAnswers(rest);
     }
 
-    private static void add(String text, Map<String, Answer> all) {
+    private static void parseAndAddAnswer(String text, Map<String, Answer> all) {
         String[] parts = text.split("=", 3);
         String argument = text.substring(Math.min(text.length(), parts[0].length() + 1));
         switch (parts[0]) {
             case "column" -> {
-                require(parts.length == 3, text, "ROLE=COLUMN, as in amount=Gross");
+                requireValidSyntax(parts.length == 3, text, "ROLE=COLUMN, as in amount=Gross");
                 boolean isUnitPrice = parts[1].equals(UNIT_PRICE);
                 SaleField role = isUnitPrice ? SaleField.AMOUNT : parseRole(parts[1]);
-                if (role != null && !ColumnMapping.mayHaveSeveral(role)) {
+                if (role != null && !ColumnMapping.allowsSeveralColumns(role)) {
                     all.values().removeIf(old -> old.content() instanceof Column column && column.role() == role);
                 }
-                all.put("column " + comparisonKey(parts[2]), new Answer(text, new Column(parts[2], role, isUnitPrice)));
+                all.put(
+                        "column " + toComparisonKey(parts[2]),
+                        new Answer(text, new Column(parts[2], role, isUnitPrice)));
             }
             case "sale", "return", "skip" -> {
-                require(parts.length == 3, text, "COLUMN=VALUE, as in Type=Transfer");
+                requireValidSyntax(parts.length == 3, text, "COLUMN=VALUE, as in Type=Transfer");
                 Value value = new Value(
-                        parts[1], comparisonKey(parts[2]), Meaning.valueOf(parts[0].toUpperCase(Locale.ROOT)));
-                all.put("value " + comparisonKey(parts[1]) + "=" + value.value(), new Answer(text, value));
+                        parts[1], toComparisonKey(parts[2]), Meaning.valueOf(parts[0].toUpperCase(Locale.ROOT)));
+                all.put("value " + toComparisonKey(parts[1]) + "=" + value.value(), new Answer(text, value));
             }
             case "store-name" -> {
                 int equals = argument.lastIndexOf('=');
-                require(
+                requireValidSyntax(
                         equals > 0,
                         text,
                         "NAME=ID, where NAME is a store name in the file and ID is the id of a known store");
                 StoreName store =
-                        new StoreName(comparisonKey(argument.substring(0, equals)), argument.substring(equals + 1));
+                        new StoreName(toComparisonKey(argument.substring(0, equals)), argument.substring(equals + 1));
                 all.put("store " + store.name(), new Answer(text, store));
             }
             case "once-per" -> {
-                require(!argument.isBlank(), text, "the heading of the column that holds the order numbers");
+                requireValidSyntax(!argument.isBlank(), text, "the heading of the column that holds the order numbers");
                 all.put(ORDERS, new Answer(text, argument));
             }
             case EACH_LINE -> all.put(ORDERS, new Answer(EACH_LINE, ""));
             case "currency" -> {
-                require(!AmountParser.normalizeCurrency(argument).isEmpty(), text, "a currency, such as USD");
+                requireValidSyntax(
+                        !AmountParser.normalizeCurrency(argument).isEmpty(), text, "a currency, such as USD");
                 all.put("currency", new Answer(text, AmountParser.normalizeCurrency(argument)));
             }
             case "day-first", "month-first" -> all.put("days", new Answer(parts[0], parts[0]));
@@ -147,7 +153,7 @@ public final class ImportAnswers {
         }
     }
 
-    private static void require(boolean condition, String text, String form) {
+    private static void requireValidSyntax(boolean condition, String text, String form) {
         if (!condition) {
             throw new IllegalArgumentException("--" + toDisplayText(text).replaceFirst("=", " ") + ": give " + form);
         }
@@ -172,8 +178,11 @@ public final class ImportAnswers {
         return role == null ? IGNORE : role.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the answer that assigns a role to a column. If {@code role} is null, the answer ignores the column. */
-    public static String assignColumnRole(SaleField role, String label) {
+    /**
+     * Returns the text of the answer that assigns a role to the column {@code label}. If {@code role} is null, the
+     * answer tells the import to ignore the column.
+     */
+    public static String formatColumnRoleAnswer(SaleField role, String label) {
         return "column=" + roleName(role) + "=" + label;
     }
 
@@ -181,13 +190,13 @@ public final class ImportAnswers {
      * Returns the answer that marks the column {@code label} as unit prices, which are multiplied by the quantity of
      * each line.
      */
-    public static String assignUnitPriceColumn(String label) {
+    public static String formatUnitPriceAnswer(String label) {
         return "column=" + UNIT_PRICE + "=" + label;
     }
 
     /** Returns the store to which the user mapped a name in the file, or the name itself if there is no mapping. */
     public String resolveStore(String name) {
-        Answer answer = byQuestion.get("store " + comparisonKey(name));
+        Answer answer = byQuestion.get("store " + toComparisonKey(name));
         return answer == null ? name : ((StoreName) answer.content()).store();
     }
 
@@ -204,7 +213,7 @@ public final class ImportAnswers {
     }
 
     /** Returns the form in which headings and values are compared: case, accents and spacing do not matter. */
-    public static String comparisonKey(String text) {
+    public static String toComparisonKey(String text) {
         return TextNormalizer.normalize(toDisplayText(text));
     }
 
@@ -214,15 +223,15 @@ public final class ImportAnswers {
     }
 
     List<Column> columnRoles() {
-        return contentsOfType(Column.class);
+        return findAnswersOfType(Column.class);
     }
 
-    /** Returns the answers about cell values. Each value is in the form of a {@link #comparisonKey}. */
+    /** Returns the answers about cell values. Each value is in the form of a {@link #toComparisonKey}. */
     public List<Value> valueMeanings() {
-        return contentsOfType(Value.class);
+        return findAnswersOfType(Value.class);
     }
 
-    private <T> List<T> contentsOfType(Class<T> kind) {
+    private <T> List<T> findAnswersOfType(Class<T> kind) {
         return byQuestion.values().stream()
                 .map(Answer::content)
                 .filter(kind::isInstance)
@@ -249,12 +258,13 @@ public final class ImportAnswers {
         return findArgument("currency").orElse(AmountParser.REAL);
     }
 
-    /** Returns the order of day and month. */
+    /** Returns whether the day or the month comes first in dates, or empty if the user did not say. */
     public Optional<ParsedDate.Order> dateOrder() {
         return findArgument("days")
                 .map(text -> text.equals("day-first") ? ParsedDate.Order.DAY_FIRST : ParsedDate.Order.MONTH_FIRST);
     }
 
+    /** Returns whether the user turned off all questions with the answer {@link #GUESS}. */
     public boolean skipsQuestions() {
         return byQuestion.containsKey(GUESS);
     }

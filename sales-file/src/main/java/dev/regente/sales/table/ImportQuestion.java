@@ -8,9 +8,11 @@ import java.util.Locale;
  * A question that the user must answer because the total of a file could otherwise be wrong. Each choice lists the
  * import options ({@link ImportAnswers}) that select it.
  *
+ * @param kind what the question is about
  * @param column the heading of the column in question; empty if there is none
- * @param stops whether the question blocks the import; false if the affected lines are already invalid and would not be
- *     recorded
+ * @param stops whether the import stops until the question is answered. It is false if the affected lines are invalid
+ *     anyway, so that they cannot add wrong amounts to the total
+ * @param choices the columns or values that the user is asked about
  */
 public record ImportQuestion(Kind kind, String column, boolean stops, List<Choice> choices) {
     /** The subject of a question. */
@@ -26,8 +28,9 @@ public record ImportQuestion(Kind kind, String column, boolean stops, List<Choic
         /** Which stores are meant by names that the servers do not know; each choice is a name. */
         STORE,
         /**
-         * Why the total differs from the expected one. A choice with an answer would give the expected total; a choice
-         * without one is an unused column whose sum equals the difference.
+         * Why the total differs from the total that the user expected. Each choice is a possible cause. If the choice
+         * has an import option, that option would give the expected total. Otherwise the choice is an unused column
+         * whose sum equals the difference.
          */
         TOTAL;
 
@@ -38,8 +41,11 @@ public record ImportQuestion(Kind kind, String column, boolean stops, List<Choic
     }
 
     /**
-     * One option of a question: a column or value, with the number of its lines and their total amount.
+     * One choice in a question, such as a column or a cell value.
      *
+     * @param text the heading or value that is shown to the user
+     * @param lines the number of lines that the choice concerns
+     * @param sum the total amount of those lines
      * @param answers the import options that the user can give for this choice; empty if the meaning of the value is
      *     already known and it is shown only for comparison
      */

@@ -58,8 +58,8 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
             Pattern.compile("^" + WEEKDAY + "[.,]*\\s+|\\s*[(,]?" + WEEKDAY + "[.)]*$");
 
     /**
-     * The time and time zone that may follow a date. With a zone other than UTC, such as PST or -04:00, the date stays
-     * as written.
+     * Matches the time and time zone that may follow a date. Only a time in UTC is converted to the shop's time zone.
+     * With any other zone, such as PST or -04:00, the date stays as written.
      */
     private static final Pattern TIME = Pattern.compile(
             "(?:(?<=\\d)t|[\\s,]+(?:(?:as|at|a las?|um|-)\\s+)?)(\\d{1,2})[:h](\\d{2})?(?::(\\d{2})(?:[.,]\\d+)?)?(?:\\s*+(?:min|horas?|hr?s?|uhr)\\b\\.?)?"
@@ -117,7 +117,8 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
             boolean yearMayBeFirst =
                     match.group(2).equals("-") && match.group(4).length() == 2;
             return parseInBothOrders(first, second, third)
-                    // Reject 26-11-02 and 26/11/02, which most likely begin with the year 2026
+                    // Reject texts such as 26-11-02 and 26/11/02. Read with the year last they would be in 2002, but
+                    // they most likely begin with the year 2026.
                     .filter(days ->
                             days.isRecent() || !(yearMayBeFirst || isRecent(createDateOrNull(first, second, third))));
         }
@@ -184,7 +185,8 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
     }
 
     /**
-     * Converts a time in UTC to the local date. Midnight is not converted, because it stands for a date without a time.
+     * Returns the date in {@code zone} at the UTC time that {@code time} has matched. A time of exactly midnight is not
+     * converted, because it stands for a date without a time.
      */
     private ParsedDate convertFromUtc(Matcher time, ZoneId zone) {
         LocalTime hour;
@@ -227,7 +229,12 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
                 && number.compareTo(BigDecimal.valueOf(MAX_SERIAL)) <= 0;
     }
 
-    /** Returns the date of a spreadsheet's serial number, without the time in its fraction. */
+    /**
+     * Converts a spreadsheet's serial number, which counts days, to a date. The fraction of the number is the time of
+     * day, and is dropped.
+     *
+     * @param since1904 whether the days are counted from 1904, as on old Macs, instead of from 1900
+     */
     static LocalDate ofSerial(BigDecimal number, boolean since1904) {
         return (since1904 ? EPOCH_1904 : EPOCH)
                 .plusDays(number.setScale(0, RoundingMode.FLOOR).longValueExact());
@@ -239,9 +246,10 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
     }
 
     /**
-     * Parses a cell of a date column, which may also hold a serial number, or a date such as 02112026 whose leading
-     * zero was dropped.
+     * Parses a cell of a date column. Besides the usual formats, the cell may hold a spreadsheet's serial number (a
+     * count of days), or a date such as 02112026 whose leading zero was dropped.
      *
+     * @param since1904 whether serial numbers count from 1904, as on old Macs, instead of from 1900
      * @param zone the time zone of the shop, to which a time in UTC is converted
      */
     public static Optional<ParsedDate> parseCell(String written, boolean since1904, ZoneId zone) {

@@ -5,8 +5,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The roles that a column of a table of sales can have, and the headings for each. Headings are normalized: lower case,
- * no accents.
+ * The roles that a column of a table of sales can have, and the headings that identify each role. A constant lists its
+ * primary headings, then its alternative headings, and optionally a regular expression for further headings. All
+ * headings are written in lower case and without accents.
  */
 public enum SaleField {
     ID("id", "id da venda, sale id"),
@@ -60,7 +61,10 @@ public enum SaleField {
             payment status, financial status, transaction status""", ".*\\b(status|situacao)\\b.*|estado|statut|stato"),
     /** Whether the sale was paid: yes or no. */
     PAID("", "", "(is |foi )?(paid|captured|approved|pag[oa]|quitad[oa]|capturad[oa]|aprovad[oa])|bezahlt"),
-    /** The kind of entry, such as sale or return, in tables that write both amounts without a sign. */
+    /**
+     * The kind of entry, such as sale or return. It is needed in tables that write the amounts of both sales and
+     * returns without a sign.
+     */
     KIND("", """
             tipo, tipo de operacao, tipo operacao, tipo de movimento, tipo da venda, tipo de venda, operacao,
             natureza, natureza da operacao, type, transaction type, event type, vorgang""", """
@@ -92,7 +96,7 @@ public enum SaleField {
      */
     public static final List<SaleField> ID_FIELDS = List.of(ID, STORE, AMOUNT, DATE, SELLER, PRODUCT, NOTE);
 
-    /** The highest rank that {@link #hasName(String, int)} accepts. */
+    /** The highest rank that {@link #matchesHeading(String, int)} accepts. */
     static final int LAST_RANK = 3;
 
     private static final Pattern REVENUE = Pattern.compile(
@@ -102,8 +106,9 @@ public enum SaleField {
     /** Further headings for this field, which are used only if no column has one of the primary {@link #names}. */
     private final Set<String> alternativeNames;
     /**
-     * A pattern for headings, which is used only if no column has a primary or alternative name. Release 0.2 ignored
-     * such columns, so generated ids ignore them, too.
+     * A pattern for headings, which is used only if no column has a primary or alternative name. A column that is found
+     * by this pattern does not affect generated sale ids, because release 0.2 ignored such columns and the ids must
+     * stay the same.
      */
     private final Pattern headingPattern;
 
@@ -121,10 +126,11 @@ public enum SaleField {
     }
 
     /**
-     * Returns whether a heading identifies this field at the given rank: 0 for primary names, 1 for alternative names,
-     * 2 for the heading pattern and 3 for fallback names. Lower ranks take precedence.
+     * Returns whether the normalized heading {@code name} identifies this field at the given rank. The rank selects the
+     * names that are compared: 0 for primary names, 1 for alternative names, 2 for the heading pattern and 3 for
+     * fallback names. A column that matches at a lower rank is preferred.
      */
-    boolean hasName(String name, int rank) {
+    boolean matchesHeading(String name, int rank) {
         return !name.isEmpty()
                 && switch (rank) {
                     case 0 -> names.contains(name);
@@ -144,7 +150,10 @@ public enum SaleField {
     }
 
     /** Returns whether a heading identifies this field at any rank. */
-    public boolean hasName(String name) {
-        return hasName(name, 0) || hasName(name, 1) || hasName(name, 2) || hasName(name, LAST_RANK);
+    public boolean matchesHeading(String name) {
+        return matchesHeading(name, 0)
+                || matchesHeading(name, 1)
+                || matchesHeading(name, 2)
+                || matchesHeading(name, LAST_RANK);
     }
 }

@@ -27,7 +27,10 @@ import org.dhatim.fastexcel.reader.SheetVisibility;
  * and formulas are replaced by their cached result.
  */
 final class SheetTable implements Table {
-    /** Cells further to the right are ignored: a sheet may have thousands of empty ones in each row. */
+    /**
+     * The maximum number of cells that are read from a row. Further cells are ignored, because a sheet may have
+     * thousands of empty cells in each row.
+     */
     private static final int MAX_COLUMNS = 300;
 
     /** Spreadsheets keep 15 significant digits; any further digits are floating-point noise. */
@@ -40,8 +43,8 @@ final class SheetTable implements Table {
     private static final int MAX_ROW_LENGTH = 40_000;
 
     /**
-     * A number with a larger exponent is returned as written instead of being expanded, and is later rejected as an
-     * amount.
+     * The largest power of ten for which a number is written out in digits. A number beyond this limit is returned as
+     * it is stored in the file, and is later rejected if it is used as an amount.
      */
     private static final int MAX_EXPONENT = 330;
 
@@ -73,7 +76,7 @@ final class SheetTable implements Table {
             try {
                 check = new WorkbookValidator(file);
             } catch (IOException | RuntimeException e) {
-                throw toUnusableFile(e);
+                throw toUnusableFileException(e);
             }
         }
 
@@ -100,7 +103,7 @@ final class SheetTable implements Table {
                 return new SheetTable(workbook, sheet, file.limits());
             } catch (IOException | RuntimeException e) {
                 workbook.close();
-                throw toUnusableFile(e);
+                throw toUnusableFileException(e);
             }
         }
     }
@@ -114,14 +117,14 @@ final class SheetTable implements Table {
             try {
                 return file.openWorkbook(new ReadingOptions(false, true));
             } catch (IOException | RuntimeException again) {
-                throw toUnusableFile(again);
+                throw toUnusableFileException(again);
             }
         } catch (IOException | RuntimeException e) {
-            throw toUnusableFile(e);
+            throw toUnusableFileException(e);
         }
     }
 
-    private static IOException toUnusableFile(Exception e) {
+    private static IOException toUnusableFileException(Exception e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof UnusableFileException known) {
                 return known;
@@ -143,7 +146,7 @@ final class SheetTable implements Table {
             number = Math.max(number + 1, Math.min(row.getRowNum(), Integer.MAX_VALUE / 2));
             limits.checkLineCountAndDeadline(++rowCount);
             cellCount += row.getCellCount();
-            FileReadLimits.check("cells", cellCount, (long) limits.lines() * MAX_COLUMNS);
+            FileReadLimits.checkWithinLimit("cells", cellCount, (long) limits.lines() * MAX_COLUMNS);
             int count = Math.min(row.getCellCount(), MAX_COLUMNS);
             List<String> cells = new ArrayList<>(count);
             int length = 0;
@@ -151,15 +154,16 @@ final class SheetTable implements Table {
                 Cell cell = row.getCell(i);
                 String text = cell == null ? "" : formatCell(cell);
                 length += text.length();
-                FileReadLimits.check("row", length, MAX_ROW_LENGTH);
+                FileReadLimits.checkWithinLimit("row", length, MAX_ROW_LENGTH);
                 cells.add(TextTable.trim(text));
             }
-            // Many cells can share one long text, so the size of the file does not limit this total.
+            // A workbook stores a repeated text only once, so a small file can expand to a huge amount of text. The
+            // total length therefore needs a limit of its own.
             characters += length;
-            FileReadLimits.check("unpacked", characters, limits.unpackedBytes());
+            FileReadLimits.checkWithinLimit("unpacked", characters, limits.unpackedBytes());
             return new Line(number, cells, String.join(";", cells), null);
         } catch (RuntimeException e) {
-            throw toUnusableFile(e);
+            throw toUnusableFileException(e);
         }
     }
 

@@ -78,7 +78,7 @@ public final class TableFile {
             chooseSheet(sheet);
         } else {
             rejectOtherFormats(start);
-            this.charset = charset != null ? charset : EncodingDetector.detect(content, start);
+            this.charset = charset != null ? charset : EncodingDetector.detectCharset(content, start);
             hasByteOrderMark = start[0] == (byte) 0xEF;
             chooseSeparator();
         }
@@ -119,9 +119,9 @@ public final class TableFile {
             String names = String.join(", ", sheets);
             throw new UnusableFileException("file-sheet", sheet, names);
         }
-        Optional<List<String>> other = findHeader(open());
+        Optional<List<String>> other = findAndStoreHeader(open());
         if (columns == null) {
-            throw missingHeaderError(other);
+            throw createMissingHeaderError(other);
         }
     }
 
@@ -129,21 +129,21 @@ public final class TableFile {
         Optional<List<String>> closest = Optional.empty();
         for (char candidate : SEPARATORS) {
             separator = candidate;
-            Optional<List<String>> other = findHeader(open());
+            Optional<List<String>> other = findAndStoreHeader(open());
             if (columns != null) {
                 return;
             }
             closest = closest.filter(names -> countTextCells(names) >= countTextCells(other.orElse(List.of())))
                     .or(() -> other);
         }
-        throw missingHeaderError(closest);
+        throw createMissingHeaderError(closest);
     }
 
     /**
      * Searches for the header line and stores it. Returns empty if it is found; otherwise returns the cells of the line
      * that looks most like a header, if any, for the error message.
      */
-    private Optional<List<String>> findHeader(Table opened) throws IOException {
+    private Optional<List<String>> findAndStoreHeader(Table opened) throws IOException {
         List<String> closest = null;
         Table.Line header = null;
         boolean isSummary = false;
@@ -151,7 +151,7 @@ public final class TableFile {
             uses1904Dates = table instanceof SheetTable workbook && workbook.uses1904Dates();
             int seen = 0;
             for (Table.Line line = table.next(); line != null && seen < MAX_HEADER_LINES; line = table.next()) {
-                if (line.isBlank() || isSeparatorLine(line)) {
+                if (line.isBlank() || isSeparatorDeclaration(line)) {
                     continue;
                 }
                 seen++;
@@ -171,7 +171,8 @@ public final class TableFile {
                     break;
                 }
                 if (line.equals(header) && !isSummary && HeadingPatterns.hasHeading(SaleField.DATE, line.cells())) {
-                    break; // a table with dates is treated as a summary only if its title says so
+                    break; // A header with a date column belongs to the table of sales, unless a title has marked it as
+                    // a summary.
                 }
                 closest = line.fault() == null
                                 && (closest == null || countTextCells(line.cells()) > countTextCells(closest))
@@ -189,8 +190,8 @@ public final class TableFile {
     }
 
     /**
-     * Returns whether a line is the header of a table of individual sales below a block of totals. Such a header has a
-     * date column, and more columns than the header {@code above} it.
+     * Returns whether a line is the header of a table of individual sales that follows a block of totals. Such a header
+     * has a date column, and has more columns than {@code above}, the header of the block of totals.
      */
     private boolean isDetailHeader(List<String> cells, List<String> above) {
         return countTextCells(cells) > countTextCells(above)
@@ -212,7 +213,7 @@ public final class TableFile {
         answers.valueMeanings().forEach(value -> labels.add(value.column()));
         for (String label : new LinkedHashSet<>(labels)) {
             content.limits().checkDeadline();
-            if (ColumnLabels.find(header, label) < 0) {
+            if (ColumnLabels.findColumnIndex(header, label) < 0) {
                 throw new UnusableFileException(
                                 "file-no-column", ImportAnswers.toDisplayText(label), joinHeadings(header))
                         .withHeadings(header);
@@ -222,27 +223,30 @@ public final class TableFile {
         if (found.headerError().isPresent() && !found.isAmountUnclear()) {
             throw found.headerError().get();
         }
-        if (!requiredFields.stream().allMatch(found::has)) {
-            throw missingColumnsError(header, found::has);
+        if (!requiredFields.stream().allMatch(found::hasField)) {
+            throw createMissingColumnsError(header, found::hasField);
         }
         return found;
     }
 
     /**
-     * Returns the column assignments that earlier imports of this file may have used to generate ids for sales without
-     * one. The first assignment ignores the user's answers, except an answer that selects the id column. The second is
-     * included only if it differs from the first. It matches release 0.3, where users assigned roles by renaming
-     * columns in the file or on the import page.
+     * Returns the one or two column mappings from which ids are generated for sales that have no id. The ids must equal
+     * those of earlier imports of the same file, so the mappings are those that an earlier import may have used.
+     *
+     * <p>The first mapping ignores the user's answers, except an answer that selects the id column. The second mapping
+     * treats each column to which the user assigned a role as if it had been renamed to that role. This matches release
+     * 0.3, where users assigned roles by renaming columns in the file or on the import page. The second mapping is
+     * omitted if it would equal the first.
      */
     public List<ColumnMapping> buildColumnsForIds() {
         List<String> header = columns.header();
         List<String> names = new ArrayList<>(applyRenames(header));
-        List<Integer> suppliedIds = new ColumnMapping(header, names, List.of()).indexes(SaleField.ID);
-        if (!suppliedIds.equals(columns.indexes(SaleField.ID))) {
+        List<Integer> suppliedIds = new ColumnMapping(header, names, List.of()).getColumnIndexes(SaleField.ID);
+        if (!suppliedIds.equals(columns.getColumnIndexes(SaleField.ID))) {
             renameToPrimaryHeading(names, SaleField.ID);
         }
         List<String> plain = List.copyOf(names);
-        answers.columnRoles().forEach(answer -> names.set(ColumnLabels.find(header, answer.label()), ""));
+        answers.columnRoles().forEach(answer -> names.set(ColumnLabels.findColumnIndex(header, answer.label()), ""));
         SaleField.ID_FIELDS.stream()
                 .filter(columns::isAssignedByUser)
                 .forEach(field -> renameToPrimaryHeading(names, field));
@@ -257,12 +261,14 @@ public final class TableFile {
      * field.
      */
     private void renameToPrimaryHeading(List<String> names, SaleField field) {
-        new ColumnMapping(columns.header(), names, List.of()).indexes(field).forEach(index -> names.set(index, ""));
-        columns.indexes(field).forEach(index -> names.set(index, field.name()));
+        new ColumnMapping(columns.header(), names, List.of())
+                .getColumnIndexes(field)
+                .forEach(index -> names.set(index, ""));
+        columns.getColumnIndexes(field).forEach(index -> names.set(index, field.name()));
     }
 
     /** Returns whether {@code line} is a line that tells Excel the separator, such as {@code sep=;}. */
-    public static boolean isSeparatorLine(Table.Line line) {
+    public static boolean isSeparatorDeclaration(Table.Line line) {
         return line.text().length() < 7 && line.text().matches("(?i)\\W?sep=.?");
     }
 
@@ -278,7 +284,7 @@ public final class TableFile {
         return answers.columnRoles().stream()
                 .filter(answer -> answer.role() == field)
                 .anyMatch(answer -> {
-                    int index = ColumnLabels.find(cells, answer.label());
+                    int index = ColumnLabels.findColumnIndex(cells, answer.label());
                     // A column number such as #3 matches any line, so make sure that this line is not a title.
                     return index >= 0
                             && (!answer.label().startsWith("#")
@@ -291,16 +297,19 @@ public final class TableFile {
         return cells.stream().map(cell -> renamed.getOrDefault(cell, cell)).toList();
     }
 
-    private UnusableFileException missingHeaderError(Optional<List<String>> closest) {
+    private UnusableFileException createMissingHeaderError(Optional<List<String>> closest) {
         if (closest.isEmpty()) {
             return new UnusableFileException("file-empty");
         }
         List<String> cells = closest.get();
-        return missingColumnsError(cells, field -> hasColumn(field, cells));
+        return createMissingColumnsError(cells, field -> hasColumn(field, cells));
     }
 
-    /** Returns the error for headings without all required columns. Its reason tells which ones are missing. */
-    private UnusableFileException missingColumnsError(List<String> header, Predicate<SaleField> isPresent) {
+    /**
+     * Creates the error for a header that lacks a required column. The error's message key says which columns are
+     * missing.
+     */
+    private UnusableFileException createMissingColumnsError(List<String> header, Predicate<SaleField> isPresent) {
         List<SaleField> missing =
                 requiredFields.stream().filter(isPresent.negate()).toList();
         String reason = missing.equals(List.of(SaleField.AMOUNT))
@@ -365,12 +374,18 @@ public final class TableFile {
         return sheets.size() > 1 ? Optional.of(sheet) : Optional.empty();
     }
 
-    /** Returns whether semicolons separate the fields, as spreadsheets write it in countries with decimal commas. */
+    /**
+     * Returns whether semicolons separate the fields. Spreadsheets write such files in countries that use a decimal
+     * comma.
+     */
     public boolean isSemicolonSeparated() {
         return sheet == null && separator == ';';
     }
 
-    /** Returns whether commas separate the fields, so that a decimal comma splits an amount. */
+    /**
+     * Returns whether commas separate the fields. In such a file, an unquoted amount with a decimal comma is split into
+     * two cells.
+     */
     public boolean isCommaSeparated() {
         return sheet == null && separator == ',';
     }
@@ -379,12 +394,15 @@ public final class TableFile {
         return sheet != null;
     }
 
-    /** Returns whether spreadsheets need a byte-order mark to read lines copied from this file. */
+    /**
+     * Returns whether a UTF-8 file with lines copied from this file should begin with a byte-order mark, so that
+     * spreadsheets detect its encoding. That is the case unless this file is itself UTF-8 without such a mark.
+     */
     public boolean needsByteOrderMark() {
         return hasByteOrderMark || !StandardCharsets.UTF_8.equals(charset);
     }
 
-    /** Returns whether serial numbers of dates count from 1904. */
+    /** Returns whether the workbook stores dates as days since 1904, as on old Macs, instead of days since 1900. */
     public boolean uses1904Dates() {
         return uses1904Dates;
     }

@@ -4,11 +4,13 @@ import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Normalizes texts for comparisons that ignore accents and case. */
+/**
+ * Normalizes texts for comparisons that ignore accents and case, and tests which kinds of characters a text contains.
+ */
 public final class TextNormalizer {
     /**
-     * The maximum length of a name, heading or entry type. The limit bounds the time of regular expressions applied to
-     * the result.
+     * The length to which a name, heading or entry type is truncated. The limit keeps regular expressions on these
+     * texts from taking too long.
      */
     private static final int MAX_LENGTH = 300;
 

@@ -68,7 +68,7 @@ final class TextTable implements Table {
         if (text.length() > MAX_LINE_LENGTH) {
             return new Line(number, List.of(), text, "line-too-long");
         }
-        Line line = text.indexOf('"') >= 0 ? readQuoted(text) : new Line(number, split(text), text, null);
+        Line line = text.indexOf('"') >= 0 ? readLineWithQuotes(text) : new Line(number, split(text), text, null);
         int cellCount = line.cells().size();
         boolean isCutOff = truncated && pushedBack.isEmpty() && cellCount < width && cellCount > 1;
         if (isCutOff) {
@@ -107,8 +107,12 @@ final class TextTable implements Table {
         return cells;
     }
 
-    /** Joins lines until the quotes are closed. */
-    private Line readQuoted(String first) throws IOException {
+    /**
+     * Reads a line that contains quotes. A quoted cell may contain line breaks, so following lines are appended until
+     * all quotes are closed. If the quotes are malformed or never closed, only the first line is returned, marked as
+     * invalid.
+     */
+    private Line readLineWithQuotes(String first) throws IOException {
         int start = number;
         List<String> more = new ArrayList<>();
         String record = first;
@@ -144,6 +148,7 @@ final class TextTable implements Table {
         }
     }
 
+    /** Returns {@code text} as an invalid line, and puts back the lines in {@code more} so that they are read again. */
     private Line rejectLine(int start, String text, List<String> more, String fault) {
         for (int i = more.size() - 1; i >= 0; i--) {
             pushedBack.addFirst(more.get(i));
@@ -173,11 +178,11 @@ final class TextTable implements Table {
         if (!pushedBack.isEmpty()) {
             return pushedBack.removeFirst();
         }
-        if (!hasMore()) {
+        if (!fillBufferIfEmpty()) {
             return null;
         }
         StringBuilder text = new StringBuilder();
-        while (hasMore()) {
+        while (fillBufferIfEmpty()) {
             int end = position;
             while (end < filled && buffer[end] != '\n' && buffer[end] != '\r') {
                 end++;
@@ -188,7 +193,7 @@ final class TextTable implements Table {
             position = end;
             if (end < filled) {
                 boolean carriage = buffer[position++] == '\r';
-                if (carriage && hasMore() && buffer[position] == '\n') {
+                if (carriage && fillBufferIfEmpty() && buffer[position] == '\n') {
                     position++;
                 }
                 return text.toString();
@@ -198,7 +203,8 @@ final class TextTable implements Table {
         return text.toString();
     }
 
-    private boolean hasMore() throws IOException {
+    /** Reads more characters if the buffer is used up, and returns false at the end of the input. */
+    private boolean fillBufferIfEmpty() throws IOException {
         if (position == filled) {
             position = 0;
             filled = Math.max(0, in.read(buffer));

@@ -41,8 +41,8 @@ public final class UnusableFileException extends IOException {
     }
 
     /**
-     * Returns the headings of the file; empty unless the user can solve the problem by saying which column is the
-     * amount, the store and so on.
+     * Returns the column headings of the file if the user can solve the problem by saying which column is the amount,
+     * the store and so on. For any other problem, returns an empty list.
      */
     public List<String> headings() {
         return headings;
@@ -63,7 +63,10 @@ public final class UnusableFileException extends IOException {
         return List.of(NO_HEADER, NO_AMOUNT_COLUMN, NO_STORE_COLUMN).contains(messageKey);
     }
 
-    /** Returns the error code for programs. It is the message key, except that all missing columns share one code. */
+    /**
+     * Returns the error code for machine-readable output. The code is the message key, except that all errors about
+     * missing columns have the same code, {@code file-header}.
+     */
     public String reason() {
         return isMissingColumn() ? NO_HEADER : messageKey;
     }

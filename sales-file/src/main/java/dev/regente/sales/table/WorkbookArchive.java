@@ -29,8 +29,8 @@ final class WorkbookArchive implements Closeable {
     private static final int MAX_DIRECTORY_FIELD_BYTES = 4_096;
 
     /**
-     * The maximum size of one tag, text or comment. The longest possible cell text fits, even if every character is
-     * escaped.
+     * The maximum size of one XML tag, text or comment. It is large enough for the longest cell text that Excel allows,
+     * even if every character is escaped.
      */
     private static final int MAX_TOKEN_BYTES = 512 << 10;
 
@@ -52,7 +52,7 @@ final class WorkbookArchive implements Closeable {
         try {
             zip = ZipFile.builder().setSeekableByteChannel(channel).get();
             for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-                FileReadLimits.check("unpacked", entry.getSize(), limits.unpackedBytes());
+                FileReadLimits.checkWithinLimit("unpacked", entry.getSize(), limits.unpackedBytes());
             }
         } catch (IOException | RuntimeException e) {
             channel.close();
@@ -65,7 +65,7 @@ final class WorkbookArchive implements Closeable {
      * Parses the named XML file of the archive and passes its content to {@code events}. Does nothing if there is no
      * such file.
      */
-    void read(String name, XmlEventHandler events) throws IOException {
+    void readPart(String name, XmlEventHandler events) throws IOException {
         String wanted = name.startsWith("/") ? name.substring(1) : name;
         List<ZipArchiveEntry> found = Collections.list(zip.getEntries()).stream()
                 .filter(entry -> entry.getName().equalsIgnoreCase(wanted))
@@ -95,8 +95,9 @@ final class WorkbookArchive implements Closeable {
                 for (int i = 0; i < xml.getNamespaceCount(); i++) {
                     prefixes.add(xml.getNamespacePrefix(i));
                 }
-                FileReadLimits.check("depth", ++depth, MAX_DEPTH);
-                FileReadLimits.check("attributes", Math.max(xml.getAttributeCount(), prefixes.size()), MAX_ATTRIBUTES);
+                FileReadLimits.checkWithinLimit("depth", ++depth, MAX_DEPTH);
+                FileReadLimits.checkWithinLimit(
+                        "attributes", Math.max(xml.getAttributeCount(), prefixes.size()), MAX_ATTRIBUTES);
             } else if (event == XMLStreamConstants.END_ELEMENT) {
                 depth--;
             }
@@ -130,8 +131,8 @@ final class WorkbookArchive implements Closeable {
             int count = in.read(buffer, offset, length);
             unpacked += Math.max(count, 0);
             tokenBytes += Math.max(count, 0);
-            FileReadLimits.check("unpacked", unpacked, limits.unpackedBytes());
-            FileReadLimits.check("tag", tokenBytes, MAX_TOKEN_BYTES);
+            FileReadLimits.checkWithinLimit("unpacked", unpacked, limits.unpackedBytes());
+            FileReadLimits.checkWithinLimit("tag", tokenBytes, MAX_TOKEN_BYTES);
             limits.checkDeadline();
             return count;
         }
@@ -143,8 +144,8 @@ final class WorkbookArchive implements Closeable {
     }
 
     /**
-     * Limits the size of the archive's directory, which the ZIP parser keeps in memory. The file size is no bound,
-     * because many entries can refer to the same bytes.
+     * Limits how many bytes are read for the archive's directory, which the ZIP parser keeps in memory. Limiting the
+     * file size would not be enough, because many directory entries can refer to the same bytes.
      */
     private static final class DirectoryLimitedChannel implements SeekableByteChannel {
         private final SeekableByteChannel channel;
@@ -159,8 +160,8 @@ final class WorkbookArchive implements Closeable {
         public int read(ByteBuffer buffer) throws IOException {
             if (!isDirectoryRead) {
                 bytes += buffer.remaining();
-                FileReadLimits.check("directory", buffer.remaining(), MAX_DIRECTORY_FIELD_BYTES);
-                FileReadLimits.check("directory", bytes, MAX_DIRECTORY_BYTES);
+                FileReadLimits.checkWithinLimit("directory", buffer.remaining(), MAX_DIRECTORY_FIELD_BYTES);
+                FileReadLimits.checkWithinLimit("directory", bytes, MAX_DIRECTORY_BYTES);
             }
             return channel.read(buffer);
         }

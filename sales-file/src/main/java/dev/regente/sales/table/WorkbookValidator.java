@@ -9,8 +9,8 @@ import javax.xml.stream.XMLStreamReader;
 
 /**
  * Checks the XML files ("parts") of an Excel workbook before the Excel library reads them. The library trusts every
- * number in a workbook: a cell in column ZZZZZZ, or one that names shared string two billion, makes the library fill
- * the heap. Not thread-safe.
+ * number in a workbook and allocates memory accordingly. For example, it would fill the heap for a cell in column
+ * ZZZZZZ, or for a cell that refers to entry 2,000,000,000 of the workbook's table of shared strings. Not thread-safe.
  */
 final class WorkbookValidator {
     /** This limit and {@link #MAX_TEXT} are the limits of Excel itself. */
@@ -25,7 +25,10 @@ final class WorkbookValidator {
     /** The maximum number of characters in the values and formulas of one row. */
     private static final int MAX_ROW_TEXT = 500_000;
 
-    /** Array formulas are limited because the library compares each cell with all array formulas above it. */
+    /**
+     * The maximum number of array formulas in a sheet. Many of them would make reading slow, because the library
+     * compares each cell with all array formulas above it.
+     */
     private static final int MAX_ARRAY_FORMULAS = 20_000;
 
     /** The estimated memory overhead of one shared string, excluding its characters. */
@@ -57,21 +60,21 @@ final class WorkbookValidator {
     WorkbookValidator(FileContent content) throws IOException {
         this.content = content;
         try (WorkbookArchive archive = new WorkbookArchive(content)) {
-            archive.read("[Content_Types].xml", this::recordPart);
+            archive.readPart("[Content_Types].xml", this::recordPart);
             String workbook = partsByKind.computeIfAbsent("workbook", any -> "/xl/workbook.xml");
             for (Map.Entry<String, String> part : partsByKind.entrySet()) {
-                archive.read(
+                archive.readPart(
                         part.getValue(),
                         part.getKey().equals("strings") ? this::countSharedString : this::countFormatOrSheet);
             }
             int name = workbook.lastIndexOf('/') + 1;
             String folder = workbook.substring(0, name);
-            // Reject unusual paths, because the library would then read the sheets from other parts than those checked
-            // here.
+            // Reject an unusual workbook path. With such a path, the library could read its sheets from parts that this
+            // class has not checked.
             if (!workbook.matches("[\\w/.-]*/[\\w.-]+") || folder.contains("_rel")) {
                 throw new UnusableFileException("file-workbook");
             }
-            archive.read(folder + "_rels/" + workbook.substring(name) + ".rels", xml -> recordSheet(xml, folder));
+            archive.readPart(folder + "_rels/" + workbook.substring(name) + ".rels", xml -> recordSheet(xml, folder));
         }
     }
 
@@ -89,7 +92,7 @@ final class WorkbookValidator {
         if (isStartElement(xml, "Relationship")) {
             String id = readAttribute(xml, "Id");
             String target = readAttribute(xml, "Target");
-            reserveMemory(KEPT_ENTRY_BYTES, id.length() + folder.length() + target.length());
+            countMemoryAgainstLimit(KEPT_ENTRY_BYTES, id.length() + folder.length() + target.length());
             partsById.put(id, target.startsWith("/") ? target : folder + target);
         }
     }
@@ -97,11 +100,11 @@ final class WorkbookValidator {
     private void countSharedString(XMLStreamReader xml) throws UnusableFileException {
         if (isStartElement(xml, "si")) {
             strings++;
-            reserveMemory(KEPT_TEXT_BYTES, 0);
+            countMemoryAgainstLimit(KEPT_TEXT_BYTES, 0);
         } else if (isText(xml)) {
             textLength += xml.getTextLength();
-            FileReadLimits.check("text", textLength, MAX_TEXT);
-            reserveMemory(0, xml.getTextLength());
+            FileReadLimits.checkWithinLimit("text", textLength, MAX_TEXT);
+            countMemoryAgainstLimit(0, xml.getTextLength());
         } else if (xml.isEndElement() && xml.getLocalName().equals("si")) {
             textLength = 0;
         }
@@ -111,28 +114,34 @@ final class WorkbookValidator {
     private void countFormatOrSheet(XMLStreamReader xml) throws UnusableFileException {
         if (isStartElement(xml, "sheet") || isStartElement(xml, "xf") || isStartElement(xml, "numFmt")) {
             sheets += isStartElement(xml, "sheet") ? 1 : 0;
-            FileReadLimits.check("sheets", sheets, MAX_SHEETS);
+            FileReadLimits.checkWithinLimit("sheets", sheets, MAX_SHEETS);
             for (int i = 0; i < xml.getAttributeCount(); i++) {
                 int length = xml.getAttributeValue(i).length();
-                FileReadLimits.check("name", length, MAX_NAME);
-                reserveMemory(0, length);
+                FileReadLimits.checkWithinLimit("name", length, MAX_NAME);
+                countMemoryAgainstLimit(0, length);
             }
-            reserveMemory(KEPT_ENTRY_BYTES, 0);
+            countMemoryAgainstLimit(KEPT_ENTRY_BYTES, 0);
         }
     }
 
-    private void reserveMemory(int bytes, int characters) throws UnusableFileException {
+    /**
+     * Adds an item to the estimate of the memory that the library will need, and throws if the estimate exceeds the
+     * limit.
+     */
+    private void countMemoryAgainstLimit(int bytes, int characters) throws UnusableFileException {
         keptBytes += bytes + 2L * characters;
-        FileReadLimits.check("kept", keptBytes, content.limits().keptBytes());
+        FileReadLimits.checkWithinLimit("kept", keptBytes, content.limits().keptBytes());
     }
 
-    /** Checks the XML part of the sheet with the given relationship id. */
+    /**
+     * Checks the XML part of one sheet. {@code id} is the relationship id by which the workbook refers to that part.
+     */
     void checkSheet(String id) throws IOException {
         if (!partsById.containsKey(id)) {
             throw new UnusableFileException("file-workbook");
         }
         try (WorkbookArchive archive = new WorkbookArchive(content)) {
-            archive.read(partsById.get(id), new SheetValidator());
+            archive.readPart(partsById.get(id), new SheetValidator());
         }
     }
 
@@ -166,12 +175,13 @@ final class WorkbookValidator {
                 childText += xml.getTextLength();
                 rowText += xml.getTextLength();
                 boolean isNumber = child.equals("v") && !type.equals("str");
-                FileReadLimits.check(isNumber ? "digits" : "text", childText, isNumber ? MAX_NUMBER : MAX_TEXT);
+                FileReadLimits.checkWithinLimit(
+                        isNumber ? "digits" : "text", childText, isNumber ? MAX_NUMBER : MAX_TEXT);
                 if (isNumber && type.equals("s")) {
                     value.append(xml.getText());
                 }
             }
-            FileReadLimits.check("row", rowText, MAX_ROW_TEXT);
+            FileReadLimits.checkWithinLimit("row", rowText, MAX_ROW_TEXT);
         }
 
         private void onStartElement(XMLStreamReader xml, String name) throws UnusableFileException {
@@ -186,26 +196,29 @@ final class WorkbookValidator {
                     child = name;
                     childText = 0;
                     value.setLength(0);
-                    isFormulaKept = name.equals("f") && startFormula(xml);
+                    isFormulaKept = name.equals("f") && countFormula(xml);
                 }
             } else if (name.equals("row")) {
                 inRow = true;
                 cells = 0;
                 rowText = 0;
             } else if (name.equals("c")) {
-                FileReadLimits.check("columns", ++cells, MAX_CELLS_IN_ROW);
+                FileReadLimits.checkWithinLimit("columns", ++cells, MAX_CELLS_IN_ROW);
                 if (!CELL_ADDRESS.matcher(readAttribute(xml, "r")).matches()) {
-                    FileReadLimits.check("columns", Long.MAX_VALUE, MAX_CELLS_IN_ROW);
+                    FileReadLimits.checkWithinLimit("columns", Long.MAX_VALUE, MAX_CELLS_IN_ROW);
                 }
                 type = readAttribute(xml, "t");
             }
         }
 
-        /** Counts a formula against the limits, and returns whether other cells use it. */
-        private boolean startFormula(XMLStreamReader xml) throws UnusableFileException {
+        /**
+         * Counts a formula against the limits. Returns whether the formula applies to a range of cells, in which case
+         * the library keeps it in memory.
+         */
+        private boolean countFormula(XMLStreamReader xml) throws UnusableFileException {
             String kind = readAttribute(xml, "t");
             arrayFormulas += kind.equals("array") ? 1 : 0;
-            FileReadLimits.check("formulas", arrayFormulas, MAX_ARRAY_FORMULAS);
+            FileReadLimits.checkWithinLimit("formulas", arrayFormulas, MAX_ARRAY_FORMULAS);
             // The library gives each cell that shares a formula its own copy of the formula.
             rowText += kind.equals("shared") ? longestFormula : 0;
             return xml.getAttributeValue(null, "ref") != null;
@@ -219,7 +232,7 @@ final class WorkbookValidator {
             } else if (--depthInCell == 0) {
                 if (isFormulaKept) {
                     longestFormula = Math.max(longestFormula, childText);
-                    reserveMemory(KEPT_ENTRY_BYTES, childText);
+                    countMemoryAgainstLimit(KEPT_ENTRY_BYTES, childText);
                 }
                 if (value.length() > 0 && Integer.parseInt(value.toString()) >= Math.max(strings, 1)) {
                     throw new UnusableFileException("file-workbook");
@@ -242,7 +255,7 @@ final class WorkbookValidator {
 
     private static String readAttribute(XMLStreamReader xml, String name) throws UnusableFileException {
         String value = xml.getAttributeValue(null, name);
-        FileReadLimits.check("name", value == null ? 0 : value.length(), MAX_NAME);
+        FileReadLimits.checkWithinLimit("name", value == null ? 0 : value.length(), MAX_NAME);
         return value == null ? "" : value;
     }
 }

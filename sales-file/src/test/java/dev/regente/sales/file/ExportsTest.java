@@ -116,7 +116,7 @@ class ExportsTest {
         StoreAndSellerCatalog one = StoreAndSellerCatalog.of(List.of(new CatalogEntry("sul", "Praça Sul")), List.of());
 
         FileSummary summary = SalesFile.open(content, ImportOptions.NONE, one)
-                .check(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {}));
+                .checkAndDetectFormat(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {}));
 
         assertThat(summary.totalsByStore()).containsOnlyKeys("sul");
         assertThatThrownBy(() -> SalesFile.open(content, ImportOptions.NONE, Upload.STORES))

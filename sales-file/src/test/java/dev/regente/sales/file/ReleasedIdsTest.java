@@ -69,7 +69,7 @@ class ReleasedIdsTest {
         }
 
         @Override
-        public void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) {
+        public void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) {
             rows.forEach(row ->
                     each.accept(new Recorded(row.id(), row.date(), row.store(), "1", row.amount(), voided, false)));
         }

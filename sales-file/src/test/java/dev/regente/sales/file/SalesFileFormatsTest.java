@@ -68,7 +68,7 @@ class SalesFileFormatsTest {
     }
 
     private static ReadSales read(Path file) throws Exception {
-        return SalesFile.open(file, ImportOptions.NONE, KNOWN).check(ReadSales::new);
+        return SalesFile.open(file, ImportOptions.NONE, KNOWN).checkAndDetectFormat(ReadSales::new);
     }
 
     /** A slash stands for a line break. */

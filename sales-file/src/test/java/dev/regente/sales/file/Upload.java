@@ -30,7 +30,8 @@ record Upload(SalesFile file, FileSummary summary) {
     static Upload check(byte[] bytes, ImportOptions options) throws IOException {
         SalesFile file =
                 SalesFile.open(FileContent.of(bytes, FileReadLimits.forUpload(Duration.ofMinutes(5))), options, STORES);
-        return new Upload(file, file.check(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {})));
+        return new Upload(
+                file, file.checkAndDetectFormat(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {})));
     }
 
     /** Returns the first bad line, the first question, the number and sum of the sales, or the reason of a refusal. */
@@ -67,7 +68,7 @@ record Upload(SalesFile file, FileSummary summary) {
 
     List<SaleRow> rows() throws IOException {
         List<SaleRow> rows = new ArrayList<>();
-        file.<RuntimeException>read(rows::add);
+        file.<RuntimeException>readSales(rows::add);
         return rows;
     }
 }

@@ -37,10 +37,10 @@ record WholeFile(String header, List<SaleRow> rows, List<BadLine> bad) {
             }
         };
         SalesFile file = SalesFile.open(path, ImportOptions.NONE, StoreAndSellerCatalog.acceptingAll());
-        file.check(() -> visitor);
+        file.checkAndDetectFormat(() -> visitor);
         found.rows.clear();
         found.bad.clear();
-        file.read(visitor);
+        file.readSales(visitor);
         return new WholeFile(file.table().headerText(), found.rows, found.bad);
     }
 }

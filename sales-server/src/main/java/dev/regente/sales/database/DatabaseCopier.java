@@ -23,14 +23,16 @@ public final class DatabaseCopier {
     private DatabaseCopier() {}
 
     /**
-     * Writes a consistent copy of a node's file. The node may have it open and go on writing.
+     * Writes a consistent copy of a node's database file. The node may keep the file open and continue to write to it
+     * meanwhile.
      *
      * @param target the file to write, which must not exist yet
      * @return the log position of the copy
      */
-    public static Position create(Path file, Path target) {
+    public static Position createCopy(Path file, Path target) {
         try {
-            // SQLite accepts an empty file as target, and keeps its permissions.
+            // Create the file first, so that only its owner can read it. SQLite accepts an empty file as the target of
+            // a copy, and keeps the file's permissions.
             PrivateFiles.createFile(target);
         } catch (IOException e) {
             throw new DatabaseException("cannot write " + target + ": " + DatabaseException.describeReason(e), e);
@@ -38,17 +40,20 @@ public final class DatabaseCopier {
         try (Connection connection = DatabaseFile.connect(file, false);
                 StatementRunner copying = new StatementRunner(connection)) {
             connection.setAutoCommit(true);
-            copying.run("VACUUM INTO ?", target.toString());
+            copying.executeUpdate("VACUUM INTO ?", target.toString());
         } catch (SQLException e) {
-            throw deletePartial(target, new DatabaseException("cannot copy the database to " + target, e));
+            throw deletePartialCopy(target, new DatabaseException("cannot copy the database to " + target, e));
         } catch (DatabaseException e) {
-            throw deletePartial(target, e);
+            throw deletePartialCopy(target, e);
         }
         return readPosition(target);
     }
 
-    /** Deletes an incomplete copy, which would prevent the next one. */
-    private static DatabaseException deletePartial(Path target, DatabaseException failure) {
+    /**
+     * Deletes an incomplete copy, because the next attempt would fail if the file still existed. Returns {@code
+     * failure} for the caller to throw.
+     */
+    private static DatabaseException deletePartialCopy(Path target, DatabaseException failure) {
         try {
             Files.deleteIfExists(target);
         } catch (IOException e) {
@@ -61,13 +66,13 @@ public final class DatabaseCopier {
      * Checks a database file for corruption and for totals that do not match the sales. Returns one message per
      * problem.
      */
-    public static List<String> verify(Path file) {
+    public static List<String> findIntegrityProblems(Path file) {
         try (StatementRunner reading = open(file)) {
             List<String> faults =
                     new ArrayList<>(reading.queryAll("PRAGMA integrity_check(10)", row -> row.getString(1)));
             faults.remove("ok");
             if (faults.isEmpty()) {
-                faults.addAll(verifyTotals(reading));
+                faults.addAll(findWrongTotals(reading));
             }
             return faults;
         } catch (SQLException e) {
@@ -80,8 +85,12 @@ public final class DatabaseCopier {
         }
     }
 
-    /** Checks that each kind of running total, even one without rows, adds up to the total of all valid sales. */
-    private static List<String> verifyTotals(StatementRunner reading) {
+    /**
+     * Checks the precomputed totals against the sales, and returns one message for each mismatch. Each kind of total,
+     * such as the daily totals of the stores, must add up to the total of all sales that are not voided. A kind that
+     * has no rows is checked too.
+     */
+    private static List<String> findWrongTotals(StatementRunner reading) {
         SalesView.Total sales = queryTotal(reading, "SELECT COUNT(*), SUM(cents) FROM sales WHERE voided_by IS NULL");
         List<String> faults = new ArrayList<>();
         RunningTotals.DESCRIPTIONS.forEach((kind, description) -> {
@@ -117,19 +126,26 @@ public final class DatabaseCopier {
     /** Records the cluster membership in a backup. An empty {@code note} deletes the recorded membership. */
     public static void writeMembers(Path copy, String note) {
         withCopy(copy, "record the cluster membership in", writing -> {
-            writing.run("DELETE FROM meta WHERE name = 'members'");
-            return note.isEmpty() ? 0 : writing.run("INSERT INTO meta (name, value) VALUES ('members', ?)", note);
+            writing.executeUpdate("DELETE FROM meta WHERE name = 'members'");
+            return note.isEmpty()
+                    ? 0
+                    : writing.executeUpdate("INSERT INTO meta (name, value) VALUES ('members', ?)", note);
         });
     }
 
-    /** Ends all sessions in a backup, because users may have logged out after it was written. */
+    /**
+     * Deletes all login sessions from a backup. Users may have logged out after the backup was written, and restoring
+     * it must not log them in again.
+     */
     public static void endSessions(Path copy) {
-        withCopy(copy, "end the sessions in", writing -> writing.run("DELETE FROM sessions"));
+        withCopy(copy, "end the sessions in", writing -> writing.executeUpdate("DELETE FROM sessions"));
     }
 
     /**
-     * Makes {@code node} the owner of a copy, so that the node can {@linkplain SalesDatabase#installSnapshot install} the copy.
-     * The copy is durable on return.
+     * Makes {@code node} the owner of a copy, so that the node can {@linkplain SalesDatabase#installSnapshot install}
+     * the copy. The change is on disk when this method returns.
+     *
+     * @return the log position of the copy
      */
     public static Position assignToNode(Path copy, String node) {
         SQLiteConfig config = new SQLiteConfig();
@@ -139,8 +155,8 @@ public final class DatabaseCopier {
                 StatementRunner writing = new StatementRunner(connection)) {
             connection.setAutoCommit(false);
             Position end = DatabaseFile.readPosition(writing);
-            writing.run("UPDATE meta SET value = ? WHERE name = 'node'", node);
-            writing.run("UPDATE meta SET value = ? WHERE name = 'installed'", end.toString());
+            writing.executeUpdate("UPDATE meta SET value = ? WHERE name = 'node'", node);
+            writing.executeUpdate("UPDATE meta SET value = ? WHERE name = 'installed'", end.toString());
             connection.commit();
             return end;
         } catch (SQLException e) {

@@ -46,8 +46,8 @@ public final class DatabaseException extends RuntimeException {
     }
 
     /**
-     * Returns whether a retry may succeed without an operator's help: another program locks the file, or a remote
-     * database is starting or failing over.
+     * Returns whether a retry may succeed without an operator's help. That is the case if another program has locked
+     * the file, or if a remote database is starting or failing over.
      */
     public boolean isRetryable() {
         return retryable;
@@ -67,7 +67,8 @@ public final class DatabaseException extends RuntimeException {
     }
 
     /**
-     * Returns why a file could not be read or written. The exception's own message is often only the name of the file.
+     * Returns, in words for the operator, why a file could not be read or written. The message of the {@code
+     * IOException} is not enough, because it is often only the name of the file.
      */
     public static String describeReason(IOException e) {
         if (e instanceof AccessDeniedException) {

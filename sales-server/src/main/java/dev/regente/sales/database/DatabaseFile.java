@@ -15,15 +15,17 @@ import org.sqlite.SQLiteConfig;
  */
 final class DatabaseFile {
     private static final int SCHEMA = 2;
-    /** A checkpoint runs when the write-ahead log has this many pages of 4 KiB. */
+    /**
+     * The size, in pages of 4 KiB, at which SQLite copies its write-ahead log into the database file (a checkpoint).
+     */
     private static final int CHECKPOINT_PAGES = 16_000;
-    /** Cache of the writing connection, outside the Java heap. */
+    /** The size of the page cache of the connection that writes. The cache is outside the Java heap. */
     private static final int CACHE_KIB = 16_000;
     /** How long a reader waits while another program locks the file. */
     private static final int READER_TIMEOUT_MILLIS = 5_000;
     /**
-     * How long the writer waits for a locked file. The time is short, because clients are waiting and another node can
-     * take over.
+     * How long the writer waits while another program locks the file. The time is short, because clients are waiting
+     * for their writes, and another node can take over as the leader.
      */
     private static final int WRITER_TIMEOUT_MILLIS = 1_000;
 
@@ -46,8 +48,8 @@ final class DatabaseFile {
                 // Sales change the same pages again and again. Infrequent checkpoints write each page only once for
                 // many transactions.
                 statement.execute("PRAGMA wal_autocheckpoint = " + CHECKPOINT_PAGES);
-                // A large cache helps, because each sale changes four indexes and a rejected batch has to be rolled
-                // back.
+                // A large cache keeps changed pages in memory. That helps because each sale changes four indexes, and
+                // because the changes of a rejected batch of sales have to be rolled back.
                 statement.execute("PRAGMA cache_size = -" + CACHE_KIB);
                 statement.execute("PRAGMA temp_store = MEMORY");
             }
@@ -61,7 +63,7 @@ final class DatabaseFile {
      *
      * @throws DatabaseException if the file has another schema version or belongs to another node
      */
-    static void prepare(Path file, String node, StatementRunner statements) {
+    static void prepareSchema(Path file, String node, StatementRunner statements) {
         long version = statements.queryNumber("PRAGMA user_version");
         if (version > SCHEMA) {
             throw new DatabaseException(file + " was written by a newer release (schema version " + version
@@ -73,11 +75,11 @@ final class DatabaseFile {
                     + " node will rebuild them from the log");
         }
         if (version == 0) {
-            statements.runFile("V" + SCHEMA + ".sql");
-            statements.run("PRAGMA user_version = " + SCHEMA);
-            statements.run("INSERT INTO meta (name, value) VALUES ('node', ?)", node);
+            statements.executeSqlResource("V" + SCHEMA + ".sql");
+            statements.executeUpdate("PRAGMA user_version = " + SCHEMA);
+            statements.executeUpdate("INSERT INTO meta (name, value) VALUES ('node', ?)", node);
         }
-        SchemaAdditions.addMissing(
+        SchemaAdditions.addMissingColumnsAndTables(
                 statements,
                 statements.queryAll("PRAGMA table_info(sales)", row -> row.getString("name")),
                 "TEXT",

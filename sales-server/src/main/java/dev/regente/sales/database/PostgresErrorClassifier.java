@@ -12,8 +12,9 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Distinguishes transient errors of a remote PostgreSQL database from those that somebody must correct. The error
- * classes are those of PostgreSQL's documentation, appendix "Error Codes".
+ * Distinguishes transient errors of a remote PostgreSQL database from errors that an operator must correct. An error
+ * class is the first two characters of an error code (SQLSTATE), as listed in the appendix "Error Codes" of
+ * PostgreSQL's documentation.
  */
 final class PostgresErrorClassifier {
     /**
@@ -23,7 +24,10 @@ final class PostgresErrorClassifier {
     private static final Set<String> RETRYABLE_CLASSES = Set.of("08", "40", "53", "55", "57", "58");
     /** The error code of a standby server, which accepts no writes until it is promoted. */
     private static final String READ_ONLY = "25006";
-    /** Permanent errors in the retryable classes: a setting rejects the connection, or the database was dropped. */
+    /**
+     * Error codes that are permanent although their class is transient: the server's configuration rejects the
+     * connection, or the database was dropped.
+     */
     private static final Set<String> PERMANENT = Set.of("08004", "57P04");
 
     private PostgresErrorClassifier() {}
@@ -44,7 +48,7 @@ final class PostgresErrorClassifier {
     }
 
     /** Returns, in one line, the reason of a failure and advice for the operator. */
-    static String describe(Throwable failure) {
+    static String describeWithAdvice(Throwable failure) {
         return describeReason(failure) + "; " + chooseAdvice(failure);
     }
 
@@ -86,7 +90,10 @@ final class PostgresErrorClassifier {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
     }
 
-    /** Returns whether a certificate was rejected. The driver reports that as a broken connection. */
+    /**
+     * Returns whether a TLS certificate was rejected. The error code does not show this, because the driver reports it
+     * as a broken connection, so this method examines the causes of the exception.
+     */
     private static boolean isCertificateRejected(Throwable failure) {
         boolean handshake = hasCause(failure, SSLHandshakeException.class);
         // If the connection broke during the handshake, the handshake exception has an I/O error as its cause.

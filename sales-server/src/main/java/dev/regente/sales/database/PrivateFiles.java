@@ -30,8 +30,8 @@ public final class PrivateFiles {
 
     /**
      * Changes the owner of {@code file} to the owner of its parent directory. Otherwise the account that runs the
-     * server could not open a file that an administrator wrote. Does not follow symbolic links, because that less
-     * privileged account may have created them.
+     * server could not open a file that an administrator wrote. Symbolic links are not followed, because the server's
+     * account could otherwise use a link to gain ownership of some other file.
      */
     public static void copyOwnerFromParent(Path file) throws IOException {
         UserPrincipal owner = Files.getOwner(file.toAbsolutePath().getParent());

@@ -9,14 +9,17 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** A pool of read-only connections to a node's SQLite file. A thread waits at most ten seconds for an idle one. */
+/**
+ * A pool of read-only connections to a node's SQLite file. A thread waits at most ten seconds for a connection to
+ * become idle.
+ */
 final class ReadConnectionPool {
     private static final int COUNT = 4;
     private static final int WAIT_SECONDS = 10;
 
     private final BlockingQueue<StatementRunner> idle = new ArrayBlockingQueue<>(COUNT);
 
-    /** Opens the connections. Call it only when none is open. */
+    /** Opens all connections of the pool. Call this only while the pool has no open connections. */
     void open(Path file) throws SQLException {
         for (int i = 0; i < COUNT; i++) {
             idle.add(new StatementRunner(DatabaseFile.connect(file, true)));
@@ -24,7 +27,7 @@ final class ReadConnectionPool {
     }
 
     /** Borrows a connection, runs {@code work} on it, and returns the connection to the pool. */
-    <T> T read(Function<StatementRunner, T> work) {
+    <T> T withConnection(Function<StatementRunner, T> work) {
         StatementRunner reader = null;
         try {
             reader = idle.poll(WAIT_SECONDS, TimeUnit.SECONDS);

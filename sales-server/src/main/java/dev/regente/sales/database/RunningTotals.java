@@ -11,9 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The number and sum of sales by day and by month, for the whole business (the "network"), each store and each seller.
- * Reports read these totals, so their cost does not grow with the number of sales. This class collects the changes of a
- * transaction, and writes each row once.
+ * Maintains the table {@code totals}, which holds the number and sum of the sales by day and by month, for the whole
+ * business (called the "network"), for each store and for each seller. Reports read these totals, so their cost does
+ * not grow with the number of sales. This class collects the changes of one transaction in memory, so that it writes
+ * each affected row only once.
  */
 final class RunningTotals {
     static final String NETWORK = "n";
@@ -50,7 +51,10 @@ final class RunningTotals {
      */
     record SpanRange(String kind, String from, String to) {}
 
-    /** The number and sum, in cents, that the transaction adds to each day. */
+    /**
+     * The changes that have not been written yet. For each daily total, the array holds the change in the number of
+     * sales and the change in their sum, in cents.
+     */
     private final Map<Key, long[]> days = new HashMap<>();
 
     /** Adds a sale to the pending totals if {@code count} is 1, or subtracts it if {@code count} is -1. */
@@ -77,7 +81,7 @@ final class RunningTotals {
                 new Key(toMonthlyKind(key.kind()), key.span().substring(0, MONTH_LENGTH), key.id()),
                 sums[0],
                 sums[1]));
-        rows.forEach((key, sums) -> statements.run(
+        rows.forEach((key, sums) -> statements.executeUpdate(
                 "INSERT INTO totals (kind, span, id, count, cents) VALUES (?, ?, ?, ?, ?) ON CONFLICT (kind,"
                         + " span, id) DO UPDATE SET count = totals.count + excluded.count, cents = totals.cents +"
                         + " excluded.cents",
@@ -93,7 +97,10 @@ final class RunningTotals {
         days.clear();
     }
 
-    /** Returns the value of the column {@code kind} for the monthly totals that correspond to these daily totals. */
+    /**
+     * Converts a value of the column {@code kind} for daily totals into the value for the corresponding monthly totals.
+     * For example, {@code s} (stores by day) becomes {@code S} (stores by month).
+     */
     static String toMonthlyKind(String kind) {
         return kind.toUpperCase(java.util.Locale.ROOT);
     }

@@ -24,20 +24,22 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A node's own copy of the sales data, in an SQLite file. Committed log entries are applied exactly once, because the
- * applied index is updated in the same transaction as the rows.
+ * A node's own copy of the sales data, in an SQLite file. The data is built by applying the committed entries of the
+ * replicated log. Each entry takes effect exactly once, because the index of the last applied entry (the applied index)
+ * is stored in the same transaction as the entry's changes.
  *
  * <p>The file deliberately uses {@code synchronous=NORMAL} with a write-ahead log. A commit does not wait for the disk,
- * so a power failure may undo the last transactions, but never a part of one. That is enough: the replicated log is
- * durable, and the applied index is undone together with the rows. The node therefore applies the lost entries again.
- * {@code OFF} would not be enough, as a power failure could then corrupt the file. Before compacting the log, call
- * {@link #makeDurable}, and compact no further than the index that it returns.
+ * so a power failure may undo the last transactions, but never a part of a transaction. No data is lost in that case:
+ * the applied index is undone together with the rows, so the node applies the lost entries again from the replicated
+ * log, which is durable. {@code synchronous=OFF} would not be safe, because a power failure could then corrupt the
+ * file. Before deleting old entries from the replicated log, call {@link #makeDurable}, and delete no entries beyond
+ * the index that it returns.
  *
  * <p>{@link #apply}, {@link #applyWithoutCommit}, {@link #commit} and {@link #installSnapshot} must be called from a
- * single thread. {@link #read} is thread-safe, and blocks while all read connections are in use. All throw {@link
- * DatabaseException} when the database fails, and the open transaction is then rolled back.
+ * single thread. {@link #read} is thread-safe, and blocks while all read connections are in use. All of these methods
+ * throw {@link DatabaseException} when the database fails, and the open transaction is then rolled back.
  */
-public final class SalesDatabase implements SalesData {
+public final class SalesDatabase implements SalesDataReader {
     private static final int MAX_CACHED_LOGINS = 10_000;
 
     private final Path file;
@@ -52,7 +54,10 @@ public final class SalesDatabase implements SalesData {
 
     /** The log position of the state that readers see. */
     private volatile Position committed = Position.START;
-    /** The log position of the open transaction; equal to {@code committed} if there is none. */
+    /**
+     * The log position of the last entry applied in the open transaction; equal to {@code committed} if no transaction
+     * is open.
+     */
     private Position decided = Position.START;
 
     private Position installed = Position.START;
@@ -69,7 +74,11 @@ public final class SalesDatabase implements SalesData {
         }
     }
 
-    /** The result of applying an entry. The decision is empty if the entry has no command. */
+    /**
+     * The result of applying a log entry.
+     *
+     * @param decision whether the entry's command was accepted or rejected; empty if the entry has no command
+     */
     public record Outcome(long index, Optional<Decision> decision) {}
 
     private SalesDatabase(Path file, String node) {
@@ -82,7 +91,7 @@ public final class SalesDatabase implements SalesData {
         statements = new StatementRunner(writer);
         state = new SqlState(statements);
         machine = new SalesMachine(state);
-        DatabaseFile.prepare(file, node, statements);
+        DatabaseFile.prepareSchema(file, node, statements);
         committed = DatabaseFile.readPosition(statements);
         decided = committed;
         installed = DatabaseFile.readInstalledPosition(statements);
@@ -126,9 +135,10 @@ public final class SalesDatabase implements SalesData {
     }
 
     /**
-     * Applies entries in a transaction that stays open until {@link #commit}. Many small transactions would cost
-     * several times as much as one large one. Readers see the effects only after the commit. The outcomes are final at
-     * once, as they depend on the log alone, which is durable.
+     * Applies entries in a transaction that stays open until {@link #commit}, so that several calls can share one
+     * transaction. Many small transactions would cost several times as much as one large transaction. Readers see the
+     * effects only after the commit. The outcomes, however, are final immediately: they depend only on the durable log,
+     * so applying the entries again after a crash would give the same outcomes.
      *
      * @param entries the entries, under the same conditions as for {@link #apply}
      * @param onOutcome receives each outcome immediately; it must not read from this database
@@ -163,9 +173,11 @@ public final class SalesDatabase implements SalesData {
     public void commit() {
         try {
             if (hasUncommitted()) {
-                state.flush();
-                statements.run("UPDATE meta SET value = ? WHERE name = 'applied'", Long.toString(decided.index()));
-                statements.run("UPDATE meta SET value = ? WHERE name = 'applied_term'", Long.toString(decided.term()));
+                state.flushTotals();
+                statements.executeUpdate(
+                        "UPDATE meta SET value = ? WHERE name = 'applied'", Long.toString(decided.index()));
+                statements.executeUpdate(
+                        "UPDATE meta SET value = ? WHERE name = 'applied_term'", Long.toString(decided.term()));
             }
             writer.commit();
         } catch (SQLException e) {
@@ -212,7 +224,7 @@ public final class SalesDatabase implements SalesData {
         if (login != null) {
             return Optional.of(login);
         }
-        Optional<Login> found = SalesData.super.findLogin(tokenHash);
+        Optional<Login> found = SalesDataReader.super.findLogin(tokenHash);
         if (known.size() < MAX_CACHED_LOGINS) {
             found.ifPresent(it -> known.put(tokenHash, it));
         }
@@ -226,22 +238,22 @@ public final class SalesDatabase implements SalesData {
 
     @Override
     public <T> T read(Function<SalesView, T> query) {
-        return readers.read(reader -> {
-            reader.run("BEGIN");
+        return readers.withConnection(reader -> {
+            reader.executeUpdate("BEGIN");
             try {
                 return query.apply(new SalesView(reader));
             } finally {
-                reader.run("COMMIT");
+                reader.executeUpdate("COMMIT");
             }
         });
     }
 
     /**
-     * Makes the applied entries survive a power failure. Thread-safe; blocks neither writer nor readers. It is enough
-     * to sync SQLite's write-ahead log, because SQLite syncs pages to the database file before it removes them from
-     * that log.
+     * Writes the applied entries to disk, so that they survive a power failure. This method is thread-safe, and blocks
+     * neither the writer nor the readers. It syncs only SQLite's write-ahead log. That is enough, because SQLite itself
+     * syncs pages to the database file before it removes them from the write-ahead log.
      *
-     * @return the applied index that is durable now: the replicated log may be truncated up to it
+     * @return the applied index that is now durable; entries up to this index may be deleted from the replicated log
      */
     public long makeDurable() {
         long index = appliedIndex();
@@ -273,7 +285,7 @@ public final class SalesDatabase implements SalesData {
      * @return the log position of the copy
      */
     public Position copyTo(Path target) {
-        return DatabaseCopier.create(file, target);
+        return DatabaseCopier.createCopy(file, target);
     }
 
     /**
@@ -321,7 +333,10 @@ public final class SalesDatabase implements SalesData {
         statements.queryFirst("PRAGMA max_page_count = 1", row -> row.getInt(1));
     }
 
-    /** Rolls back. After errors such as a full disk SQLite has already rolled back, and refuses a second rollback. */
+    /**
+     * Rolls back the open transaction. If the rollback fails, its error is attached to {@code failure}. That is
+     * expected after errors such as a full disk, where SQLite has already rolled back and refuses to do so again.
+     */
     private void rollBack(Exception failure) {
         state.onRollback();
         decided = committed;

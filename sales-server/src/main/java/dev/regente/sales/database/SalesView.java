@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Read-only queries on one consistent state of the sales data. A view is valid only inside {@link SalesData#read}.
+ * Read-only queries on one consistent state of the sales data. A view is valid only inside {@link SalesDataReader#read}.
  * Totals exclude voided (cancelled) sales, and periods include both ends.
  */
 public class SalesView {
@@ -68,7 +68,7 @@ public class SalesView {
      *
      * @param entry the index of the log entry that voided it
      */
-    public record Voided(Sale sale, long entry) {}
+    public record VoidedSale(Sale sale, long entry) {}
 
     SalesView(StatementRunner statements) {
         this.statements = statements;
@@ -99,7 +99,7 @@ public class SalesView {
                 role.code());
     }
 
-    /** Returns whether there is a manager whose account is open. */
+    /** Returns whether there is a manager whose account has not been closed. */
     public boolean hasManager() {
         return statements.hasRows(
                 "SELECT 1 FROM users WHERE role = 'manager' AND password_hash <> '" + User.CLOSED + "' LIMIT 1");
@@ -112,11 +112,11 @@ public class SalesView {
     }
 
     /** Returns the session with this token hash, expired or not, and its user. */
-    public Optional<SalesData.Login> findLogin(Value.Bytes tokenHash) {
+    public Optional<SalesDataReader.Login> findLogin(Value.Bytes tokenHash) {
         return statements.queryFirst(
                 "SELECT u.cpf, name, birth_year, role, password_hash, expires_millis FROM sessions s"
                         + " JOIN users u ON u.cpf = s.cpf WHERE token_hash = ?",
-                row -> new SalesData.Login(readUser(row), row.getLong(6)),
+                row -> new SalesDataReader.Login(readUser(row), row.getLong(6)),
                 toHex(tokenHash));
     }
 
@@ -143,6 +143,9 @@ public class SalesView {
         return statements.queryFirst(SALE + "WHERE id = ?", SalesView::readSale, id);
     }
 
+    /**
+     * Returns the record of a batch (sales that were sent together in one request), if a batch with this id was stored.
+     */
     public Optional<SalesState.Batch> findBatch(String id) {
         return statements.queryFirst(
                 "SELECT id, content_hash, recorded, repeated FROM batches WHERE id = ?",
@@ -150,7 +153,7 @@ public class SalesView {
                 id);
     }
 
-    /** Returns the sum refunded for returned goods of this sale, in cents. */
+    /** Returns the sum, in cents, that was refunded for goods returned from the sale with the id {@code sale}. */
     public long sumReturns(String sale) {
         return statements.queryNumber("SELECT -SUM(cents) FROM sales WHERE original = ? AND voided_by IS NULL", sale);
     }
@@ -208,8 +211,9 @@ public class SalesView {
     }
 
     /**
-     * Returns up to {@code limit} sales of an import whose voiding (user, reason and time) equals {@code voided}. If
-     * {@code voided} is empty, returns sales that are not voided.
+     * Returns up to {@code limit} sales of the import with the given id. If {@code voided} is empty, only sales that
+     * are not voided are returned. Otherwise only sales that were voided by that user, for that reason and at that time
+     * are returned.
      */
     public List<Sale> listImportSales(String id, Optional<Sale.Voiding> voided, int limit) {
         List<Sale> found = new ArrayList<>();
@@ -255,12 +259,12 @@ public class SalesView {
         return sumRunningTotals(scope.kind, period, scope == Scope.CHAIN ? IN_CHAIN : " AND t.id = ?", id);
     }
 
-    /** Returns the total of all chains. */
+    /** Returns the total of all sales in the period. */
     public Total sumAllSales(Period period) {
         return sumSales(Scope.NETWORK, "", period);
     }
 
-    /** Returns all sellers with a sale in the period, the largest sum first, equal sums by name. */
+    /** Returns all sellers with a sale in the period, sorted by descending sum and then by name. */
     public List<RankingRow> rankSellers(Period period) {
         return rankByTotals(RunningTotals.SELLER, period, "JOIN users n ON n.cpf = t.id", "t.id, n.name");
     }
@@ -269,15 +273,15 @@ public class SalesView {
     public List<RankingRow> rankSellers(Scope scope, String id, Period period) {
         return scope == Scope.NETWORK
                 ? rankSellers(period)
-                : rankSales("seller, users.name", ", users WHERE users.cpf = seller", scope, id, period, "");
+                : rankByScanningSales("seller, users.name", ", users WHERE users.cpf = seller", scope, id, period, "");
     }
 
-    /** Returns all stores with a sale in the period, the largest sum first, equal sums by name. */
+    /** Returns all stores with a sale in the period, sorted by descending sum and then by name. */
     public List<RankingRow> rankStores(Period period) {
         return rankByTotals(RunningTotals.STORE, period, "JOIN stores n ON n.id = t.id", "t.id, n.name");
     }
 
-    /** Returns all chains with a sale in the period, the largest sum first, equal sums by name. */
+    /** Returns all chains with a sale in the period, sorted by descending sum and then by name. */
     public List<RankingRow> rankChains(Period period) {
         return rankByTotals(
                 RunningTotals.STORE,
@@ -306,7 +310,7 @@ public class SalesView {
 
     /** The set of sales that a total covers. */
     public enum Scope {
-        /** All chains; the id is empty. */
+        /** The whole business, that is, all chains of stores. The id that is passed with this scope is empty. */
         NETWORK(RunningTotals.NETWORK, ""),
         /** One chain. */
         CHAIN(RunningTotals.STORE, " AND store IN (SELECT id FROM stores WHERE chain = ?)"),
@@ -325,9 +329,9 @@ public class SalesView {
     }
 
     /**
-     * Adds up the running totals of a period. Running totals are precomputed sums per day and month. To avoid a table
-     * scan, the query finds the days and months through the totals of the whole business, which have a row for every
-     * day and month with sales.
+     * Computes the total of a period from the running totals, which are precomputed sums per day and per month. To
+     * avoid a table scan, the query first lists the days and months that have sales, by reading the totals of the whole
+     * business. It then looks up the wanted total for each of those days and months.
      */
     private Total sumRunningTotals(String kind, Period period, String condition, String id) {
         long count = 0;
@@ -380,9 +384,9 @@ public class SalesView {
      * Returns the total of each payment method or customer within a seller, store or chain, the largest sum first.
      * Sales without this field are left out.
      */
-    public List<RankingRow> sumBy(GroupBy field, Scope scope, String id, Period period, int limit) {
+    public List<RankingRow> sumByPaymentOrCustomer(GroupBy field, Scope scope, String id, Period period, int limit) {
         String column = field.name().toLowerCase(java.util.Locale.ROOT);
-        return rankSales(
+        return rankByScanningSales(
                 column + ", " + column, "WHERE " + column + " IS NOT NULL", scope, id, period, " LIMIT " + limit);
     }
 
@@ -390,7 +394,7 @@ public class SalesView {
      * Builds a ranking by reading every sale of the period. This is needed when the precomputed totals do not cover the
      * combination of filter and grouping, such as the sellers of one store.
      */
-    private List<RankingRow> rankSales(
+    private List<RankingRow> rankByScanningSales(
             String columns, String where, Scope scope, String id, Period period, String limit) {
         List<Object> values =
                 new ArrayList<>(List.of(period.from().toString(), period.to().toString()));
@@ -435,30 +439,38 @@ public class SalesView {
         values.add(value);
     }
 
-    /** Returns sales after this sequence number, in the order of the log; for event streams. */
-    public List<ListedSale> listRecordedAfter(long seq, int limit) {
+    /**
+     * Returns up to {@code limit} sales whose sequence number is greater than {@code seq}, in the order in which they
+     * were recorded. The server uses this to stream new sales to clients.
+     */
+    public List<ListedSale> listSalesRecordedAfter(long seq, int limit) {
         return statements.queryAll(
                 SALE + "WHERE seq > ? ORDER BY seq LIMIT " + limit,
                 row -> new ListedSale(readSale(row), row.getLong(12)),
                 seq);
     }
 
-    /** Returns sales voided after this log entry, in the order of the log; for event streams. */
-    public List<Voided> listVoidedAfter(long entry, int limit) {
+    /**
+     * Returns up to {@code limit} sales that were voided after the log entry with the index {@code entry}, in the order
+     * in which they were voided. The server uses this to stream such changes to clients.
+     */
+    public List<VoidedSale> listSalesVoidedAfter(long entry, int limit) {
         return statements.queryAll(
                 COLUMNS + ", entry FROM audit JOIN sales ON id = subject WHERE entry > ? AND what = 'void-sale'"
                         + " ORDER BY entry LIMIT " + limit,
-                row -> new Voided(readSale(row), row.getLong(16)),
+                row -> new VoidedSale(readSale(row), row.getLong(16)),
                 entry);
     }
 
     /** Returns the sequence number of the last sale; 0 if there is none. */
-    public long queryLastSeq() {
+    public long queryLastSequenceNumber() {
         return statements.queryNumber("SELECT MAX(seq) FROM sales");
     }
 
-    /** Returns the audit trail before this log entry, the latest first. */
-    public List<SalesState.Audit> listAudit(long before, int limit) {
+    /**
+     * Returns up to {@code limit} records of the audit trail whose log index is below {@code before}, the latest first.
+     */
+    public List<SalesState.Audit> listAuditRecords(long before, int limit) {
         return statements.queryAll(
                 "SELECT entry, what, subject, by_whom, reason, at_millis FROM audit WHERE entry < ?"
                         + " ORDER BY entry DESC LIMIT " + limit,

@@ -25,18 +25,19 @@ final class SchemaAdditions {
     private SchemaAdditions() {}
 
     /**
-     * Adds the missing columns, indexes and tables.
+     * Adds the columns, indexes and tables that the database does not have yet.
      *
-     * @param columns the present columns of the table of sales
-     * @param text the SQL type of text that is compared byte by byte
-     * @param number the SQL type of a 64-bit number
+     * @param columns the names of the columns that the table {@code sales} already has
+     * @param text the name of this database's SQL type for text that is compared byte by byte
+     * @param number the name of this database's SQL type for a 64-bit integer
      */
-    static void addMissing(StatementRunner statements, List<String> columns, String text, String number) {
+    static void addMissingColumnsAndTables(
+            StatementRunner statements, List<String> columns, String text, String number) {
         for (String column : COLUMNS) {
             if (!columns.contains(column)) {
-                statements.run("ALTER TABLE sales ADD COLUMN " + column + " " + text);
+                statements.executeUpdate("ALTER TABLE sales ADD COLUMN " + column + " " + text);
             }
         }
-        STATEMENTS.forEach(sql -> statements.run("CREATE " + sql.formatted(text, number)));
+        STATEMENTS.forEach(sql -> statements.executeUpdate("CREATE " + sql.formatted(text, number)));
     }
 }

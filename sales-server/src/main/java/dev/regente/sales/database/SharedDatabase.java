@@ -25,7 +25,7 @@ import java.util.function.Function;
  * its successor has {@linkplain #registerToken registered} a higher token. A command is acknowledged when its
  * transaction commits, and is as durable as the database makes it.
  */
-public final class SharedDatabase implements SalesData {
+public final class SharedDatabase implements SalesDataReader {
     private static final int SCHEMA = 2;
     /** The advisory lock under which one node at a time creates the tables. */
     private static final long MIGRATION_LOCK = 0x52454745L;
@@ -40,17 +40,17 @@ public final class SharedDatabase implements SalesData {
     private volatile long applied;
 
     /** Thrown when a transaction fails. */
-    public static final class WriteFailed extends Exception {
+    public static final class WriteFailedException extends Exception {
         private final boolean surelyNotDone;
         private final long newerToken;
 
-        private WriteFailed(String message, boolean surelyNotDone, Exception cause) {
+        private WriteFailedException(String message, boolean surelyNotDone, Exception cause) {
             super(message, cause);
             this.surelyNotDone = surelyNotDone;
             this.newerToken = 0;
         }
 
-        private WriteFailed(StaleTokenException cause) {
+        private WriteFailedException(StaleTokenException cause) {
             super("a newer coordinator has taken over", cause);
             this.surelyNotDone = true;
             this.newerToken = cause.highest();
@@ -97,7 +97,7 @@ public final class SharedDatabase implements SalesData {
 
     private static DatabaseException createFailure(String action, Exception e) {
         return new DatabaseException(
-                "cannot " + action + " the database of --store: " + PostgresErrorClassifier.describe(e),
+                "cannot " + action + " the database of --store: " + PostgresErrorClassifier.describeWithAdvice(e),
                 PostgresErrorClassifier.isRetryable(e));
     }
 
@@ -105,7 +105,7 @@ public final class SharedDatabase implements SalesData {
         SharedDatabase database = new SharedDatabase(connections, cluster);
         try {
             database.guard.prepare(database.readPool);
-            database.migrate();
+            database.createOrUpgradeSchema();
             database.applied = database.read(SalesView::appliedIndex);
             return database;
         } catch (SQLException e) {
@@ -117,18 +117,20 @@ public final class SharedDatabase implements SalesData {
         }
     }
 
-    private void migrate() throws SQLException {
+    private void createOrUpgradeSchema() throws SQLException {
         try (Connection connection = readPool.getConnection()) {
             connection.setAutoCommit(false);
-            // The statements are not closed here, because that would close the connection twice.
+            // The StatementRunner is not closed, because closing it would close the connection, which the try block
+            // already does.
             StatementRunner statements = new StatementRunner(connection);
-            statements.run(connections.statementTimeoutSql());
+            statements.executeUpdate(connections.statementTimeoutSql());
             statements.hasRows("SELECT pg_advisory_xact_lock(" + MIGRATION_LOCK + ")");
             if (!statements.hasRows("SELECT 1 WHERE to_regclass('meta') IS NOT NULL")) {
-                statements.runFile("postgresql-V" + SCHEMA + ".sql");
+                statements.executeSqlResource("postgresql-V" + SCHEMA + ".sql");
             }
             if (!statements.hasRows("SELECT 1 WHERE to_regclass('import_parts') IS NOT NULL")) {
-                // Run this only if needed, because a standby rejects even statements that would change nothing.
+                // Run this only if the newest table is missing, because a read-only standby server rejects even
+                // statements that would change nothing.
                 addMissingTables(statements);
             }
             int version = statements.readMeta("schema").map(Integer::parseInt).orElse(0);
@@ -145,22 +147,22 @@ public final class SharedDatabase implements SalesData {
         List<String> columns = statements.queryAll(
                 "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass('sales') AND NOT attisdropped",
                 row -> row.getString(1));
-        SchemaAdditions.addMissing(statements, columns, "TEXT COLLATE \"C\"", "BIGINT");
+        SchemaAdditions.addMissingColumnsAndTables(statements, columns, "TEXT COLLATE \"C\"", "BIGINT");
     }
 
     /**
-     * Registers the token of a new coordinator, as its first write. On return, older coordinators can write nothing
-     * more, and everything they committed can be read.
+     * Registers the fencing token of a new coordinator. This must be the coordinator's first write. Once this method
+     * returns, earlier coordinators can no longer write, and everything that they committed can be read.
      */
-    public void registerToken(long token) throws WriteFailed {
+    public void registerToken(long token) throws WriteFailedException {
         try {
             guard.seal(writePool, token);
             applied = read(SalesView::appliedIndex);
         } catch (StaleTokenException e) {
-            throw new WriteFailed(e);
+            throw new WriteFailedException(e);
         } catch (SQLException | RuntimeException e) {
             // Catch every exception, because the writer thread must survive. Its next attempt may succeed.
-            throw new WriteFailed(
+            throw new WriteFailedException(
                     "cannot register the coordinator's token in the database: "
                             + PostgresErrorClassifier.describeReason(e),
                     true,
@@ -173,7 +175,7 @@ public final class SharedDatabase implements SalesData {
      * this method at a time.
      */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes the field
-    public List<Decision> apply(long token, List<Value.Bytes> payloads) throws WriteFailed {
+    public List<Decision> apply(long token, List<Value.Bytes> payloads) throws WriteFailedException {
         boolean[] decided = new boolean[1];
         try {
             List<Decision> decisions = guard.callInTransaction(writePool, token, connection -> {
@@ -184,15 +186,15 @@ public final class SharedDatabase implements SalesData {
             applied += payloads.size();
             return decisions;
         } catch (StaleTokenException e) {
-            throw new WriteFailed(e);
+            throw new WriteFailedException(e);
         } catch (SQLException | RuntimeException e) {
-            throw new WriteFailed(
+            throw new WriteFailedException(
                     "the database transaction failed: " + PostgresErrorClassifier.describeReason(e), !decided[0], e);
         }
     }
 
     private static List<Decision> applyCommands(Connection connection, List<Value.Bytes> payloads) {
-        // The statements are not closed here, because that would close the connection, which JdbcGuard owns.
+        // The StatementRunner is not closed, because closing it would close the connection, which JdbcGuard owns.
         StatementRunner statements = new StatementRunner(connection);
         long index = Long.parseLong(statements
                 .queryFirst("SELECT value FROM meta WHERE name = 'applied' FOR UPDATE", row -> row.getString(1))
@@ -207,8 +209,8 @@ public final class SharedDatabase implements SalesData {
             state.storeFormatVersion(CommandCodec.requiredLayout(command));
             decisions.add(machine.apply(index, command));
         }
-        state.flush();
-        statements.run("UPDATE meta SET value = ? WHERE name = 'applied'", Long.toString(index));
+        state.flushTotals();
+        statements.executeUpdate("UPDATE meta SET value = ? WHERE name = 'applied'", Long.toString(index));
         return decisions;
     }
 
@@ -217,14 +219,15 @@ public final class SharedDatabase implements SalesData {
      * does. If the database is read-only, this method also replaces the pooled connections. It blocks for a few seconds
      * at most.
      */
-    public Optional<String> probeWritability() {
+    public Optional<String> probeForWriteProblem() {
         try (Connection connection = probePool.getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SHOW transaction_read_only")) {
             if (!row.next() || !row.getString(1).equals("on")) {
                 return Optional.empty();
             }
-            // After a failover the open connections lead to the demoted server, and new ones to the new primary.
+            // After a database failover, the open connections still lead to the old server, which is now read-only. New
+            // connections will reach the new primary server.
             for (HikariDataSource pool : List.of(probePool, writePool, readPool)) {
                 pool.getHikariPoolMXBean().softEvictConnections();
             }
@@ -249,7 +252,8 @@ public final class SharedDatabase implements SalesData {
         try (Connection connection = readPool.getConnection()) {
             connection.setAutoCommit(false);
             try (Statement statement = connection.createStatement()) {
-                // This is set per transaction, because behind a pooler other clients share the session.
+                // These settings are made for each transaction, because a connection pooler such as PgBouncer shares
+                // the database session with other clients.
                 statement.execute(
                         "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; " + connections.statementTimeoutSql());
                 return query.apply(new SalesView(new StatementRunner(connection)));

@@ -16,8 +16,8 @@ import org.postgresql.Driver;
 import org.postgresql.PGConnection;
 
 /**
- * The connections of one node to the PostgreSQL database that all nodes share: for reads, for writes, and for health
- * checks.
+ * Creates the connection pools through which one node reaches the PostgreSQL database that all nodes share. There are
+ * separate pools for reads, for writes and for health checks.
  */
 final class SharedDatabasePools {
     private static final QueuedLog LOG = QueuedLog.of("dev.regente.sales.database.SharedConnections");
@@ -37,9 +37,10 @@ final class SharedDatabasePools {
     private final Supplier<HikariConfig> settings;
     private final boolean pooler;
     /**
-     * The setting that makes the server cancel a statement shortly before the socket timeout. The socket timeout alone
-     * would leave the session waiting on the server. The setting does not apply to commits. That matters because a
-     * cancelled commit would succeed without waiting for the synchronous standby.
+     * The setting that makes the server cancel a statement shortly before the client's socket timeout. With the socket
+     * timeout alone, the client would give up while the statement continued to wait on the server. PostgreSQL does not
+     * apply this setting to commits. That is important, because a cancelled commit would report success without waiting
+     * for the synchronous standby server.
      */
     private final String statementTimeout;
 
@@ -50,7 +51,7 @@ final class SharedDatabasePools {
     }
 
     /**
-     * Creates the connections for this URL, and connects once to check the URL.
+     * Connects once to check the URL, and returns an object that creates connection pools for it.
      *
      * @throws SQLException if no suitable database answers at the URL
      */
@@ -71,8 +72,9 @@ final class SharedDatabasePools {
                     () -> {
                         HikariConfig config = createPoolSettings(url);
                         if (pooler) {
-                            // The next transaction may run in another session, which lacks the statements prepared in
-                            // this one.
+                            // Turn off server-side prepared statements. A pooler such as PgBouncer may run the next
+                            // transaction in another database session, which does not have the statements prepared in
+                            // this session.
                             config.addDataSourceProperty("prepareThreshold", "0");
                         }
                         return config;
@@ -125,8 +127,8 @@ final class SharedDatabasePools {
     }
 
     /**
-     * Returns the pool for writes. Timeouts are set as soon as a connection is borrowed, because the first statement of
-     * every write checks the fencing token and may wait for a lock.
+     * Creates the pool for writes. The timeouts are already in effect when a connection is borrowed, because the first
+     * statement of every write checks the fencing token and may wait for a lock.
      */
     HikariDataSource newWritePool() {
         HikariConfig config = createSingleConnectionSettings("sales-writing");
@@ -134,7 +136,8 @@ final class SharedDatabasePools {
             config.setConnectionInitSql("SET " + IDLE_TRANSACTION_TIMEOUT + "; SET " + statementTimeout);
             return new HikariDataSource(config);
         }
-        // Behind a pooler, a setting lasts for one transaction only.
+        // A pooler may run each transaction in another database session, so the timeouts must be set again for every
+        // transaction.
         return new HikariDataSource(config) {
             @Override
             public Connection getConnection() throws SQLException {
@@ -165,7 +168,10 @@ final class SharedDatabasePools {
         return new HikariDataSource(config);
     }
 
-    /** Returns the settings of a pool with one connection, which is established when the database answers. */
+    /**
+     * Returns the settings of a pool with one connection. Such a pool can be created while the database is down; it
+     * connects once the database answers.
+     */
     private HikariConfig createSingleConnectionSettings(String name) {
         HikariConfig config = settings.get();
         config.setMaximumPoolSize(1);

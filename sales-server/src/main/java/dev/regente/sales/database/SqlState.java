@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The {@link SalesState} backed by SQL. It reads and writes inside the open transaction of the write connection. */
+/**
+ * Implements {@link SalesState}, the data that log commands read and change, with SQL statements. All statements run
+ * inside the open transaction of the connection that writes.
+ */
 final class SqlState extends SalesView implements SalesState {
     private static final int MAX_CACHED = 10_000;
     private static final int ROWS_PER_INSERT = 50;
@@ -27,16 +30,17 @@ final class SqlState extends SalesView implements SalesState {
 
     private final RunningTotals totals = new RunningTotals();
     /**
-     * Caches of the users and stores that sales refer to. They include uncommitted changes, so only a rollback clears
-     * them.
+     * This map and {@code stores} cache the users and stores that sales refer to. The caches may contain uncommitted
+     * changes, so they stay valid after a commit but must be cleared after a rollback.
      */
     private final Map<Cpf, User> users = new HashMap<>();
 
     private final Map<String, Store> stores = new HashMap<>();
     private boolean loginsChanged;
     /**
-     * The newest format version ("layout") of log entries stored since startup or the last rollback. Version 1 is the
-     * default and is never stored.
+     * The highest format version ("layout") of log entries that this object has written to the table {@code meta} since
+     * it was created, or since the last rollback. The initial value is version 1, which is the default and is never
+     * written.
      */
     private long storedLayout = CommandCodec.VERSION;
 
@@ -71,7 +75,7 @@ final class SqlState extends SalesView implements SalesState {
     public void put(User user) {
         users.remove(user.cpf());
         loginsChanged = true;
-        statements.run(
+        statements.executeUpdate(
                 "INSERT INTO users (cpf, name, birth_year, role, password_hash) VALUES (?, ?, ?, ?, ?)"
                         + " ON CONFLICT (cpf) DO UPDATE SET name = excluded.name, birth_year = excluded.birth_year,"
                         + " role = excluded.role, password_hash = excluded.password_hash",
@@ -85,7 +89,7 @@ final class SqlState extends SalesView implements SalesState {
     @Override
     public void put(Session session) {
         loginsChanged = true;
-        statements.run(
+        statements.executeUpdate(
                 "INSERT INTO sessions (token_hash, cpf, expires_millis) VALUES (?, ?, ?) ON CONFLICT (token_hash)"
                         + " DO UPDATE SET cpf = excluded.cpf, expires_millis = excluded.expires_millis",
                 toHex(session.tokenHash()),
@@ -95,13 +99,13 @@ final class SqlState extends SalesView implements SalesState {
 
     @Override
     public void put(Chain chain) {
-        statements.run("INSERT INTO chains (id, name) VALUES (?, ?)", chain.id(), chain.name());
+        statements.executeUpdate("INSERT INTO chains (id, name) VALUES (?, ?)", chain.id(), chain.name());
     }
 
     @Override
     public void put(Store store) {
         stores.remove(store.id());
-        statements.run(
+        statements.executeUpdate(
                 "INSERT INTO stores (id, name, cnpj, chain) VALUES (?, ?, ?, ?)",
                 store.id(),
                 store.name(),
@@ -111,39 +115,40 @@ final class SqlState extends SalesView implements SalesState {
 
     @Override
     public void add(Sale sale) {
-        statements.run(INSERT_SALES + VALUES, toParameters(List.of(sale)));
-        afterInsert(sale);
+        statements.executeUpdate(INSERT_SALES + VALUES, toParameters(List.of(sale)));
+        updateTotalsAndWriteDetails(sale);
     }
 
     @Override
     public boolean addIfAbsent(Sale sale) {
-        boolean added = statements.run(INSERT_SALES + VALUES + SKIP_EXISTING, toParameters(List.of(sale))) == 1;
+        boolean added =
+                statements.executeUpdate(INSERT_SALES + VALUES + SKIP_EXISTING, toParameters(List.of(sale))) == 1;
         if (added) {
-            afterInsert(sale);
+            updateTotalsAndWriteDetails(sale);
         }
         return added;
     }
 
     @Override
     public boolean addAllIfAbsent(List<Sale> sales) {
-        statements.run("SAVEPOINT sales");
+        statements.executeUpdate("SAVEPOINT sales");
         int added = 0;
         for (int from = 0; from < sales.size() && added == from; ) {
             // Insert groups of 50 and then the rest one by one, so that two prepared statements serve batches of any
             // size.
             int to = from + ROWS_PER_INSERT <= sales.size() ? from + ROWS_PER_INSERT : from + 1;
-            added += statements.run(
+            added += statements.executeUpdate(
                     (to - from == 1 ? INSERT_SALES + VALUES : INSERT_MANY) + SKIP_EXISTING,
                     toParameters(sales.subList(from, to)));
             from = to;
         }
         boolean all = added == sales.size();
         if (!all) {
-            statements.run("ROLLBACK TO SAVEPOINT sales");
+            statements.executeUpdate("ROLLBACK TO SAVEPOINT sales");
         }
-        statements.run("RELEASE SAVEPOINT sales");
+        statements.executeUpdate("RELEASE SAVEPOINT sales");
         if (all) {
-            sales.forEach(this::afterInsert);
+            sales.forEach(this::updateTotalsAndWriteDetails);
         }
         return all;
     }
@@ -152,11 +157,11 @@ final class SqlState extends SalesView implements SalesState {
      * Adds a new sale to the running totals, and writes its optional fields. The optional fields are written by a
      * separate statement, because few sales have them and the common insert should stay fast.
      */
-    private void afterInsert(Sale sale) {
+    private void updateTotalsAndWriteDetails(Sale sale) {
         totals.add(sale, 1);
         Sale.Details details = sale.details();
         if (sale.hasDetails()) {
-            statements.run(
+            statements.executeUpdate(
                     "UPDATE sales SET original = ?, payment = ?, customer = ? WHERE id = ?",
                     emptyToNull(details.original()),
                     emptyToNull(details.payment()),
@@ -188,7 +193,7 @@ final class SqlState extends SalesView implements SalesState {
     @Override
     public void markVoid(Sale voided) {
         Sale.Voiding by = voided.voided().orElseThrow();
-        statements.run(
+        statements.executeUpdate(
                 "UPDATE sales SET voided_by = ?, void_reason = ?, voided_at = ? WHERE id = ?",
                 by.by().digits(),
                 by.reason(),
@@ -199,14 +204,14 @@ final class SqlState extends SalesView implements SalesState {
 
     @Override
     public void markValid(Sale sale) {
-        statements.run(
+        statements.executeUpdate(
                 "UPDATE sales SET voided_by = NULL, void_reason = NULL, voided_at = NULL WHERE id = ?", sale.id());
         totals.add(sale, 1);
     }
 
     @Override
     public void put(Import changed) {
-        statements.run(
+        statements.executeUpdate(
                 "INSERT INTO imports (id, file, by_whom, at_millis, voided_by, void_reason, voided_at)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET voided_by = excluded.voided_by,"
                         + " void_reason = excluded.void_reason, voided_at = excluded.voided_at",
@@ -225,7 +230,7 @@ final class SqlState extends SalesView implements SalesState {
      */
     @Override
     public void addToImport(String id, int sales, long cents) {
-        statements.run(
+        statements.executeUpdate(
                 "INSERT INTO import_parts (import_id, first_seq, last_seq, count, cents)"
                         + " SELECT ?, MIN(seq), MAX(seq), COUNT(*), ? FROM (SELECT seq FROM sales ORDER BY seq DESC LIMIT ?) last",
                 id,
@@ -235,7 +240,7 @@ final class SqlState extends SalesView implements SalesState {
 
     @Override
     public void add(Batch batch) {
-        statements.run(
+        statements.executeUpdate(
                 "INSERT INTO batches (id, content_hash, recorded, repeated) VALUES (?, ?, ?, ?)",
                 batch.id(),
                 toHex(batch.contentHash()),
@@ -245,7 +250,7 @@ final class SqlState extends SalesView implements SalesState {
 
     @Override
     public void put(LoginFailures failures) {
-        statements.run(
+        statements.executeUpdate(
                 "INSERT INTO login_failures (cpf, count, last_millis, locked_until) VALUES (?, ?, ?, ?)"
                         + " ON CONFLICT (cpf) DO UPDATE SET count = excluded.count,"
                         + " last_millis = excluded.last_millis, locked_until = excluded.locked_until",
@@ -257,24 +262,25 @@ final class SqlState extends SalesView implements SalesState {
 
     @Override
     public void clearLoginFailures(Cpf cpf) {
-        statements.run("DELETE FROM login_failures WHERE cpf = ?", cpf.digits());
+        statements.executeUpdate("DELETE FROM login_failures WHERE cpf = ?", cpf.digits());
     }
 
     @Override
     public void closeSessions(Cpf cpf, Optional<Value.Bytes> keep) {
         loginsChanged = true;
-        statements.run(
+        statements.executeUpdate(
                 "DELETE FROM sessions WHERE cpf = ? AND token_hash <> ?",
                 cpf.digits(),
                 keep.map(SalesView::toHex).orElse(""));
     }
 
     /**
-     * Stores the newest format version of the entries applied so far. A node must support that version to read the log.
+     * Records the format version of an applied log entry in the table {@code meta}, if it is higher than {@code
+     * storedLayout}. A node must support the recorded version to read the log.
      */
     void storeFormatVersion(long layout) {
         if (layout > storedLayout) {
-            statements.run(
+            statements.executeUpdate(
                     "INSERT INTO meta (name, value) VALUES ('layout', ?) ON CONFLICT (name)"
                             + " DO UPDATE SET value = excluded.value",
                     Long.toString(layout));
@@ -283,7 +289,7 @@ final class SqlState extends SalesView implements SalesState {
     }
 
     /** Writes the running totals. Call it before each commit. */
-    void flush() {
+    void flushTotals() {
         totals.flush(statements);
     }
 
@@ -306,20 +312,20 @@ final class SqlState extends SalesView implements SalesState {
     @Override
     public void closeSession(Value.Bytes tokenHash) {
         loginsChanged = true;
-        statements.run("DELETE FROM sessions WHERE token_hash = ?", toHex(tokenHash));
+        statements.executeUpdate("DELETE FROM sessions WHERE token_hash = ?", toHex(tokenHash));
     }
 
     @Override
     public void dropSessionsExpiredAt(long millis) {
         loginsChanged = true;
-        statements.run("DELETE FROM sessions WHERE expires_millis <= ?", millis);
+        statements.executeUpdate("DELETE FROM sessions WHERE expires_millis <= ?", millis);
     }
 
     @Override
     public void keepNewestSessions(Cpf cpf, int keep) {
         loginsChanged = true;
         // The token hash breaks ties, so that every node drops the same sessions.
-        statements.run(
+        statements.executeUpdate(
                 "DELETE FROM sessions WHERE token_hash IN (SELECT token_hash FROM sessions WHERE cpf = ?"
                         + " ORDER BY expires_millis DESC, token_hash LIMIT 1000000 OFFSET ?)",
                 cpf.digits(),
@@ -328,7 +334,7 @@ final class SqlState extends SalesView implements SalesState {
 
     @Override
     public void appendAudit(Audit line) {
-        statements.run(
+        statements.executeUpdate(
                 "INSERT INTO audit (entry, what, subject, by_whom, reason, at_millis) VALUES (?, ?, ?, ?, ?, ?)",
                 line.index(),
                 line.what(),

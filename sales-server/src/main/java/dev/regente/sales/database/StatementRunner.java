@@ -29,16 +29,16 @@ final class StatementRunner implements AutoCloseable {
     }
 
     /** Runs a statement that changes rows, and returns the number of changed rows. */
-    int run(String sql, Object... values) {
+    int executeUpdate(String sql, Object... values) {
         try {
-            return bind(sql, values).executeUpdate();
+            return prepareAndBind(sql, values).executeUpdate();
         } catch (SQLException e) {
             throw new DatabaseException("a database write failed", e);
         }
     }
 
     /** Runs the SQL statements in a resource file of this package. */
-    void runFile(String name) {
+    void executeSqlResource(String name) {
         String text;
         try (InputStream in = StatementRunner.class.getResourceAsStream(name)) {
             text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -47,13 +47,13 @@ final class StatementRunner implements AutoCloseable {
         }
         for (String sql : text.replaceAll("--[^\n]*", "").split(";")) {
             if (!sql.isBlank()) {
-                run(sql);
+                executeUpdate(sql);
             }
         }
     }
 
     <T> List<T> queryAll(String sql, Row<T> row, Object... values) {
-        try (ResultSet rows = bind(sql, values).executeQuery()) {
+        try (ResultSet rows = prepareAndBind(sql, values).executeQuery()) {
             List<T> found = new ArrayList<>();
             while (rows.next()) {
                 found.add(row.read(rows));
@@ -90,7 +90,7 @@ final class StatementRunner implements AutoCloseable {
         return queryFirst("SELECT value FROM meta WHERE name = ?", row -> row.getString(1), name);
     }
 
-    private PreparedStatement bind(String sql, Object... values) throws SQLException {
+    private PreparedStatement prepareAndBind(String sql, Object... values) throws SQLException {
         PreparedStatement statement = prepared.get(sql);
         if (statement == null) {
             statement = connection.prepareStatement(sql);

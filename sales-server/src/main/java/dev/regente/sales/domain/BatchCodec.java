@@ -52,6 +52,10 @@ final class BatchCodec {
                 .orElse(rec);
     }
 
+    /**
+     * Returns the number that stands for {@code text} in the encoded batch, assigning the next free number if the text
+     * is new.
+     */
     private static int assignIndex(Map<String, Integer> indexes, String text) {
         indexes.putIfAbsent(text, indexes.size());
         return indexes.get(text);
@@ -88,7 +92,7 @@ final class BatchCodec {
                 new Cpf(rec.text("by")),
                 rec.num("at"),
                 rec.has("import")
-                        ? Optional.of(new Command.Source(rec.text("import"), rec.text("file")))
+                        ? Optional.of(new Command.ImportSource(rec.text("import"), rec.text("file")))
                         : Optional.empty());
     }
 

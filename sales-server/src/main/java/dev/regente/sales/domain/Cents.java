@@ -2,7 +2,7 @@ package dev.regente.sales.domain;
 
 import java.util.regex.Pattern;
 
-/** An amount of money in cents, without floating point. */
+/** A positive amount of money. It is stored as a whole number of cents, to avoid floating-point rounding errors. */
 public record Cents(long value) {
 
     /** The largest amount, 99,999,999.99, which has ten digits. */
@@ -23,10 +23,11 @@ public record Cents(long value) {
     }
 
     /**
-     * Parses an amount such as {@code 199.90}, {@code 199,90} or {@code 199}: digits, then at most one comma or dot
-     * with one or two digits after it. No sign, no exponent, no thousands separator.
+     * Parses an amount such as {@code 199.90}, {@code 199,90} or {@code 199}. The text must consist of digits,
+     * optionally followed by a comma or dot and one or two decimals. Signs, exponents and thousands separators are not
+     * allowed.
      *
-     * @throws InvalidInput with the reason
+     * @throws InvalidInput if the text is not such an amount, or the amount is zero or too large
      */
     public static Cents parse(String text) {
         String trimmed = text.strip();

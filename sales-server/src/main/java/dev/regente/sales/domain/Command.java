@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A command in the replicated log of the sales system. It carries every input that its result depends on, apart from
- * the state left by earlier entries. The coordinator (the leader) therefore reads its clock, computes hashes and draws
- * random session tokens before it proposes a command. {@code atMillis} is the coordinator's wall-clock time in
- * milliseconds since 1970, for the audit trail.
+ * A command in the replicated log of the sales system. Every node must get the same result from a command, so the
+ * result may depend only on the command itself and on the state left by earlier entries. For that reason the
+ * coordinator (the leader) reads its clock, computes hashes and draws random session tokens in advance, and puts the
+ * values into the command.
+ *
+ * <p>In the records below, {@code atMillis} is the coordinator's wall-clock time in milliseconds since 1970, and {@code
+ * by} identifies the user who issued the command.
  */
 public sealed interface Command {
 
@@ -47,8 +50,8 @@ public sealed interface Command {
     }
 
     /**
-     * Closes an account: ends its sessions and refuses its password. Its sales stay. A new password from a manager
-     * reopens the account.
+     * Closes an account. The user's sessions end and the user can no longer log in, but the user's sales are kept. A
+     * manager can reopen the account by setting a new password.
      *
      * @param by the manager who closes the account; empty if the operator of a node closes it
      */
@@ -82,7 +85,7 @@ public sealed interface Command {
             LocalDate today,
             Cpf by,
             long atMillis,
-            Optional<Source> source)
+            Optional<ImportSource> source)
             implements Command {
         /** The maximum number of sales in a batch. */
         public static final int MAX_SALES = 1000;
@@ -104,15 +107,21 @@ public sealed interface Command {
      * @param id the id of the import, which is the same in all of its batches
      * @param file the name of the file, for display
      */
-    record Source(String id, String file) {}
+    record ImportSource(String id, String file) {}
 
     /** Voids (cancels) a sale. */
     record VoidSale(String sale, Sale.Voiding by) implements Command {}
 
-    /** Voids up to {@link ImportVoidingRules#STEP} further sales of an import. */
+    /**
+     * Voids (cancels) the sales of the import whose id is {@code source}. One command voids at most {@link
+     * ImportVoidingRules#STEP} sales, so a large import needs several commands.
+     */
     record VoidImport(String source, Sale.Voiding by) implements Command {}
 
-    /** Restores up to {@link ImportVoidingRules#STEP} further sales of a voided import. */
+    /**
+     * Undoes a {@link VoidImport} for the import whose id is {@code source}. One command restores at most {@link
+     * ImportVoidingRules#STEP} sales, so a large import needs several commands.
+     */
     record RestoreImport(String source, Sale.Voiding by) implements Command {}
 
     record AddChain(Chain chain, Cpf by, long atMillis) implements Command {}

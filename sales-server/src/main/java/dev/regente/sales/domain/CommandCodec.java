@@ -8,20 +8,21 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Encodes commands for the replicated log, each as a {@link Value} record with a format version, which is called its
- * layout.
+ * Encodes commands for the replicated log, and decodes them. Each command is encoded as a {@link Value} record that
+ * includes a format version. The code calls a format version a "layout".
  */
 public final class CommandCodec {
-    /** The layout that release 0.1 writes. Old layouts remain readable forever. */
+    /** The first layout, which release 0.1 writes. Later releases must always be able to read old layouts. */
     public static final long VERSION = 1;
 
     /**
-     * The layout with {@link Sale.Details} and imports that can be voided. Release 0.1 cannot read this layout, so it
-     * is not used until every voting node has reported support for it. The same holds for each later layout.
+     * The second layout, which adds {@link Sale.Details} (such as returns of goods) and imports that can be voided.
+     * Release 0.1 cannot read this layout, so it is not used until every voting node has reported support for it. Every
+     * later layout is introduced in the same way.
      */
     public static final long RETURNS = 2;
 
-    /** The layout with closed accounts. Release 0.2 cannot read it. */
+    /** The third layout, which adds the command that closes an account. Release 0.2 cannot read it. */
     public static final long CLOSED_ACCOUNTS = 3;
 
     /** The newest layout that this program reads. */
@@ -222,7 +223,10 @@ public final class CommandCodec {
         return new Store(rec.text("id"), rec.text("name"), rec.text("cnpj"), rec.text("chain"));
     }
 
-    /** Encodes a sale. A command never contains a voided sale, because voiding is a separate command. */
+    /**
+     * Encodes a sale. Whether the sale is voided (cancelled) is not encoded, because a command only ever contains new
+     * sales, and voiding is a separate command.
+     */
     private static Value.Rec encodeSale(Sale sale) {
         Value.Rec rec = Value.rec("sale")
                 .with("id", sale.id())
@@ -237,7 +241,10 @@ public final class CommandCodec {
         return sale.hasDetails() ? rec.with("more", encodeDetails(sale.details())) : rec;
     }
 
-    /** Encodes the optional details of a sale as a sequence without names, for single sales and batches. */
+    /**
+     * Encodes the optional details of a sale as a sequence of values without field names. Single sales and batches both
+     * use this encoding.
+     */
     static Value.Seq encodeDetails(Sale.Details details) {
         return new Value.Seq(List.of(
                 Value.of(details.returned() ? 1 : 0),

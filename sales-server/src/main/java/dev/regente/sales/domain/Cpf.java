@@ -1,8 +1,8 @@
 package dev.regente.sales.domain;
 
 /**
- * A Brazilian taxpayer number: eleven digits. The check digits are not verified here, because widely used sample
- * numbers have wrong check digits; a server can verify them with {@link #hasValidCheckDigits}.
+ * A CPF, the eleven-digit Brazilian taxpayer number. The constructor does not verify the two check digits, because
+ * widely used sample numbers have wrong check digits. A server can verify them with {@link #hasValidCheckDigits}.
  *
  * @param digits exactly eleven ASCII digits
  */

@@ -48,8 +48,9 @@ public sealed interface Decision {
     /**
      * Sales of an import were voided or restored.
      *
+     * @param source the id of the import
      * @param changed the number of sales that this command changed
-     * @param more whether more sales remain to be changed; repeating the command changes the next ones
+     * @param more whether more sales remain to be changed; if so, the command must be repeated
      */
     record ImportChanged(String source, int changed, boolean more) implements Decision {}
 
@@ -57,13 +58,15 @@ public sealed interface Decision {
      * The reason why a sale of a batch cannot be recorded.
      *
      * @param place the index of the sale in the batch, from 0
+     * @param sale the id of the sale
+     * @param detail an explanation for the user
      */
     record Fault(int place, String sale, Reason reason, String detail) {}
 
     /**
-     * A wrong password was counted.
+     * A failed login was recorded.
      *
-     * @param lockedUntilMillis wall-clock time until which the account is locked; 0 if it is not
+     * @param lockedUntilMillis the wall-clock time until which the account is locked; 0 if the account is not locked
      */
     record LoginNoted(long lockedUntilMillis) implements Decision {}
 
@@ -72,10 +75,13 @@ public sealed interface Decision {
 
     record PasswordChanged() implements Decision {}
 
+    /** The chain of stores was added. {@code repeat} is true if an earlier command had already added the same chain. */
     record ChainAdded(Chain chain, boolean repeat) implements Decision {}
 
+    /** The store was added. {@code repeat} is true if an earlier command had already added the same store. */
     record StoreAdded(Store store, boolean repeat) implements Decision {}
 
+    /** The sample data was loaded. {@code sales} is the number of sample sales. */
     record Seeded(int sales) implements Decision {}
 
     /** The command was declined, and changed nothing. */
@@ -90,7 +96,10 @@ public sealed interface Decision {
         UNKNOWN_IMPORT("unknown-import"),
         /** The refunds for returned goods would add up to more than the amount of the sale. */
         RETURN_TOO_LARGE("return-too-large"),
-        /** The sale cannot be voided, because it has refunds for returned goods that are not voided. */
+        /**
+         * The sale cannot be voided, because some of its goods were returned and refunded. Those returns must be voided
+         * first.
+         */
         HAS_RETURNS("has-returns"),
         CPF_TAKEN("cpf-taken"),
         /** The id is already used by a sale, batch, chain or store with different content. */
@@ -105,6 +114,7 @@ public sealed interface Decision {
         /** The date is after the leader's current date. */
         FUTURE_DATE("future-date"),
         MANAGER_EXISTS("manager-exists"),
+        /** Sample data cannot be loaded, because the system already has chains, stores or sales. */
         NOT_EMPTY("not-empty"),
         /** Too many wrong passwords; the account is locked for a while. */
         LOCKED("account-locked"),

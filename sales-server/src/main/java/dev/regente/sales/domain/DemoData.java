@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The sample data for courses: five users, three chains, six stores and nine sales, 1,670.00 in total. All numbers are
- * invented; the CPFs (Brazilian tax IDs) have wrong check digits on purpose.
+ * The sample data that is used in courses: five users, three chains, six stores, and nine sales that add up to
+ * 1,670.00. All numbers are invented. The CPFs (Brazilian tax IDs) deliberately have wrong check digits.
  */
 public final class DemoData {
     /** The password of all sample users. */
@@ -20,16 +20,16 @@ public final class DemoData {
 
     private static final List<Integer> DAYS_AGO = List.of(75, 62, 40, 20, 9, 5, 3, 1, 0);
 
-    /** How to log in to the sample data, for the operator. */
+    /** A message that tells the operator how to log in as one of the sample users. */
     public static final String LOGINS = "log in as the seller Ana with the CPF " + ANA.digits()
             + ", or as the manager Lucas with " + LUCAS.digits() + "; the password is " + PASSWORD;
 
     private DemoData() {}
 
-    /** Returns whether this is the published login of a sample user. */
+    /** Returns whether the CPF and the password are the publicly known credentials of a sample user. */
     public static boolean isSampleLogin(Cpf cpf, String password) {
         return password.equals(PASSWORD)
-                && createFixedDateSeed("").users().stream()
+                && createLoadCommandWithFixedDates("").users().stream()
                         .anyMatch(user -> user.cpf().equals(cpf));
     }
 
@@ -39,8 +39,8 @@ public final class DemoData {
      *
      * @param passwordHash the hash of {@link #PASSWORD}, for all users
      */
-    public static Command.Seed createSeed(String passwordHash, LocalDate today) {
-        Command.Seed fixed = createFixedDateSeed(passwordHash);
+    public static Command.Seed createLoadCommand(String passwordHash, LocalDate today) {
+        Command.Seed fixed = createLoadCommandWithFixedDates(passwordHash);
         List<Sale> sales = new ArrayList<>();
         for (Sale sale : fixed.sales()) {
             LocalDate date = today.minusDays(DAYS_AGO.get(sales.size()));
@@ -54,7 +54,7 @@ public final class DemoData {
      *
      * @param passwordHash the hash of {@link #PASSWORD}, for all users
      */
-    public static Command.Seed createFixedDateSeed(String passwordHash) {
+    public static Command.Seed createLoadCommandWithFixedDates(String passwordHash) {
         return new Command.Seed(
                 List.of(
                         new User(JOAO, "João", 1990, Role.SELLER, passwordHash),

@@ -7,15 +7,16 @@ import java.util.Optional;
 
 /**
  * The rules of {@link SalesMachine} for voiding (cancelling) and restoring all sales that were imported from one file.
- * Each command changes a limited number of sales, so that no log entry blocks a node for long. Sales that were voided
- * individually stay as they are.
+ * Each command changes a limited number of sales, so that no log entry blocks a node for long. A sale that was voided
+ * on its own, rather than with its import, stays voided when the import is restored.
  */
 public record ImportVoidingRules(SalesState state) {
     /** The maximum number of sales that one command changes. */
     public static final int STEP = 2000;
 
-    /** Records that these sales belong to an import. */
-    static void addSales(SalesState state, Command.RecordBatch batch, Command.Source source, List<Sale> sales) {
+    /** Records that these sales belong to an import, and creates the import if this is its first batch. */
+    static void assignSalesToImport(
+            SalesState state, Command.RecordBatch batch, Command.ImportSource source, List<Sale> sales) {
         if (state.findImport(source.id()).isEmpty()) {
             state.put(
                     new SalesState.Import(source.id(), source.file(), batch.by(), batch.atMillis(), Optional.empty()));
@@ -29,12 +30,13 @@ public record ImportVoidingRules(SalesState state) {
     }
 
     Decision voidNextSales(long index, Command.VoidImport command) {
-        Optional<Declined> refusal = checkMayChange(command.source(), command.by());
+        Optional<Declined> refusal = findReasonToDecline(command.source(), command.by());
         if (refusal.isPresent()) {
             return refusal.get();
         }
         SalesState.Import imported = state.findImport(command.source()).orElseThrow();
-        // All sales are voided with the user, reason and time of the first command for this import.
+        // Voiding a large import takes several commands. All of them mark their sales with the user, reason and time of
+        // the first command, so that restoring the import can find exactly those sales.
         Sale.Voiding by = imported.voided().orElse(command.by());
         if (imported.voided().isEmpty()) {
             state.put(new SalesState.Import(
@@ -48,7 +50,7 @@ public record ImportVoidingRules(SalesState state) {
     }
 
     Decision restoreNextSales(long index, Command.RestoreImport command) {
-        Optional<Declined> refusal = checkMayChange(command.source(), command.by());
+        Optional<Declined> refusal = findReasonToDecline(command.source(), command.by());
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -68,7 +70,7 @@ public record ImportVoidingRules(SalesState state) {
         return new Decision.ImportChanged(imported.id(), changed.size(), more);
     }
 
-    private Optional<Declined> checkMayChange(String id, Sale.Voiding by) {
+    private Optional<Declined> findReasonToDecline(String id, Sale.Voiding by) {
         if (!state.isManager(by.by())) {
             return Optional.of(new Declined(Reason.NOT_A_MANAGER, "only a manager may void or restore an import"));
         }

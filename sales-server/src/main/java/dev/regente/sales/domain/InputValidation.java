@@ -5,7 +5,11 @@ import java.time.LocalDate;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Validates and normalizes the names, ids, dates and other texts that users enter. */
+/**
+ * Validates and normalizes the names, ids, dates and other texts that users enter. Each method returns the accepted
+ * value, or throws {@link InvalidInput} with a message for the user. The parameter {@code field} names the input in
+ * that error.
+ */
 public final class InputValidation {
     /** The maximum length of the name of a person, chain or store, in characters. */
     public static final int MAX_NAME = 100;
@@ -32,17 +36,26 @@ public final class InputValidation {
 
     private InputValidation() {}
 
-    /** Checks a name: 1 to {@link #MAX_NAME} characters after stripping, no control characters. */
+    /**
+     * Returns a name without surrounding white space. It must have 1 to {@link #MAX_NAME} characters and no control
+     * characters.
+     */
     public static String checkName(String field, String text) {
         return checkText(field, text, MAX_NAME);
     }
 
-    /** Checks a reason: 1 to {@link #MAX_REASON} characters after stripping, no control characters. */
+    /**
+     * Returns the reason for voiding a sale or import without surrounding white space. It must have 1 to {@link
+     * #MAX_REASON} characters and no control characters.
+     */
     public static String checkReason(String text) {
         return checkText("reason", text, MAX_REASON);
     }
 
-    /** Checks an optional text: up to {@code max} characters after stripping, no control characters. */
+    /**
+     * Returns an optional text without surrounding white space. It may be empty, and must have at most {@code max}
+     * characters and no control characters.
+     */
     public static String checkOptionalText(String field, String text, int max) {
         return text.isBlank() ? "" : checkText(field, text, max);
     }

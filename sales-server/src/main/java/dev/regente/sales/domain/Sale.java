@@ -31,10 +31,11 @@ public record Sale(
     }
 
     /**
-     * The fields that few sales have; texts may be empty. Release 0.1 cannot read a sale with any of them.
+     * The optional fields that only a few sales have. A text is empty if it was not given. A node that runs release 0.1
+     * cannot read a log entry in which any of these fields is set.
      *
      * @param returned whether this is a return of goods: the amount was refunded, and totals subtract it
-     * @param original the id of the returned sale
+     * @param original for a return, the id of the sale in which the goods were bought
      * @param payment the payment method
      * @param customer the name of the customer
      */
@@ -48,7 +49,7 @@ public record Sale(
         return !details.equals(Details.NOTHING);
     }
 
-    /** Returns the contribution to totals, in cents; negative for a return. */
+    /** Returns the amount that this sale adds to totals, in cents. The amount is negative for a return. */
     public long cents() {
         return details.returned() ? -amount.value() : amount.value();
     }

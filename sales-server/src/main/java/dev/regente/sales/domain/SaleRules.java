@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The rules of {@link SalesMachine} for single sales, batches, and voiding (cancelling) a sale. A "return" is a refund
- * for returned goods, recorded like a sale.
+ * The rules by which {@link SalesMachine} records single sales, records batches of sales, and voids (cancels) a sale. A
+ * "return" is a refund for returned goods, which is recorded like a sale. Each {@code check} method returns the reason
+ * to decline the command, or empty if the check passes.
  */
 record SaleRules(SalesState state) {
     private static final int MAX_FAULTS = 100;
@@ -62,8 +63,8 @@ record SaleRules(SalesState state) {
     }
 
     /**
-     * Declines a request that was still in flight when the user's account was closed. Managers may still import that
-     * user's sales.
+     * Checks that the user's account has not been closed, which can happen while a request is in flight. Only the user
+     * who sends a request is checked, so managers can still import the sales of a seller whose account is closed.
      */
     private Optional<Declined> checkAccountOpen(Cpf user) {
         return state.findUser(user).filter(User::isClosed).map(closed -> declineClosedAccount());
@@ -74,8 +75,9 @@ record SaleRules(SalesState state) {
     }
 
     /**
-     * Returns whether a retry describes the same sale. If the client sent no date, dates are ignored, because the day
-     * may have changed.
+     * Returns whether a retry describes the same sale as the first request. If the client sent no date in either
+     * request, the dates are not compared: the server filled in its current date, which may have changed between the
+     * two requests.
      */
     private static boolean hasSameContent(Sale first, Sale repeat) {
         boolean sameDate = repeat.dateGiven() ? repeat.date().equals(first.date()) : !first.dateGiven();
@@ -167,8 +169,8 @@ record SaleRules(SalesState state) {
     }
 
     /**
-     * Adds all sales at once if all are new and valid, and returns whether it did. Nearly every import takes this fast
-     * path.
+     * Adds all sales of the batch at once if all of them are new and valid, and returns whether they were added. This
+     * is faster than examining the sales one by one, and succeeds for nearly every import.
      */
     private boolean addAllIfNew(Command.RecordBatch command, Role role) {
         for (Sale sale : command.sales()) {
@@ -183,7 +185,7 @@ record SaleRules(SalesState state) {
     private Decision finishBatch(long index, Command.RecordBatch command, List<Sale> newSales) {
         int repeated = command.sales().size() - newSales.size();
         state.add(new SalesState.Batch(command.id(), command.contentHash(), newSales.size(), repeated));
-        command.source().ifPresent(source -> ImportVoidingRules.addSales(state, command, source, newSales));
+        command.source().ifPresent(source -> ImportVoidingRules.assignSalesToImport(state, command, source, newSales));
         state.appendAudit(new SalesState.Audit(
                 index, "import-batch", command.id(), command.by().digits(), "", command.atMillis()));
         return new Decision.BatchRecorded(command.id(), newSales.size(), repeated, false);

@@ -244,7 +244,8 @@ public final class SalesMachine {
             return new Declined(Reason.NOT_EMPTY, "sample data is only loaded into an empty system");
         }
         for (User user : seed.users()) {
-            // The operator may have created a manager with this CPF, whose account stays as it is.
+            // An account with this CPF may already exist, such as a manager whom the operator created. Such an account
+            // is not overwritten.
             if (state.findUser(user.cpf()).isEmpty()) {
                 state.put(user);
             }

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of {@link SalesMachine}, which results from all log entries applied so far. Only the machine changes it, on
- * one thread. {@code put} replaces an object with the same key.
+ * The users, stores, sales and other data that {@link SalesMachine} reads and changes when it applies the entries of
+ * the replicated log. Only that class changes the data, and only on one thread. Each {@code put} method stores an
+ * object, replacing any object with the same key.
  *
- * <p>A void sale is one that a manager has cancelled; all others are valid.
+ * <p>A sale is called void if a manager has cancelled it, and valid otherwise.
  */
 public interface SalesState {
     Optional<User> findUser(Cpf cpf);
@@ -25,17 +26,17 @@ public interface SalesState {
     /** Returns the recent failed logins to this account. */
     Optional<LoginFailures> findLoginFailures(Cpf cpf);
 
-    /** Returns whether there is a manager whose account is open. */
+    /** Returns whether there is a manager whose account has not been closed. */
     boolean hasManager();
 
-    /** Returns whether this CPF (Brazilian tax ID) belongs to a manager whose account is open. */
+    /** Returns whether this CPF (Brazilian tax ID) belongs to a manager whose account has not been closed. */
     default boolean isManager(Cpf cpf) {
         return findUser(cpf)
                 .filter(user -> user.role() == Role.MANAGER && !user.isClosed())
                 .isPresent();
     }
 
-    /** Returns whether there are no chains, stores and sales. */
+    /** Returns whether there are no chains, no stores and no sales. Users do not count. */
     boolean isEmpty();
 
     void put(User user);
@@ -90,9 +91,10 @@ public interface SalesState {
     void addToImport(String id, int sales, long cents);
 
     /**
-     * Returns the first sales of an import that have the given void status, in log order.
+     * Returns up to {@code limit} sales of the import with the given id, in the order in which they were recorded.
      *
-     * @param voided the user, reason and time with which the sales were voided; empty for sales that are not voided
+     * @param voided selects the sales: if empty, those that are not voided; otherwise those that were voided by this
+     *     user, for this reason and at this time
      * @param limit the maximum number of sales
      */
     List<Sale> listImportSales(String id, Optional<Sale.Voiding> voided, int limit);
@@ -116,7 +118,7 @@ public interface SalesState {
     /** Removes the sessions of this user, except the session whose token hash is {@code keep}. */
     void closeSessions(Cpf cpf, Optional<Value.Bytes> keep);
 
-    /** Appends a line to the audit trail, which is never changed. */
+    /** Appends a line to the audit trail. Existing lines are never changed. */
     void appendAudit(Audit line);
 
     /**
@@ -158,9 +160,10 @@ public interface SalesState {
     /**
      * The recent failed logins to an account.
      *
-     * @param count the number of failed logins since the last successful login, lock or long pause
+     * @param count the number of consecutive failed logins. The count starts again after a successful login, when the
+     *     account is locked, and after a long time without a failed login
      * @param lastMillis wall-clock time of the last failed login, in milliseconds since 1970
-     * @param lockedUntilMillis the end of the lock; 0 if the account is not locked
+     * @param lockedUntilMillis the wall-clock time until which the account is locked; 0 if the account is not locked
      */
     record LoginFailures(Cpf cpf, int count, long lastMillis, long lockedUntilMillis) {}
 }

@@ -3,7 +3,8 @@ package dev.regente.sales.domain;
 /**
  * A user account.
  *
- * @param passwordHash a bcrypt hash with its salt, never printed; {@link #CLOSED} if the account is closed
+ * @param passwordHash the bcrypt hash of the password, including its salt, or {@link #CLOSED} if the account is closed.
+ *     {@link #toString} omits it, to keep it out of logs
  */
 public record User(Cpf cpf, String name, int birthYear, Role role, String passwordHash) {
 

@@ -8,9 +8,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs non-blocking tasks on a thread pool, and wakes one thread for every eight tasks. The server sends many HTTP
- * responses at once when a group of sales is committed, and waking a thread for each response would cost as much as
- * sending it. Thread-safe.
+ * Runs short, non-blocking tasks on a thread pool, but wakes only one thread of the pool for every eight unfinished
+ * tasks. The server uses this to send HTTP responses. Many responses are due at once when a group of sales is
+ * committed, and waking a thread for each response would cost as much as sending the response. Thread-safe.
  */
 final class BatchingExecutor implements Executor {
     private static final QueuedLog LOG = QueuedLog.of("dev.regente.sales.http.ShortTasks");
@@ -28,18 +28,19 @@ final class BatchingExecutor implements Executor {
     /** Queues a task. If the pool rejects the work, the queued tasks run on the calling thread. */
     @Override
     public void execute(Runnable task) {
-        // Add the task before counting it. A running thread polls again after each task, and so finds the new task.
+        // Queue the task before counting it. If no thread is woken below, another task was still unfinished at that
+        // point. The thread that runs that task polls the queue afterwards, and is sure to find this task there.
         waiting.add(task);
         if (unfinished.getAndIncrement() % TASKS_PER_THREAD == 0) {
             try {
-                pool.execute(this::runWaiting);
+                pool.execute(this::runQueuedTasks);
             } catch (RejectedExecutionException e) {
-                runWaiting();
+                runQueuedTasks();
             }
         }
     }
 
-    private void runWaiting() {
+    private void runQueuedTasks() {
         for (Runnable task = waiting.poll(); task != null; task = waiting.poll()) {
             try {
                 task.run();

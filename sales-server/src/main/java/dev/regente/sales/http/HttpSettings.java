@@ -10,12 +10,16 @@ import javax.net.ssl.SSLContext;
 /**
  * The settings of a node's HTTP server.
  *
+ * @param host the address to listen on
  * @param port the port to listen on, or 0 to let the operating system choose one
- * @param publicHost the host by which clients and other nodes reach this node; the certificate must name it
+ * @param publicHost the host name by which clients and other nodes reach this node; the TLS certificate must include
+ *     this name
  * @param tls the certificate files; empty for plain HTTP
- * @param proxyTrust the trusted authorities for TLS proxies in front of other nodes; empty to use the JVM's defaults
- * @param proxies the addresses of proxies whose {@code X-Forwarded-For} names the client
- * @param plainAllowed whether requests may be forwarded to another machine unencrypted
+ * @param proxyTrust the certificate authorities to trust when this node connects to another node that is behind a TLS
+ *     proxy; empty to use the JVM's defaults
+ * @param proxies the addresses of trusted proxies. For a request from such a proxy, the client's address is taken from
+ *     the header {@code X-Forwarded-For}
+ * @param plainAllowed whether requests may be forwarded to another machine without encryption
  */
 public record HttpSettings(
         String host,

@@ -9,7 +9,7 @@ import dev.regente.sales.http.exchange.ResponseJson;
 import dev.regente.sales.http.exchange.RouteTable;
 import dev.regente.sales.http.exchange.SlowClientGuard;
 import dev.regente.sales.http.node.ServerMetrics;
-import dev.regente.sales.log.LogException;
+import dev.regente.sales.log.SalesLogException;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -29,14 +29,18 @@ import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 
 /**
  * Handles every HTTP request: applies a filter that may reject the request, reads the body, and then runs the matching
- * route. Routes that never block ("quick" routes) run on the thread that reads requests, so that health checks and
- * sales never queue; all others run on a pool of worker threads. Errors are sent to the client as a {@link Problem}.
+ * route. Routes that never block ("quick" routes) run directly on the thread that reads requests, so that health checks
+ * and new sales do not have to wait for a worker. All other routes run on a pool of worker threads. Errors are sent to
+ * the client as a {@link Problem}, the API's JSON error format.
  */
 final class RequestHandler extends Handler.Abstract.NonBlocking {
     private static final QueuedLog LOG = QueuedLog.of(RequestHandler.class);
     private static final List<String> METHODS = List.of("GET", "HEAD", "POST", "DELETE", "OPTIONS", "PUT", "PATCH");
 
-    /** The maximum number of pipelined requests that a thread handles for one connection before others get a turn. */
+    /**
+     * The maximum number of requests that a thread handles in a row for one connection before other connections get a
+     * turn. It matters for clients that send requests without waiting for the responses (pipelining).
+     */
     private static final int MAX_IN_A_ROW = 8;
 
     private final RouteTable routes;
@@ -45,8 +49,8 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     private final ServerMetrics metrics;
     private final Predicate<ClientExchange> filter;
     private final AtomicInteger openRequests = new AtomicInteger();
-    private final ThreadLocal<ConsecutiveRequests> consecutiveRequests =
-            ThreadLocal.withInitial(ConsecutiveRequests::new);
+    private final ThreadLocal<ConsecutiveRequestCounter> consecutiveRequests =
+            ThreadLocal.withInitial(ConsecutiveRequestCounter::new);
 
     /**
      * Creates the handler.
@@ -105,9 +109,9 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
                     exchange.requireSessionTokenHash();
                 }
                 if (request.getLength() > endpoint.maxBytes()) {
-                    throw createTooLargeProblem(exchange, endpoint);
+                    throw rejectTooLargeBody(exchange, endpoint);
                 }
-                readBody(exchange, request, endpoint);
+                readBodyAndDispatch(exchange, request, endpoint);
             }
         } catch (RuntimeException | StackOverflowError e) {
             sendProblem(exchange, e);
@@ -116,7 +120,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     }
 
     /** Counts the requests that a thread has handled in a row for one connection. */
-    private static final class ConsecutiveRequests {
+    private static final class ConsecutiveRequestCounter {
         private String connection = "";
         private int length;
 
@@ -149,18 +153,21 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
 
     // ---- the body
 
-    /** Creates the error for a body that is too large, and closes the connection after the response. */
-    private static Problem createTooLargeProblem(ClientExchange exchange, RouteTable.Endpoint endpoint) {
+    /**
+     * Creates the error for a body that is too large, and sets the header that closes the connection after the
+     * response.
+     */
+    private static Problem rejectTooLargeBody(ClientExchange exchange, RouteTable.Endpoint endpoint) {
         exchange.setHeader("Connection", "close");
         return Problem.of(413, "too-large", "the request body may have at most " + endpoint.maxBytes() + " bytes");
     }
 
-    private void readBody(ClientExchange exchange, Request request, RouteTable.Endpoint endpoint) {
+    private void readBodyAndDispatch(ClientExchange exchange, Request request, RouteTable.Endpoint endpoint) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
         long expectedBytes = request.getLength() < 0 ? endpoint.maxBytes() : request.getLength();
         new BodyReader(request, expectedBytes, endpoint.maxBytes(), bytes, whole -> {
                     if (bytes.size() > endpoint.maxBytes()) {
-                        sendProblem(exchange, createTooLargeProblem(exchange, endpoint));
+                        sendProblem(exchange, rejectTooLargeBody(exchange, endpoint));
                     } else if (whole) {
                         exchange.setBody(bytes.toByteArray());
                         dispatch(exchange, endpoint);
@@ -258,8 +265,8 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
                 }
             });
         } catch (RuntimeException | StackOverflowError e) {
-            // Bad input can cause an exception or a stack overflow, and must fail only this request. Other errors exit
-            // the process.
+            // Bad input can cause an exception or a stack overflow, which must fail only this request. Any other Error
+            // is not caught here, and makes the process exit.
             sendProblem(exchange, e);
         }
     }
@@ -286,7 +293,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
             return problem;
         } else if (cause instanceof InvalidInput refused) {
             return Problem.of(refused);
-        } else if (cause instanceof LogException log) {
+        } else if (cause instanceof SalesLogException log) {
             return Problem.of(log);
         } else if (cause instanceof RejectedExecutionException) {
             return Problem.unknownOutcome(503, "busy", "this node is overloaded or shutting down; try another node");

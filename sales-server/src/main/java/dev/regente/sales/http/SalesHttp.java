@@ -52,9 +52,10 @@ import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 /**
- * The HTTP server of one node. All errors are sent as problem details (RFC 9457); no stack trace or error page of the
- * framework reaches a client. No thread waits for a client or for the replicated log, so a few threads serve many
- * clients.
+ * The HTTP server of one node of the sales system. It configures Jetty and registers all routes.
+ *
+ * <p>All errors are sent as problem details (RFC 9457), so a client never sees a stack trace or one of Jetty's error
+ * pages. No thread waits for a client or for the replicated log, so a few threads can serve many clients.
  */
 public final class SalesHttp implements AutoCloseable {
     private static final int MAX_THREADS = 12;
@@ -67,7 +68,10 @@ public final class SalesHttp implements AutoCloseable {
     private static final int IDLE_MILLIS_AT_LIMIT = 1_000;
 
     private static final int STOP_MILLIS = 2_000;
-    /** The socket send buffer, which limits the kernel memory used for a client that does not read. */
+    /**
+     * The size of each socket's send buffer. It limits the operating system's memory that a client occupies by not
+     * reading its response.
+     */
     private static final int SEND_BUFFER_BYTES = 128 * 1024;
 
     private final Server server;
@@ -157,7 +161,7 @@ public final class SalesHttp implements AutoCloseable {
             if (certificate.isPresent() && !exchange.isEncrypted()) {
                 throw Problem.of(400, "needs-https", "this node serves HTTPS; use https:// instead of http://");
             }
-            if (pages.handleCors(exchange)) {
+            if (pages.addCorsHeadersAndAnswerPreflight(exchange)) {
                 return false;
             }
             origins.rejectForeignOrigin(exchange);
@@ -172,8 +176,8 @@ public final class SalesHttp implements AutoCloseable {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         Executor threads = server.getThreadPool();
-        // After a group of responses, many connections read their next request at once. Batch those tasks on a few
-        // threads.
+        // When several responses are sent together, their connections all become ready to read the next request at the
+        // same time. These read tasks are short, so they run in batches on a few threads.
         Executor executor = task -> (task instanceof Connection ? shortTasks : threads).execute(task);
         ServerConnector made = new ServerConnector(server, executor, null, null, 1, 1, createConnectionFactories(http));
         made.setHost(settings.host());
@@ -185,22 +189,24 @@ public final class SalesHttp implements AutoCloseable {
     }
 
     /**
-     * Creates the protocols of the port. With a certificate, the port also accepts plain HTTP, so that the server can
-     * answer such requests with an error that names the right scheme.
+     * Creates Jetty's connection factories, which determine the protocols that the port speaks: HTTP without a
+     * certificate, and HTTPS with a certificate. An HTTPS port also accepts plain HTTP, but only to answer with an
+     * error that tells the client to use {@code https://}.
      */
     private ConnectionFactory[] createConnectionFactories(HttpConfiguration http) {
         HttpConnectionFactory plain = new HttpConnectionFactory(http);
         if (certificate.isEmpty()) {
             return new ConnectionFactory[] {plain};
         }
-        // No SNI check: the certificate was validated for the advertised host, but clients may use other names.
+        // Do not check the host name that the client asks for (SNI). The certificate was validated for this node's
+        // advertised host, but clients may reach the node under other names.
         http.addCustomizer(new SecureRequestCustomizer(false));
         SslConnectionFactory encrypted =
                 new SslConnectionFactory(certificate.get().sslContextFactory(), HttpVersion.HTTP_1_1.asString());
         return new ConnectionFactory[] {new DetectorConnectionFactory(encrypted), plain};
     }
 
-    /** Adds the routes that every node answers itself. */
+    /** Adds the routes that every node answers itself, without forwarding the request to the leader. */
     private void addNodeRoutes(RouteTable routes) {
         routes.addNonBlockingGet("/api/openapi.json", node::serveOpenApi)
                 .addNonBlockingGet("/api/cluster", node::serveClusterStatus)
@@ -221,7 +227,7 @@ public final class SalesHttp implements AutoCloseable {
                 .addPost(
                         "/api/session/password",
                         limits.limitPasswordChecks(routing.routeToCoordinator(accounts::changePassword)))
-                .addPost("/api/users", limits.limitNewAccounts(routing.routeToCoordinator(accounts::register)))
+                .addPost("/api/users", limits.limitNewAccounts(routing.routeToCoordinator(accounts::createAccount)))
                 .addGet("/api/users", routing.routeRead(accounts::listAccounts))
                 .addPost("/api/users/{cpf}/password", routing.routeToCoordinator(accounts::resetPassword))
                 .addPost("/api/users/{cpf}/close", routing.routeToCoordinator(accounts::closeAccount));
@@ -244,7 +250,7 @@ public final class SalesHttp implements AutoCloseable {
                 .addUploadPost(
                         "/api/import-preview",
                         ImportRoutes.MAX_FILE_BYTES,
-                        routing.routeUpload(new ImportRoutes(services, api, workers)::preview))
+                        routing.routeUpload(new ImportRoutes(services, api, workers)::previewFile))
                 .addPost("/api/imports/{id}/void", routing.routeToCoordinator(batches::voidImport))
                 .addPost("/api/imports/{id}/restore", routing.routeToCoordinator(batches::restoreImport))
                 .addPost("/api/chains", routing.routeToCoordinator(catalog::addChain))
@@ -267,7 +273,7 @@ public final class SalesHttp implements AutoCloseable {
         return connector.getLocalPort();
     }
 
-    /** Lets {@code /health/ready} report that the node is ready. */
+    /** Records that the node has finished starting. Until then, {@code /health/ready} reports that it is not ready. */
     public void markStarted() {
         node.markStarted();
     }

@@ -49,14 +49,14 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, Long> logEnds = new ConcurrentHashMap<>();
     /**
-     * Identifies this process. It is securely random because it is also the {@link #secret} that authenticates
-     * forwarded requests.
+     * A random number that identifies this process. It comes from {@code SecureRandom} because it also serves as the
+     * {@link #secret} that authenticates forwarded requests.
      */
     private final long process = new SecureRandom().nextLong();
 
     private final Map<NodeId, Long> processes = new ConcurrentHashMap<>();
     private final AtomicLong lastTerm = new AtomicLong();
-    private Attachment<ContactMessage> contact;
+    private Attachment<PeerMessage> contact;
     /** The election of this node. It is null until {@link #connectToElection} sets it. */
     private volatile Election election;
 
@@ -75,7 +75,7 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     public ElectionBuilder attachTo(ElectionBuilder builder, URI ownHttp) {
         http.put(self, ownHttp);
         layouts.put(self, CommandCodec.NEWEST);
-        contact = Attachment.of("contact", new ContactKernel(ownHttp.toString(), process), new ContactCodec())
+        contact = Attachment.of("contact", new PeerMessagingKernel(ownHttp.toString(), process), new PeerMessageCodec())
                 .followsMembers(MemberChanges.IGNORED)
                 .listener(this::onContactNotice);
         return builder.attach(contact);
@@ -116,8 +116,8 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     }
 
     /**
-     * Queues a request for an attached kernel. The supplier runs on the event loop. Returns false if the node is not
-     * running or is overloaded.
+     * Queues a request for one of the kernels that are attached to the election. The supplier creates the request
+     * later, on the election's event loop. Returns false if the node is not running or is overloaded.
      */
     boolean sendToKernel(Attachment<?> kernel, Supplier<Ask> request) {
         return election != null && kernel.request(request);
@@ -126,16 +126,16 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     // ---- the other nodes
 
     final void onContactNotice(Notice notice) {
-        if (notice instanceof ContactNotice.Link link) {
+        if (notice instanceof PeerMessagingNotice.Link link) {
             if (link.up()) {
                 connected.add(link.peer());
             } else {
                 connected.remove(link.peer());
             }
             listener.onLinkChanged(link.peer(), link.up());
-        } else if (notice instanceof ContactNotice.Received received) {
+        } else if (notice instanceof PeerMessagingNotice.Received received) {
             NodeId from = received.from();
-            if (received.message() instanceof ContactMessage.Address address) {
+            if (received.message() instanceof PeerMessage.Address address) {
                 layouts.put(from, address.layout());
                 Long before = processes.put(from, address.process());
                 try {
@@ -147,9 +147,9 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
                     onPeerRestarted(from);
                 }
                 listener.onPeerReported(from, address.process(), address.state());
-            } else if (received.message() instanceof ContactMessage.LogEnd extent) {
+            } else if (received.message() instanceof PeerMessage.LogEnd extent) {
                 logEnds.put(from, extent.lastIndex());
-            } else if (received.message() instanceof ContactMessage.OperatorCommand command) {
+            } else if (received.message() instanceof PeerMessage.OperatorCommand command) {
                 submitOperatorCommand(from, command.payload());
             } else {
                 onSnapshotMessage(from, received.message());
@@ -163,8 +163,11 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
      */
     void onPeerRestarted(NodeId peer) {}
 
-    /** Handles a snapshot message. Only nodes with a replicated log send them. */
-    void onSnapshotMessage(NodeId from, ContactMessage message) {}
+    /**
+     * Called when a peer asks for a part of a database snapshot, or sends a part. Does nothing by default, because only
+     * {@link ReplicatedLog} uses snapshots.
+     */
+    void onSnapshotMessage(NodeId from, PeerMessage message) {}
 
     private void submitOperatorCommand(NodeId from, Value.Bytes payload) {
         submit(payload)
@@ -178,18 +181,18 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
                                         : "done"));
     }
 
-    final boolean send(NodeId to, ContactMessage message) {
-        return sendToKernel(contact, () -> new ContactRequest.Send(to, message));
+    final boolean send(NodeId to, PeerMessage message) {
+        return sendToKernel(contact, () -> new PeerMessagingRequest.Send(to, message));
     }
 
     /** Publishes this node's last log index to its peers, within about a second. */
     final boolean reportLogEnd(long lastIndex) {
-        return sendToKernel(contact, () -> new ContactRequest.ReportLogEnd(lastIndex));
+        return sendToKernel(contact, () -> new PeerMessagingRequest.ReportLogEnd(lastIndex));
     }
 
     /** Tells the peers why this node cannot lead. An empty text means that it can. */
     public final void reportIneligibleReason(String state) {
-        sendToKernel(contact, () -> new ContactRequest.ReportState(state));
+        sendToKernel(contact, () -> new PeerMessagingRequest.ReportState(state));
     }
 
     /**
@@ -200,7 +203,7 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
         leadership()
                 .leader()
                 .filter(leader -> !leader.equals(self))
-                .ifPresent(leader -> send(leader, new ContactMessage.OperatorCommand(payload)));
+                .ifPresent(leader -> send(leader, new PeerMessage.OperatorCommand(payload)));
     }
 
     /** Returns the last log index that a peer has reported. */
@@ -214,7 +217,7 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     /** Returns this node's fencing token (its term) while it accepts requests as the leader; otherwise 0. */
     abstract long servingToken();
 
-    /** Returns the age of this node's data; empty if unknown. */
+    /** Returns how many milliseconds ago this node's data was last known to be up to date, or empty if it never was. */
     abstract OptionalLong ageMillis();
 
     /** Returns the last log index of the given node, as far as this node knows it. */

@@ -53,7 +53,10 @@ public record ClusterStatus(
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
     }
 
-    /** Returns the first voter that is not known to read log entries of this format version. */
+    /**
+     * Returns the first voter that cannot read log entries of the format version {@code layout}, or that has not yet
+     * reported that it can.
+     */
     public Optional<Node> findVoterUnableToRead(long layout) {
         return nodes.stream()
                 .filter(node -> node.role().equals("voter") && node.layout() < layout)
@@ -61,8 +64,8 @@ public record ClusterStatus(
     }
 
     /**
-     * Returns the highest last log index that is known for any node. A node's replication lag is the difference between
-     * this index and its own.
+     * Returns the last index of the longest log among the nodes, as far as this node knows. A node's replication lag is
+     * the number of entries by which its own log is shorter.
      */
     public long highestIndex() {
         return nodes.stream()

@@ -4,8 +4,9 @@ import dev.regente.election.observe.QueuedLog;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Creates the server's background threads. They are daemon threads, so they do not keep the JVM alive. A failure that
- * ends a thread reaches the uncaught exception handler, which exits the process when it runs as {@code regente server}.
+ * Creates the server's background threads. They are daemon threads, so they do not keep the JVM alive. If a thread dies
+ * of an exception, the JVM's uncaught exception handler is called. In a process started with {@code regente server},
+ * that handler exits the process.
  */
 public final class DaemonThreads {
     private static final QueuedLog LOG =
@@ -14,7 +15,8 @@ public final class DaemonThreads {
     private DaemonThreads() {}
 
     /**
-     * Creates an unstarted thread that the server cannot work without. An exception in it is rethrown as a fatal error.
+     * Creates, but does not start, a daemon thread that the server cannot work without. If {@code work} throws an
+     * exception, the thread rethrows it as an {@code AssertionError}, which is treated as fatal.
      */
     public static Thread newDaemon(String name, Runnable work) {
         return newThread(name, () -> {
@@ -38,8 +40,9 @@ public final class DaemonThreads {
     }
 
     /**
-     * Wraps a task for periodic execution. An executor silently cancels a periodic task that throws, so the wrapper
-     * logs exceptions and passes errors to the uncaught exception handler.
+     * Wraps a task that an executor will run periodically, so that its failures are noticed. Without the wrapper, the
+     * executor would silently cancel a task that throws. The wrapper logs a {@code RuntimeException}, and passes an
+     * {@code Error} to the thread's uncaught exception handler.
      */
     public static Runnable withFailureReporting(Runnable task) {
         return () -> {

@@ -5,16 +5,19 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks how stale a follower's data is. The age is the time since the arrival of the last message from the coordinator
- * (the leader) whose commit index this node has applied. One thread updates this object, and any thread may read it.
+ * Tracks how stale a follower's data is.
+ *
+ * <p>Each message from the coordinator (the leader) contains the coordinator's commit index. Once this node has applied
+ * the log up to that index, its data counts as having been up to date when that message arrived. The age of the data is
+ * the time since the latest such arrival. One thread updates this object, and any thread may read it.
  */
 final class FreshnessTracker {
     /** A node may take over leadership only if its data is no older than this. */
     private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * If no coordinator is heard for this time, a node that is still catching up becomes eligible for leadership,
-     * because its log may be the best one left.
+     * If a node that is still catching up hears from no coordinator for this long, it becomes eligible for leadership
+     * anyway, because its log may be the most complete log that is left.
      */
     private static final long COORDINATOR_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -24,13 +27,18 @@ final class FreshnessTracker {
     private volatile OptionalLong freshAtNanos = OptionalLong.empty();
     private volatile long heardAtNanos;
     /**
-     * Whether this node still lacks entries that were already committed when it first heard from a coordinator after
-     * starting.
+     * Whether this node is catching up after a restart: it lacked more than a few committed entries when it heard from
+     * a coordinator, and it has not applied them yet.
      */
     private volatile boolean catchingUp;
 
     private ReplicaNotice.LeaderHeard notYetApplied;
 
+    /**
+     * Updates the age of the data after a message from the coordinator.
+     *
+     * @param applied the index of the last entry that this node has applied
+     */
     void onLeaderHeard(ReplicaNotice.LeaderHeard heard, long applied) {
         heardAtNanos = heard.atNanos();
         catchingUp |= freshAtNanos.isEmpty() && heard.commit() - applied > FEW_ENTRIES;
@@ -50,7 +58,7 @@ final class FreshnessTracker {
         catchingUp = false;
     }
 
-    /** Returns the age of the data; empty if this process has never caught up with a coordinator. */
+    /** Returns the age of the data in milliseconds, or empty if this process has never caught up with a coordinator. */
     OptionalLong ageMillis() {
         OptionalLong fresh = freshAtNanos;
         return fresh.isEmpty()

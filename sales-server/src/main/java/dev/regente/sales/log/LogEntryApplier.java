@@ -19,14 +19,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Applies committed log entries to the node's database on a dedicated thread. Entries are batched into one transaction
- * for up to 50 ms, because many small transactions cost several times as much. A transaction commits earlier if a
- * caller waits to see its effects, or if a task from {@link #runInOrder} is queued behind it. On a follower no client
- * request waits for an entry, so the thread wakes only every 50 ms.
+ * Applies committed log entries to the node's database on a dedicated thread.
  *
- * <p>While another program locks the database, the applier retries. That is safe because applying an entry is
- * deterministic. On any other failure it stops permanently and reports the reason, because a node must not keep serving
- * data that no longer changes.
+ * <p>Entries are collected in one transaction for up to 50 ms, because many small transactions cost several times as
+ * much. The transaction is committed earlier if a caller waits to see its effects, or if an action from {@link
+ * #runInOrder} is next in the queue. On a follower, no client request waits for an entry, so the thread wakes only
+ * every 50 ms.
+ *
+ * <p>While another program locks the database, the applier keeps retrying. Retrying is safe because applying an entry
+ * is deterministic. On any other failure the applier stops permanently and reports the reason, because a node must not
+ * keep serving data that no longer changes.
  */
 final class LogEntryApplier {
     private static final QueuedLog LOG =
@@ -42,10 +44,16 @@ final class LogEntryApplier {
     /** Entries that wait for a locked database may use up to a quarter of the heap. */
     private static final int BACKLOG_HEAP_DIVISOR = 4;
 
-    /** An entry, or an action to run between entries. */
+    /**
+     * An item in the queue: either an entry to apply, or an action to run between two entries.
+     *
+     * @param request the number of the request that waits for the entry's outcome, or 0 if no request waits
+     */
     private record Step(SalesDatabase.CommittedEntry entry, long request, Runnable action) {}
 
-    /** An outcome that is reported only after the commit, when readers see its effects. */
+    /**
+     * The result of applying an entry, held back until the transaction is committed and readers can see its effects.
+     */
     private record DeferredOutcome(long request, SalesDatabase.Outcome outcome) {}
 
     private final SalesDatabase database;
@@ -63,7 +71,8 @@ final class LogEntryApplier {
     private volatile boolean idle;
 
     /**
-     * The total bytes of all entries received. This field and {@link #appliedBytes} each have a single writer thread.
+     * The total size of all entries received. Only one thread writes this field, and only one thread writes {@link
+     * #appliedBytes}, so neither field needs a lock.
      */
     private volatile long receivedBytes;
 
@@ -103,7 +112,7 @@ final class LogEntryApplier {
         this.onApplied = onApplied;
         this.onLocked = onLocked;
         this.onFailure = onFailure;
-        this.thread = DaemonThreads.newDaemon(name, this::run);
+        this.thread = DaemonThreads.newDaemon(name, this::applyUntilStopped);
     }
 
     void start() {
@@ -119,13 +128,13 @@ final class LogEntryApplier {
         receivedBytes += entry.payload().length();
         queue.add(new Step(entry, request, null));
         if (request != 0) {
-            wake();
+            wakeThreadUrgently();
         } else if (idle) {
             LockSupport.unpark(thread);
         }
     }
 
-    private void wake() {
+    private void wakeThreadUrgently() {
         urgent = true;
         LockSupport.unpark(thread);
     }
@@ -144,7 +153,7 @@ final class LogEntryApplier {
     /** Runs an action after all entries queued so far are applied. */
     void runInOrder(Runnable action) {
         queue.add(new Step(null, 0, action));
-        wake();
+        wakeThreadUrgently();
     }
 
     /** Stops the thread after the queued steps, and waits a few seconds for it to exit. */
@@ -154,7 +163,7 @@ final class LogEntryApplier {
         DaemonThreads.awaitEnd(thread);
     }
 
-    private void run() {
+    private void applyUntilStopped() {
         while (!ended) {
             collectSteps();
             try {
@@ -177,7 +186,10 @@ final class LogEntryApplier {
         }
     }
 
-    /** Collects steps until a caller waits for one of them, or the transaction must be committed. */
+    /**
+     * Moves the queued steps to {@link #pending}. Before that, it waits for more steps to arrive, until a caller waits
+     * for a step or the open transaction is due to be committed.
+     */
     private void collectSteps() {
         if (pending.isEmpty() && !database.hasUncommitted()) {
             awaitStep();
@@ -242,7 +254,8 @@ final class LogEntryApplier {
         }
         Iterator<Step> steps = entries.iterator();
         database.applyWithoutCommit(entries.stream().map(Step::entry).toList(), outcome -> {
-            // Entries that were applied before have no outcome.
+            // The database reports no outcome for an entry that it had already applied, so skip ahead to the step that
+            // this outcome belongs to.
             Step step = steps.next();
             while (step.entry().index() != outcome.index()) {
                 step = steps.next();

@@ -5,13 +5,17 @@ import dev.regente.election.kernel.NodeId;
 /** Receives status changes of this node and its peers. Implementations must not block. */
 public interface NodeStatusListener {
     /**
-     * Called when this node starts to accept requests as the coordinator (the leader), which is called serving.
+     * Called when this node starts serving, that is, accepting requests as the coordinator (the leader).
      *
+     * @param token the term in which this node leads
      * @param applied the index of the last log entry applied to this node's database
      */
     void onServingStarted(long token, long applied);
 
-    /** Called when this node stops accepting requests as the leader of the term {@code token}, or fails to start. */
+    /**
+     * Called when this node stops serving as the leader of the term {@code token}, or when it was elected in that term
+     * but could not start serving.
+     */
     void onServingEnded(long token, String reason);
 
     /** Called when this node becomes eligible or ineligible for leadership because of the state of its log. */

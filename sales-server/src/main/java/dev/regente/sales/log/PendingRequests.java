@@ -18,19 +18,22 @@ import java.util.function.Supplier;
 
 /**
  * Sends proposed log entries and read requests to this node's replica of the log, and tracks them until they are
- * answered. Entries proposed while the replica is busy are batched into one write and one message per follower, without
- * any added delay.
+ * answered. Entries that are proposed while the replica is busy are passed on together, so that they share one disk
+ * write and one message to each follower. No entry is delayed just to fill such a batch.
  *
  * <p>Thread-safe. As long as {@link #failExpiredRequests} is called regularly, every future completes in bounded time,
- * or fails with a {@link LogException}. Dependent stages run on the thread that completes the future.
+ * or fails with a {@link SalesLogException}. Dependent stages run on the thread that completes the future.
  *
- * @param <T> the outcome of an entry
+ * @param <T> the type of the result of applying an entry
  */
 public final class PendingRequests<T> {
     private static final int MAX_WAITING = 10_000;
     private static final long TIMEOUT_SECONDS = 5;
 
-    /** A pending request. A failed read is always reported as not done, because it changes nothing. */
+    /**
+     * A request that has not been answered yet. {@code isRead} matters when the request fails: a read changes nothing,
+     * so it is always reported as having had no effect.
+     */
     private record PendingRequest<T>(CompletableFuture<T> answer, boolean isRead, long sinceNanos) {}
 
     private final Predicate<Supplier<Ask>> replica;
@@ -50,7 +53,7 @@ public final class PendingRequests<T> {
         this.replica = replica;
     }
 
-    /** Proposes an entry, and returns its future outcome. */
+    /** Proposes an entry for the log, and returns a future for the result of applying the entry. */
     public CompletableFuture<T> propose(Value.Bytes payload) {
         long request = numbers.incrementAndGet();
         CompletableFuture<T> outcome = registerRequest(request, false);
@@ -73,7 +76,10 @@ public final class PendingRequests<T> {
         return new ReplicaRequest.ProposeAll(all);
     }
 
-    /** Asks the replica to confirm that this node still leads. The future completes with null. */
+    /**
+     * Asks the replica to confirm that this node is still the leader, so that a read will see up-to-date data. On
+     * success the future completes with null.
+     */
     CompletableFuture<T> confirmRead() {
         long request = numbers.incrementAndGet();
         CompletableFuture<T> answer = registerRequest(request, true);
@@ -85,7 +91,7 @@ public final class PendingRequests<T> {
 
     private CompletableFuture<T> registerRequest(long request, boolean isRead) {
         if (waiting.size() >= MAX_WAITING) {
-            return CompletableFuture.failedFuture(LogException.notDone("too many requests are already waiting"));
+            return CompletableFuture.failedFuture(SalesLogException.notDone("too many requests are already waiting"));
         }
         CompletableFuture<T> answer = new CompletableFuture<>();
         waiting.put(request, new PendingRequest<>(answer, isRead, System.nanoTime()));
@@ -93,7 +99,7 @@ public final class PendingRequests<T> {
     }
 
     private void failUnsent(long request) {
-        fail(request, true, LogException.notDone("the node is shutting down or overloaded"));
+        fail(request, true, SalesLogException.notDone("the node is shutting down or overloaded"));
     }
 
     /** Completes a request with its outcome. Does nothing if the request has already completed or timed out. */
@@ -108,28 +114,28 @@ public final class PendingRequests<T> {
      * Fails a request, unless it has already completed.
      *
      * @param surelyNotDone whether the request is known to have had no effect
-     * @param notDone the failure to report. If the request is a proposal that may still be committed, the request
-     *     instead fails with an unknown outcome and the message of {@code notDone}
+     * @param notDone the exception to report if the request had no effect. A proposed entry that may still be committed
+     *     fails with an "unknown outcome" exception instead, which has the same message.
      */
-    public void fail(long request, boolean surelyNotDone, LogException notDone) {
+    public void fail(long request, boolean surelyNotDone, SalesLogException notDone) {
         PendingRequest<T> known = waiting.remove(request);
         if (known != null) {
             known.answer()
                     .completeExceptionally(
                             surelyNotDone || known.isRead()
                                     ? notDone
-                                    : LogException.unknownOutcome(notDone.getMessage()));
+                                    : SalesLogException.unknownOutcome(notDone.getMessage()));
         }
     }
 
     /** Fails all pending requests. Proposals get an unknown outcome, because they may still be committed. */
-    void failAll(LogException notDone) {
+    void failAll(SalesLogException notDone) {
         waiting.keySet().forEach(request -> fail(request, false, notDone));
     }
 
     /**
-     * Fails requests that have waited too long. One periodic check of all requests wakes fewer threads than a timer for
-     * each request would.
+     * Fails the requests that have waited too long. The owner calls this method periodically, which wakes fewer threads
+     * than a separate timer for each request would.
      */
     void failExpiredRequests() {
         long now = System.nanoTime();
@@ -138,7 +144,7 @@ public final class PendingRequests<T> {
                 fail(
                         request,
                         false,
-                        LogException.notDone(
+                        SalesLogException.notDone(
                                 "a majority of the nodes did not answer within " + TIMEOUT_SECONDS + " s"));
             }
         });

@@ -94,7 +94,7 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
                 throw new IllegalArgumentException("expected a sequence");
             }
             Reader in = new Reader(seq.items());
-            ReplicaMessage message = read(in);
+            ReplicaMessage message = readMessage(in);
             if (in.next != seq.items().size()) {
                 throw new IllegalArgumentException("unexpected data after the last field");
             }
@@ -104,7 +104,7 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
         }
     }
 
-    private static ReplicaMessage read(Reader in) {
+    private static ReplicaMessage readMessage(Reader in) {
         long kind = in.readNumber();
         long term = in.readNumber();
         return switch ((int) kind) {

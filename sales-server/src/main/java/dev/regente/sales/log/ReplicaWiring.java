@@ -16,9 +16,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Connects a node's replica of the log with the leader election on the same node, by translating the events of each
- * into requests for the other. Both the server and the simulator use this class. A {@link Notice} is an event of the
- * replica, and an {@link Ask} is a request to the replica.
+ * Connects a node's replica of the log with the leader election on the same node. It translates the election's events
+ * into requests to the replica ({@link Ask}), and the replica's events ({@link Notice}) into requests to the election.
+ * Both the server and the simulator use this class.
  */
 public final class ReplicaWiring {
     private ReplicaWiring() {}

@@ -34,13 +34,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A {@link SalesLog} that is replicated on the nodes' own disks. The replica (the state machine of the replication
- * protocol) runs next to the election and reports committed entries as notices (local events), and an {@link LogEntryApplier}
- * applies them to this node's database. Thread-safe.
+ * A {@link SalesLog} that is replicated on the nodes' own disks. The replication protocol is a state machine, the
+ * replica, which runs on the election's event loop and reports to this class through events called notices. When the
+ * replica reports a committed entry, a {@link LogEntryApplier} applies the entry to this node's database. Thread-safe.
  *
- * <p>A new coordinator (leader) starts to serve requests once the empty entry that opens its term is applied. Its
- * database then contains everything that was ever acknowledged. Serving stops when the replica reports the end of the
- * leadership. A fencing token is the number of the coordinator's term.
+ * <p>A new coordinator (leader) begins its term by appending an empty entry, and starts to serve requests once that
+ * entry is applied. Its database then contains everything that was ever acknowledged. It stops serving when the replica
+ * reports that the leadership has ended. The coordinator's fencing token is the number of its term.
  */
 public class ReplicatedLog extends AbstractSalesLog {
     private static final QueuedLog LOG = QueuedLog.of(ReplicatedLog.class).onAllThreads();
@@ -61,10 +61,11 @@ public class ReplicatedLog extends AbstractSalesLog {
     private static final Set<String> LEAD_MOVING = Set.of("not-serving", "handing-off", "lead-ended");
 
     /**
-     * The replica's configuration, and when the log is compacted.
+     * The configuration of the replica, and the thresholds at which the log is compacted. The threshold that is reached
+     * first applies.
      *
-     * @param compactAfterBytes compact after this many bytes of new entries
-     * @param compactAfterEntries compact after this many new entries, if that comes first
+     * @param compactAfterBytes the size of the new entries after which the log is compacted
+     * @param compactAfterEntries the number of new entries after which the log is compacted
      */
     public record Settings(ReplicaConfig replica, long compactAfterBytes, long compactAfterEntries) {
         /** The defaults for a local network, which keep the log on disk at a few tens of megabytes. */
@@ -134,7 +135,7 @@ public class ReplicatedLog extends AbstractSalesLog {
                         database.appliedIndex(),
                         database.installedSnapshotPosition(),
                         knownDisk ? VotingStatus.LEARNS : VotingStatus.WAITS))
-                .tap(this::handleOnEventLoop)
+                .tap(this::tryProcessOnEventLoop)
                 .listener(this::onReplicaNotice);
         this.requests = new PendingRequests<>(request -> sendToKernel(replica, request));
         this.snapshots = new SnapshotTransfer(
@@ -190,8 +191,8 @@ public class ReplicatedLog extends AbstractSalesLog {
     }
 
     /**
-     * On a new data directory, polls until the election has admitted this node (confirmed that the node never voted
-     * with another directory). Then lets the replica vote.
+     * Polls until the election has admitted this node, and then lets the replica vote. This is needed only on a new
+     * data directory. To admit the node, the election confirms that the node never voted with another directory.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the executor
     private void pollForAdmission() {
@@ -258,8 +259,8 @@ public class ReplicatedLog extends AbstractSalesLog {
     }
 
     /**
-     * Returns whether this node may take over leadership. Its database, which trails the log, must have caught up
-     * first.
+     * Returns whether this node may become the leader. It may not if it is unhealthy, or if its database has not yet
+     * caught up with the log.
      */
     private Eligibility checkEligibility() {
         return unhealthyReason()
@@ -274,8 +275,8 @@ public class ReplicatedLog extends AbstractSalesLog {
      * node took over leadership. Returns false if there is no other coordinator, because some node has to lead.
      */
     boolean lagsBehind() {
-        // The check isCatchingUp does not require a known leader, because the node may briefly lose contact with the
-        // coordinator while it catches up.
+        // A node that is catching up counts as lagging even while it knows no leader, because it may briefly lose
+        // contact with the coordinator during that time.
         boolean hasOtherLeader =
                 leadership().leader().filter(leader -> !leader.equals(self)).isPresent();
         return freshness.isCatchingUp()
@@ -285,10 +286,11 @@ public class ReplicatedLog extends AbstractSalesLog {
     // ---- notices of the replica
 
     /**
-     * Handles frequent, non-blocking notices directly on the election's event loop, so that a sale wakes as few threads
-     * as possible. Returns false for other notices, which reach {@link #onReplicaNotice} on the listener thread.
+     * Processes a notice directly on the election's event loop if it is of a frequent kind that never blocks. This way,
+     * recording a sale wakes as few threads as possible. Returns false for all other notices, which are later passed to
+     * {@link #onReplicaNotice} on the listener thread.
      */
-    private boolean handleOnEventLoop(Notice notice) {
+    private boolean tryProcessOnEventLoop(Notice notice) {
         boolean passedOn = notice instanceof ReplicaNotice.Committed
                 || notice instanceof ReplicaNotice.ReadConfirmed
                 || notice instanceof ReplicaNotice.Serving
@@ -316,7 +318,7 @@ public class ReplicatedLog extends AbstractSalesLog {
         } else if (notice instanceof ReplicaNotice.NotServing ended) {
             stopServing(ended);
         } else if (notice instanceof ReplicaNotice.SnapshotNeeded needed) {
-            snapshots.fetch(needed.from(), needed.base().index());
+            snapshots.fetchSnapshot(needed.from(), needed.base().index());
         } else if (notice instanceof ReplicaNotice.Eligible eligible) {
             listener.onEligibilityChanged(eligible.eligible(), eligible.reason());
             if (eligible.reason().equals(ReplicaNotice.Eligible.CANNOT_WRITE)) {
@@ -331,7 +333,10 @@ public class ReplicatedLog extends AbstractSalesLog {
         }
     }
 
-    /** Tells the operator that only this node has some acknowledged entries, and how to keep them. */
+    /**
+     * Marks this node as unhealthy because it has acknowledged entries that the other nodes lack, and logs how the
+     * operator can save those entries.
+     */
     private void reportConflict(ReplicaNotice.Contradicted notice) {
         contradiction = Optional.of("it has acknowledged log entries that the other nodes lack (up to entry "
                 + notice.last() + "); back up this node before you change anything");
@@ -347,7 +352,10 @@ public class ReplicatedLog extends AbstractSalesLog {
                 directory);
     }
 
-    /** Also logs recovery instructions when the election finds that this node's data directory is an outdated copy. */
+    /**
+     * Processes an event of the election. If the election has found that this node's data directory is an outdated
+     * copy, marks the node as unhealthy and logs how the operator can recover.
+     */
     @Override
     public void onElectionEvent(ElectionEvent event) {
         super.onElectionEvent(event);
@@ -381,9 +389,9 @@ public class ReplicatedLog extends AbstractSalesLog {
                     case "too-many-pending" -> "too many requests are already waiting";
                     default -> "the command is " + refused.reason().replace('-', ' ');
                 };
-        LogException notDone = LEAD_MOVING.contains(refused.reason())
-                ? LogException.leadershipMoving(reason)
-                : LogException.notDone(reason);
+        SalesLogException notDone = LEAD_MOVING.contains(refused.reason())
+                ? SalesLogException.leadershipMoving(reason)
+                : SalesLogException.notDone(reason);
         requests.fail(refused.request(), refused.surelyNotDone(), notDone);
     }
 
@@ -418,15 +426,19 @@ public class ReplicatedLog extends AbstractSalesLog {
     }
 
     /**
-     * Fails all pending requests. Their proposals are in the log, so clients can get the outcomes from another node.
+     * Fails all pending requests, because this node cannot apply their entries while its database is locked. The
+     * proposed entries are already in the log, so clients can learn the outcomes from another node.
      */
     private void onDatabaseLocked(String reason) {
-        requests.failAll(LogException.leadershipMoving(reason));
+        requests.failAll(SalesLogException.leadershipMoving(reason));
     }
 
     // ---- compaction and snapshots
 
-    /** After enough new entries, makes the state durable, and then compacts the log. */
+    /**
+     * Counts a committed entry. Once enough new entries have been committed, syncs the database to disk and then
+     * compacts the log.
+     */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes the field
     private void compactIfDue(ReplicaNotice.Committed committed) {
         committedBytes += committed.payload().length() + ENTRY_BYTES;
@@ -448,10 +460,10 @@ public class ReplicatedLog extends AbstractSalesLog {
     }
 
     @Override
-    void onSnapshotMessage(NodeId from, ContactMessage message) {
-        if (message instanceof ContactMessage.SnapshotPartRequest wanted) {
+    void onSnapshotMessage(NodeId from, PeerMessage message) {
+        if (message instanceof PeerMessage.SnapshotPartRequest wanted) {
             snapshots.onPartRequested(from, wanted);
-        } else if (message instanceof ContactMessage.SnapshotPart piece) {
+        } else if (message instanceof PeerMessage.SnapshotPart piece) {
             snapshots.onPartReceived(from, piece);
         }
     }
@@ -478,6 +490,6 @@ public class ReplicatedLog extends AbstractSalesLog {
         snapshots.close();
         applier.stop();
         scheduler.shutdownNow();
-        requests.failAll(LogException.notDone("the node is shutting down"));
+        requests.failAll(SalesLogException.notDone("the node is shutting down"));
     }
 }

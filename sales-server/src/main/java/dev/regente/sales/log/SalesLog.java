@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * The ordered log of commands, as the HTTP server sees it. Thread-safe and non-blocking. The returned stages complete
- * within a bounded time and fail only with {@link LogException}. They complete on a thread that must not be blocked, so
+ * within a bounded time and fail only with {@link SalesLogException}. They complete on a thread that must not be blocked, so
  * continue on your own executor.
  */
 public interface SalesLog {
@@ -16,8 +16,9 @@ public interface SalesLog {
     int MAX_PAYLOAD_BYTES = 128 * 1024;
 
     /**
-     * Appends a command, and completes once it is committed and applied on this node. A read after {@link #confirmRead}
-     * sees its effects.
+     * Appends a command to the log. The returned stage completes with the command's result once the command is
+     * committed and has been applied on this node. To see the command's effects in the database, wait for {@link
+     * #confirmRead} before reading.
      *
      * @param payload an encoded command
      */
@@ -29,7 +30,10 @@ public interface SalesLog {
      */
     CompletionStage<?> confirmRead();
 
-    /** Returns whether this node is the coordinator (the leader) and accepts requests, as in {@link #status}. */
+    /**
+     * Returns whether this node is the coordinator (the leader) and accepts requests. The result of {@link #status} has
+     * the same information.
+     */
     boolean isServing();
 
     /**

@@ -26,8 +26,9 @@ final class SharedDatabaseMonitor implements AutoCloseable {
     /** The number of consecutive failed checks after which this node becomes ineligible. */
     private static final int FAILURES_BEFORE_REPORT = 2;
     /**
-     * The number of consecutive failed checks before a coordinator tries to transfer its leadership. The extra check
-     * lets other nodes notice the same outage first.
+     * The number of consecutive failed checks after which a coordinator tries to transfer its leadership. It is one
+     * more than {@link #FAILURES_BEFORE_REPORT}, so that other nodes that are hit by the same outage have time to
+     * become ineligible first.
      */
     private static final int FAILURES_BEFORE_HAND_OFF = 3;
     /** The longest pause between two transfer attempts, counted in checks. The pause doubles up to this limit. */
@@ -47,7 +48,7 @@ final class SharedDatabaseMonitor implements AutoCloseable {
     private int handOffPause;
 
     /**
-     * Creates a watch; {@link #start} starts it.
+     * Creates a monitor; {@link #start} starts it.
      *
      * @param check returns why the database cannot be written to, or empty if it can; it may block for a few seconds
      * @param onLost called when the database becomes unavailable
@@ -57,7 +58,7 @@ final class SharedDatabaseMonitor implements AutoCloseable {
         this.check = check;
         this.onLost = onLost;
         this.election = election;
-        this.thread = DaemonThreads.newDaemon("regente-" + self + "-database", this::run);
+        this.thread = DaemonThreads.newDaemon("regente-" + self + "-database", this::checkUntilClosed);
     }
 
     void start() {
@@ -74,7 +75,7 @@ final class SharedDatabaseMonitor implements AutoCloseable {
         return OptionalLong.of(unavailableReason.isEmpty() ? 0 : (System.nanoTime() - answeredNanos) / 1_000_000);
     }
 
-    private void run() {
+    private void checkUntilClosed() {
         try {
             Runnable check = DaemonThreads.withFailureReporting(this::runCheck);
             while (!closed.await(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {

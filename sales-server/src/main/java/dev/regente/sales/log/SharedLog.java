@@ -31,9 +31,9 @@ public final class SharedLog extends AbstractSalesLog {
     private static final long POLL_MILLIS = 200;
 
     /**
-     * If the database refuses this node's token this many times in a row, the higher token in the database is assumed
-     * to be left over from before the nodes' election data was reset. The election is then asked for a token higher
-     * than the one in the database.
+     * How many times in a row the database may refuse this node's fencing token before the node asks the election for a
+     * token that is higher than the database's. After so many refusals, the database's token is assumed to be left over
+     * from before the nodes' election data was reset.
      */
     private static final int MAX_REFUSALS = 5;
 
@@ -56,7 +56,7 @@ public final class SharedLog extends AbstractSalesLog {
     public SharedLog(ElectionConfig config, SharedDatabase database, NodeStatusListener listener) {
         super(config, listener);
         this.database = database;
-        this.writer = DaemonThreads.newDaemon("regente-" + self + "-writer", this::run);
+        this.writer = DaemonThreads.newDaemon("regente-" + self + "-writer", this::writeCommandsUntilClosed);
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class SharedLog extends AbstractSalesLog {
     @Override
     public void onElectionStarted() {
         SharedDatabaseMonitor started =
-                new SharedDatabaseMonitor(self, database::probeWritability, database::abortWrite, election());
+                new SharedDatabaseMonitor(self, database::probeForWriteProblem, database::abortWrite, election());
         watch = Optional.of(started);
         started.start();
     }
@@ -90,9 +90,9 @@ public final class SharedLog extends AbstractSalesLog {
     public CompletionStage<Decision> submit(Value.Bytes payload) {
         CompletableFuture<Decision> answer = new CompletableFuture<>();
         if (!isServing()) {
-            answer.completeExceptionally(LogException.leadershipMoving("this node is not the coordinator"));
+            answer.completeExceptionally(SalesLogException.leadershipMoving("this node is not the coordinator"));
         } else if (!queue.offer(new PendingCommand(payload, answer))) {
-            answer.completeExceptionally(LogException.notDone("too many requests are already waiting"));
+            answer.completeExceptionally(SalesLogException.notDone("too many requests are already waiting"));
         }
         return answer;
     }
@@ -127,7 +127,7 @@ public final class SharedLog extends AbstractSalesLog {
 
     // ---- the writer
 
-    private void run() {
+    private void writeCommandsUntilClosed() {
         List<PendingCommand> batch = new ArrayList<>();
         while (!ended) {
             try {
@@ -136,7 +136,7 @@ public final class SharedLog extends AbstractSalesLog {
                 if (first != null) {
                     batch.add(first);
                     queue.drainTo(batch, MAX_PER_TRANSACTION - 1);
-                    write(batch);
+                    writeBatch(batch);
                     batch.clear();
                 }
             } catch (InterruptedException e) {
@@ -144,7 +144,7 @@ public final class SharedLog extends AbstractSalesLog {
             }
         }
         queue.drainTo(batch);
-        fail(batch, LogException.notDone("the node is shutting down"));
+        failBatch(batch, SalesLogException.notDone("the node is shutting down"));
     }
 
     private void registerTokenIfElected() {
@@ -158,7 +158,7 @@ public final class SharedLog extends AbstractSalesLog {
             refusals = 0;
             lastRefusal = "";
             listener.onServingStarted(token, database.appliedIndex());
-        } catch (SharedDatabase.WriteFailed e) {
+        } catch (SharedDatabase.WriteFailedException e) {
             String refusal = token + ": " + e.getMessage();
             if (!refusal.equals(lastRefusal)) {
                 lastRefusal = refusal;
@@ -178,10 +178,10 @@ public final class SharedLog extends AbstractSalesLog {
         }
     }
 
-    private void write(List<PendingCommand> batch) {
+    private void writeBatch(List<PendingCommand> batch) {
         long token = servingToken();
         if (token == 0) {
-            fail(batch, LogException.leadershipMoving("this node is not the coordinator"));
+            failBatch(batch, SalesLogException.leadershipMoving("this node is not the coordinator"));
             return;
         }
         try {
@@ -190,12 +190,12 @@ public final class SharedLog extends AbstractSalesLog {
             for (int i = 0; i < batch.size(); i++) {
                 batch.get(i).answer().complete(decisions.get(i));
             }
-        } catch (SharedDatabase.WriteFailed e) {
-            fail(
+        } catch (SharedDatabase.WriteFailedException e) {
+            failBatch(
                     batch,
                     e.isCertainlyNotCommitted()
-                            ? LogException.notDone(e.getMessage())
-                            : LogException.unknownOutcome(e.getMessage()));
+                            ? SalesLogException.notDone(e.getMessage())
+                            : SalesLogException.unknownOutcome(e.getMessage()));
             if (e.isStaleToken()) {
                 registeredToken = 0;
                 electedToken = 0;
@@ -203,7 +203,7 @@ public final class SharedLog extends AbstractSalesLog {
         }
     }
 
-    private static void fail(List<PendingCommand> batch, LogException reason) {
+    private static void failBatch(List<PendingCommand> batch, SalesLogException reason) {
         batch.forEach(waiting -> waiting.answer().completeExceptionally(reason));
     }
 

@@ -39,18 +39,19 @@ final class SnapshotDownloadTracker {
     private final Runnable onGivenUp;
     private final Map<NodeId, Receiver> receivers = new TreeMap<>();
     /**
-     * The total bytes appended to the log by the time each index was applied. Indexes that no receiver needs are
-     * removed.
+     * Maps a log index to the total number of bytes that had been appended to the log when that index was applied. It
+     * is used to estimate the size of the entries kept for a receiver. Indexes that no receiver needs are removed.
      */
     private final TreeMap<Long, Long> growthByIndex = new TreeMap<>(Map.of(0L, 0L));
 
     /**
-     * Creates an empty set of receivers.
+     * Creates a tracker that has no receivers yet.
      *
      * @param maxBytes the maximum size of the entries kept for receivers
      * @param appendedBytes returns the bytes appended to the log since this process started
-     * @param logEnds returns the last index that a node has reported
-     * @param onGivenUp called when a receiver exceeds the limit, which makes the current snapshot useless
+     * @param logEnds returns the last log index that a node has reported
+     * @param onGivenUp called when the entries kept for a receiver exceed {@code maxBytes}. They are then no longer
+     *     kept, so the current snapshot becomes useless.
      */
     SnapshotDownloadTracker(
             long maxBytes, LongSupplier appendedBytes, ToLongFunction<NodeId> logEnds, Runnable onGivenUp) {
@@ -60,7 +61,10 @@ final class SnapshotDownloadTracker {
         this.onGivenUp = onGivenUp;
     }
 
-    /** Adds a node that downloads a snapshot whose last log index is {@code end} or higher. */
+    /**
+     * Starts to keep the entries after the index {@code end} for a node that downloads a snapshot. The snapshot must
+     * contain at least the entries up to {@code end}.
+     */
     void add(NodeId node, long end, long nowNanos) {
         Receiver receiver = receivers.computeIfAbsent(node, key -> new Receiver());
         receiver.needsAfter = end;
@@ -83,9 +87,9 @@ final class SnapshotDownloadTracker {
      * Records the log's growth, forgets receivers that are done or too slow, and returns the index up to which the log
      * may be compacted.
      *
-     * @param applied the index up to which the log could be compacted without receivers
+     * @param applied the index up to which the log could be compacted if there were no receivers
      * @return the index, or 0 if the log should not be compacted now. A compaction rewrites all entries that remain, so
-     *     it is skipped if more entries would remain than were appended since the last call
+     *     it is not worthwhile if more entries would remain than were appended since the last call.
      */
     long updateCompactionLimit(long applied, long nowNanos) {
         long before = growthByIndex.lastKey();

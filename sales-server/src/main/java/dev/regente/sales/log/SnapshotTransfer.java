@@ -24,9 +24,10 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Transfers database snapshots between nodes. A node needs a snapshot when the log entries that it lacks have been
- * compacted. Files are read and written on a dedicated thread, one chunk at a time, so that neither the log nor other
- * nodes wait. A lost chunk is requested again. The files are stored next to the database and deleted after use.
+ * Sends database snapshots to other nodes and downloads snapshots from them. A node needs a snapshot when the log
+ * entries that it lacks have been compacted. The files are read and written on a dedicated thread, one chunk at a time,
+ * so that a transfer blocks neither the log nor other nodes. A lost chunk is requested again. The files are stored next
+ * to the database and deleted after use.
  */
 final class SnapshotTransfer implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(SnapshotTransfer.class).onAllThreads();
@@ -41,7 +42,7 @@ final class SnapshotTransfer implements AutoCloseable {
     private final Path outgoingFile;
     private final Path incomingFile;
     private final String self;
-    private final BiConsumer<NodeId, ContactMessage> sender;
+    private final BiConsumer<NodeId, PeerMessage> sender;
     private final Consumer<Path> onComplete;
     private final SnapshotDownloadTracker receivers;
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
@@ -80,7 +81,7 @@ final class SnapshotTransfer implements AutoCloseable {
             long keptBytes,
             LongSupplier appendedBytes,
             ToLongFunction<NodeId> logEnds,
-            BiConsumer<NodeId, ContactMessage> sender,
+            BiConsumer<NodeId, PeerMessage> sender,
             Consumer<Path> onComplete) {
         this.database = database;
         this.outgoingFile = directory.resolve("copy-to-give.db");
@@ -90,8 +91,8 @@ final class SnapshotTransfer implements AutoCloseable {
         this.onComplete = onComplete;
         this.receivers =
                 new SnapshotDownloadTracker(keptBytes, appendedBytes, logEnds, () -> outgoing = Optional.empty());
-        delete(outgoingFile);
-        delete(incomingFile);
+        deleteSnapshotFile(outgoingFile);
+        deleteSnapshotFile(incomingFile);
     }
 
     /** Queues a task for the transfer thread, or drops the task if too many are already waiting. */
@@ -102,8 +103,9 @@ final class SnapshotTransfer implements AutoCloseable {
     }
 
     /**
-     * Syncs the database to disk in the background, then calls {@code onTruncatable} with the index up to which the log
-     * may be compacted. The call is skipped while a node that downloads a snapshot still needs much of the log.
+     * Syncs the database to disk in the background, and then calls {@code onTruncatable} with the index up to which the
+     * log may be compacted. {@code onTruncatable} is not called while a node that downloads a snapshot still needs much
+     * of the log.
      */
     void syncDatabaseForCompaction(LongConsumer onTruncatable) {
         executeOrDrop(() -> {
@@ -121,10 +123,13 @@ final class SnapshotTransfer implements AutoCloseable {
     // ---- fetching
 
     /**
-     * Fetches a snapshot from a node whose log no longer has the entries that this node lacks. This method is called
-     * repeatedly until the snapshot is installed, and the repeated calls request lost chunks again.
+     * Starts or continues the download of a snapshot from a node whose log no longer has the entries that this node
+     * lacks. The caller repeats the call until the snapshot is installed. If no chunk has arrived for a second, such a
+     * repeated call requests the chunk again.
+     *
+     * @param base the log index up to which the snapshot must at least contain the entries
      */
-    void fetch(NodeId from, long base) {
+    void fetchSnapshot(NodeId from, long base) {
         executeOrDrop(() -> {
             boolean silent = System.nanoTime() - requestedAtNanos > RETRY_NANOS;
             if (complete || (from.equals(source) && !silent)) {
@@ -147,15 +152,15 @@ final class SnapshotTransfer implements AutoCloseable {
         minimumIndex = base;
         incomingIndex = 0;
         incomingBytes = 0;
-        delete(incomingFile);
+        deleteSnapshotFile(incomingFile);
     }
 
     private void requestPart() {
         requestedAtNanos = System.nanoTime();
-        sender.accept(source, new ContactMessage.SnapshotPartRequest(minimumIndex, incomingIndex, incomingBytes));
+        sender.accept(source, new PeerMessage.SnapshotPartRequest(minimumIndex, incomingIndex, incomingBytes));
     }
 
-    void onPartReceived(NodeId from, ContactMessage.SnapshotPart part) {
+    void onPartReceived(NodeId from, PeerMessage.SnapshotPart part) {
         executeOrDrop(() -> {
             if (!from.equals(source) || complete) {
                 return;
@@ -166,7 +171,7 @@ final class SnapshotTransfer implements AutoCloseable {
                 }
                 incomingIndex = part.index();
                 incomingBytes = 0;
-                delete(incomingFile);
+                deleteSnapshotFile(incomingFile);
             }
             if (part.offset() == incomingBytes) {
                 storePart(part);
@@ -174,7 +179,7 @@ final class SnapshotTransfer implements AutoCloseable {
         });
     }
 
-    private void storePart(ContactMessage.SnapshotPart part) {
+    private void storePart(PeerMessage.SnapshotPart part) {
         boolean last = part.offset() + part.bytes().length() >= part.total();
         try {
             // The file is synced to disk only once, when the snapshot is complete.
@@ -218,12 +223,12 @@ final class SnapshotTransfer implements AutoCloseable {
         complete = false;
         incomingIndex = 0;
         incomingBytes = 0;
-        delete(incomingFile);
+        deleteSnapshotFile(incomingFile);
     }
 
     // ---- sending
 
-    void onPartRequested(NodeId from, ContactMessage.SnapshotPartRequest wanted) {
+    void onPartRequested(NodeId from, PeerMessage.SnapshotPartRequest wanted) {
         executeOrDrop(() -> {
             try {
                 sendPart(from, wanted);
@@ -235,7 +240,7 @@ final class SnapshotTransfer implements AutoCloseable {
         });
     }
 
-    private void sendPart(NodeId to, ContactMessage.SnapshotPartRequest wanted) throws IOException {
+    private void sendPart(NodeId to, PeerMessage.SnapshotPartRequest wanted) throws IOException {
         boolean continues =
                 outgoing.filter(mark -> mark.index() == wanted.index()).isPresent();
         boolean usable = outgoing.filter(mark -> mark.index() >= wanted.base()).isPresent();
@@ -243,7 +248,7 @@ final class SnapshotTransfer implements AutoCloseable {
             if (database.appliedIndex() < wanted.base()) {
                 return;
             }
-            delete(outgoingFile);
+            deleteSnapshotFile(outgoingFile);
             // Register the receiver first, so that the log is not compacted while the snapshot is being written.
             receivers.add(to, database.appliedIndex(), System.nanoTime());
             long startNanos = System.nanoTime();
@@ -265,8 +270,7 @@ final class SnapshotTransfer implements AutoCloseable {
                 }
             }
             sender.accept(
-                    to,
-                    new ContactMessage.SnapshotPart(outgoing.get().index(), offset, total, Value.of(bytes.array())));
+                    to, new PeerMessage.SnapshotPart(outgoing.get().index(), offset, total, Value.of(bytes.array())));
             if (offset + bytes.capacity() >= total) {
                 // The file is kept in case the last chunk is lost. The next snapshot replaces it.
                 LOG.info("Sent a snapshot to {} ({} bytes)", to, total);
@@ -274,7 +278,7 @@ final class SnapshotTransfer implements AutoCloseable {
         }
     }
 
-    private static void delete(Path file) {
+    private static void deleteSnapshotFile(Path file) {
         try {
             Files.deleteIfExists(file);
             Files.deleteIfExists(file.resolveSibling(file.getFileName() + "-journal"));
@@ -294,6 +298,6 @@ final class SnapshotTransfer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        delete(outgoingFile);
+        deleteSnapshotFile(outgoingFile);
     }
 }

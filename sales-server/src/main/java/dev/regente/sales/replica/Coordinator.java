@@ -8,9 +8,11 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * The coordinator (leader) role of a replica. When the election grants this node a token (the number of its term), the
- * coordinator brings its log up to date, commits an empty entry that opens its term (the opening entry), and then
- * accepts proposals and reads until its term ends.
+ * The part of a log replica that acts as the coordinator (the leader). It becomes active when the election grants this
+ * node a token, which is the number of its term.
+ *
+ * <p>The coordinator first brings its own log up to date. It then commits the opening entry, an empty entry that marks
+ * the start of its term. From then until the term ends, it accepts proposals (new entries for the log) and reads.
  */
 final class Coordinator {
 
@@ -103,33 +105,33 @@ final class Coordinator {
     }
 
     /**
-     * Starts a term. The other voters are asked to promise that they will follow no older term, while this node's own
-     * such promise is still being written to disk.
+     * Starts a term by asking the other voters to promise that they will follow no older term. The requests are sent at
+     * once, while this node's own promise is still being written to disk.
      */
-    void begin(long token) {
+    void beginTerm(long token) {
         term = token;
         phase = Phase.ADOPTING;
-        state.explain("lead-begins", "term", token, "own", log.lastPosition());
+        state.reportProtocolStep("lead-begins", "term", token, "own", log.lastPosition());
         state.startTimer(OPEN, state.config.timing().open());
         adoption.begin(term);
         appendOpeningEntryIfCaughtUp();
     }
 
-    void end(String reason) {
+    void endTerm(String reason) {
         if (phase == Phase.IDLE) {
             return;
         }
         long ended = term;
         handOff.end("lead-ended");
         adoption.end();
-        replication.end();
+        replication.stopReplicating();
         state.host.stopTimer(OPEN);
         phase = Phase.IDLE;
         term = 0;
         openingIndex = 0;
         readRound = 0;
         state.host.publish(new ReplicaNotice.NotServing(ended, reason));
-        state.explain("lead-ended", "term", ended, "reason", reason);
+        state.reportProtocolStep("lead-ended", "term", ended, "reason", reason);
         while (!state.proposals.isEmpty()) {
             state.refuseRequest(state.proposals.poll().request(), false, "lead-ended");
         }
@@ -145,7 +147,7 @@ final class Coordinator {
             adoption.startFetchIfBehind();
             appendOpeningEntryIfCaughtUp();
         } else if (isReplicating()) {
-            commitAndAdvance();
+            commitAndResumeWaitingWork();
         }
     }
 
@@ -154,7 +156,7 @@ final class Coordinator {
             adoption.onAnswer(from, message);
             appendOpeningEntryIfCaughtUp();
         } else if (isReplicating() && replication.onAnswer(from, message)) {
-            commitAndAdvance();
+            commitAndResumeWaitingWork();
         }
     }
 
@@ -166,16 +168,16 @@ final class Coordinator {
         phase = Phase.OPENING;
         log.append(Entry.createOpeningEntry(term), state.host);
         openingIndex = log.lastIndex();
-        state.explain("opening", "term", term, "index", openingIndex);
+        state.reportProtocolStep("opening", "term", term, "index", openingIndex);
         replication.begin(term);
-        commitAndAdvance();
+        commitAndResumeWaitingWork();
     }
 
     /**
-     * Commits the entries that a majority has stored, then advances the reads and the leadership transfer that waited
-     * for them.
+     * Commits the entries that a majority has stored, and then continues whatever waited for a commit: the start of
+     * serving, pending reads, and a leadership transfer.
      */
-    private void commitAndAdvance() {
+    private void commitAndResumeWaitingWork() {
         state.advanceCommit(Math.max(state.commitIndex(), replication.findCommittableIndex()));
         if (phase == Phase.OPENING && state.publishedIndex() >= openingIndex) {
             phase = Phase.SERVING;
@@ -184,26 +186,26 @@ final class Coordinator {
         }
         if (phase == Phase.SERVING) {
             confirmReads();
-            handOff.checkTargetReady();
+            handOff.announceIfTargetReady();
         }
     }
 
     // ---- snapshots
 
     /**
-     * Prepares for a snapshot that replaces this node's log up to the given position. The leadership ends, with one
-     * exception: the coordinator is still copying missing entries (see {@link LogAdoption}), and the snapshot is not
-     * from a higher term.
+     * Ends this node's leadership before a snapshot replaces its log up to the given position. The leadership continues
+     * only if the coordinator is still copying missing entries (see {@link LogAdoption}) and the snapshot is not from a
+     * higher term.
      */
     void beforeSnapshotInstall(Position position) {
         if (phase != Phase.ADOPTING || position.term() > term) {
-            end("state-taken-over");
+            endTerm("state-taken-over");
         }
     }
 
     void afterSnapshotInstall() {
         if (phase == Phase.ADOPTING) {
-            adoption.resume();
+            adoption.restartFetchIfBehind();
             appendOpeningEntryIfCaughtUp();
         }
     }
@@ -223,9 +225,9 @@ final class Coordinator {
         if (phase == Phase.SERVING) {
             handOff.end("other-members");
             replication.onMembersChanged();
-            commitAndAdvance();
+            commitAndResumeWaitingWork();
         } else if (!isIdle()) {
-            end("other-members");
+            endTerm("other-members");
             state.stepDown("other-members");
         }
     }
@@ -241,14 +243,15 @@ final class Coordinator {
     }
 
     /**
-     * Appends an empty entry to help a non-voting node (see {@link VotingEligibility}). That node may vote again once it has
-     * stored a committed entry beyond the log ends that the other voters reported to it.
+     * Appends an empty entry so that a learner (a node with a new or restored disk; see {@link VotingEligibility}) can
+     * become a voter even if no client writes anything. A learner asks the voters where their logs end, and may vote
+     * only after it has stored a committed entry that comes after all of those ends.
      */
     void appendEmptyEntryForLearner() {
         if (phase == Phase.SERVING && !handOff.isInProgress() && state.commitIndex() == log.lastIndex()) {
             log.append(Entry.createOpeningEntry(term), state.host);
             replication.sendMissingEntriesToAll();
-            commitAndAdvance();
+            commitAndResumeWaitingWork();
         }
     }
 
@@ -269,7 +272,7 @@ final class Coordinator {
         }
         if (appended) {
             replication.sendMissingEntriesToAll();
-            commitAndAdvance();
+            commitAndResumeWaitingWork();
         }
     }
 
@@ -290,8 +293,9 @@ final class Coordinator {
     // ---- linearizable reads
 
     /**
-     * Confirms a read with a round of heartbeats that starts after the request. Reads that arrive during a round share
-     * the next round.
+     * Confirms that this node is still the leader, so that a read may be answered. The read is confirmed once a
+     * majority has answered a round of heartbeats that started after the request. Reads that arrive during a round
+     * share the next round.
      */
     void confirmRead(long request) {
         if (phase != Phase.SERVING) {
@@ -342,7 +346,7 @@ final class Coordinator {
 
     boolean onTimer(String timer) {
         if (timer.equals(OPEN)) {
-            end("cannot-open");
+            endTerm("cannot-open");
             state.stepDown("cannot-open");
             return true;
         }

@@ -12,7 +12,7 @@ import dev.regente.election.kernel.Value;
 public record Entry(long term, Value.Bytes payload) {
     private static final Value.Bytes EMPTY = Value.of(new byte[0]);
 
-    /** The bytes counted for an entry in addition to its payload. */
+    /** The number of bytes that is added to the payload's length to estimate an entry's size. */
     private static final int OVERHEAD_BYTES = 24;
 
     /** Returns the opening entry: the empty entry that a new leader commits before it accepts proposals. */
@@ -35,7 +35,7 @@ public record Entry(long term, Value.Bytes payload) {
     }
 
     /** Creates an entry from the result of {@link #toValue}. */
-    public static Entry of(Value value) {
+    public static Entry fromValue(Value value) {
         Value.Rec rec = (Value.Rec) value;
         return new Entry(rec.num("term"), (Value.Bytes) rec.get("payload"));
     }

@@ -4,8 +4,9 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * Prepares a leadership transfer. The coordinator (the leader) refuses new proposals, and waits until the target node
- * has the whole log and knows that all of it is committed.
+ * Prepares a leadership transfer (a hand-off) on the coordinator, which is the current leader. During the preparation
+ * the coordinator accepts no new log entries. It waits until the target node has the whole log and knows that all of it
+ * is committed.
  */
 final class HandOff {
     private static final String HAND_OFF = "hand-off";
@@ -31,9 +32,9 @@ final class HandOff {
     void begin(NodeId newTarget) {
         end("replaced");
         target = newTarget;
-        state.explain("hand-off-begins", "target", target, "last", state.log.lastIndex());
+        state.reportProtocolStep("hand-off-begins", "target", target, "last", state.log.lastIndex());
         state.startTimer(HAND_OFF, state.config.timing().handOff());
-        checkTargetReady();
+        announceIfTargetReady();
     }
 
     /**
@@ -52,8 +53,11 @@ final class HandOff {
         state.host.publish(new ReplicaNotice.HandOffAbandoned(abandoned, reason));
     }
 
-    /** Checks whether the target is ready. Called after each acknowledgement and commit. */
-    void checkTargetReady() {
+    /**
+     * Publishes {@link ReplicaNotice.HandOffReady} once the target has the whole log and knows that all of it is
+     * committed. Called after each acknowledgement and commit.
+     */
+    void announceIfTargetReady() {
         if (target == null || ready) {
             return;
         }
@@ -66,8 +70,8 @@ final class HandOff {
             ready = true;
             state.host.publish(new ReplicaNotice.HandOffReady(target));
         } else if (!commitSent) {
-            // Send the commit index now instead of waiting for the next heartbeat, which repeats it if this message is
-            // lost.
+            // The target has all entries, but does not know yet that they are committed. Send the commit index now
+            // instead of waiting for the next heartbeat. If this message is lost, that heartbeat repeats the index.
             commitSent = true;
             replication.startHeartbeatRound();
         }

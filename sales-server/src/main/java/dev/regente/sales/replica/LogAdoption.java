@@ -7,10 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Brings the log of a newly elected coordinator (leader) up to date before it accepts requests. The coordinator asks
- * every voter to promise that it will follow no older term, and each durable promise reports where that voter's log
- * ends. The coordinator then copies entries from the most up-to-date of these logs, until its own log is at least as up
- * to date as those of a majority. It is then said to have adopted that log. This is the first phase of Paxos.
+ * Brings the log of a newly elected coordinator (leader) up to date before it accepts requests. This is the first phase
+ * of Paxos.
+ *
+ * <p>The coordinator asks every voter to promise that it will follow no older term. A voter writes its promise to disk,
+ * and then replies with the position at which its log ends. The coordinator copies entries from the most up-to-date of
+ * these logs, which is called adopting that log. It is done when its own log is at least as up to date as the logs of a
+ * majority.
  */
 final class LogAdoption {
     private static final String ASK = "ask";
@@ -28,7 +31,10 @@ final class LogAdoption {
 
     private Position upTo = Position.START;
     private Position after = Position.START;
-    /** How often the fetch timeout has doubled. On a slow link a full reply takes longer than the initial timeout. */
+    /**
+     * How many times the fetch timeout has been doubled. It is doubled after each timeout, because on a slow link a
+     * large reply takes longer than the initial timeout.
+     */
     private int doublings;
 
     LogAdoption(ReplicaState state) {
@@ -113,7 +119,7 @@ final class LogAdoption {
         }
         source = best.getKey();
         upTo = best.getValue();
-        state.explain("adopting", "from", source, "term", term, "own", log.lastPosition(), "upTo", upTo);
+        state.reportProtocolStep("adopting", "from", source, "term", term, "own", log.lastPosition(), "upTo", upTo);
         fetchAfter(log.positionAt(Math.min(log.lastIndex(), upTo.index())));
     }
 
@@ -152,7 +158,8 @@ final class LogAdoption {
     private void onPromised(NodeId from, Position position) {
         if (promises.put(from, position) == null) {
             int count = promises.size() + 1;
-            state.explain("promise-counted", "from", from, "term", term, "position", position, "promises", count);
+            state.reportProtocolStep(
+                    "promise-counted", "from", from, "term", term, "position", position, "promises", count);
         }
         startFetchIfBehind();
     }
@@ -160,7 +167,7 @@ final class LogAdoption {
     private boolean checkReplyIsExpected(NodeId from, Position following, String answer) {
         boolean awaited = from.equals(source) && following.equals(after);
         if (!awaited) {
-            state.explain("ignored-late-answer", "from", from, "answer", answer);
+            state.reportProtocolStep("ignored-late-answer", "from", from, "answer", answer);
         }
         return awaited;
     }
@@ -178,7 +185,7 @@ final class LogAdoption {
         if (reached.index() < upTo.index()) {
             fetchAfter(reached);
         } else {
-            resume();
+            restartFetchIfBehind();
         }
     }
 
@@ -195,21 +202,24 @@ final class LogAdoption {
      * Checks again whether this node's log is behind, and fetches more entries if so. Called after this node has copied
      * entries or installed a snapshot.
      */
-    void resume() {
+    void restartFetchIfBehind() {
         source = null;
         state.host.stopTimer(FETCH);
         startFetchIfBehind();
     }
 
-    /** Discards the promise of a source that failed. That node is asked for a new promise later. */
+    /**
+     * Stops copying from the current source node because the copy failed, and discards that node's promise. The node is
+     * asked for a new promise later.
+     */
     private void discardFailedSource(String reason) {
-        state.explain("source-failed", "source", source, "term", term, "reason", reason);
+        state.reportProtocolStep("source-failed", "source", source, "term", term, "reason", reason);
         if (state.enforces(ReplicaRule.FAILED_SOURCE_LEAVES)) {
             promises.remove(source);
         } else {
             promises.put(source, Position.START);
         }
-        resume();
+        restartFetchIfBehind();
     }
 
     boolean onTimer(String timer) {
@@ -228,10 +238,11 @@ final class LogAdoption {
 
     void saveOrRestoreFields(StateFields fields) {
         term = fields.number("term", term);
-        ReplicaState.saveOrRestoreMap(fields, "promised", "positions", promises, Position::toValue, Position::of);
+        ReplicaState.saveOrRestoreMap(
+                fields, "promised", "positions", promises, Position::toValue, Position::fromValue);
         source = fields.node("source", source);
-        upTo = fields.value("upTo", upTo, Position::toValue, Position::of);
-        after = fields.value("after", after, Position::toValue, Position::of);
+        upTo = fields.value("upTo", upTo, Position::toValue, Position::fromValue);
+        after = fields.value("after", after, Position::toValue, Position::fromValue);
         // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         doublings = fields.optional("doublings", doublings > 0) ? fields.integer("doublings", doublings) : 0;
     }

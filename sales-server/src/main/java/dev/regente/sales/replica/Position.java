@@ -3,8 +3,10 @@ package dev.regente.sales.replica;
 import dev.regente.election.kernel.Value;
 
 /**
- * A position in a log: the term and the index of an entry. The position of a log is that of its last entry. The more
- * up-to-date of two logs has the higher last term, or with equal terms the higher index.
+ * A position in the replicated log: the term and the index of an entry.
+ *
+ * <p>Two logs are compared by the positions of their last entries. The log whose last entry has the higher term is more
+ * up to date. If the terms are equal, the longer log is more up to date.
  *
  * @param term the term of the leader that first wrote the entry; 0 before the first entry
  * @param index the index of the entry, counted from 1; 0 before the first entry
@@ -26,7 +28,7 @@ public record Position(long term, long index) implements Comparable<Position> {
     }
 
     /** Creates a position from the result of {@link #toValue}. */
-    public static Position of(Value value) {
+    public static Position fromValue(Value value) {
         Value.Rec rec = (Value.Rec) value;
         return new Position(rec.num("term"), rec.num("index"));
     }

@@ -6,8 +6,8 @@ import java.time.Duration;
  * The timeouts and size limits of a replica of the log. Safety does not depend on them, and they may differ between
  * nodes.
  *
- * @param fixedResend whether to resend after fixed intervals however slow the link is, as releases up to 0.5 did. Fixed
- *     intervals are needed to replay recorded simulations and for state-space searches
+ * @param fixedResend whether unanswered messages are resent after fixed intervals. If false, the intervals adapt to
+ *     slow links. Fixed intervals are needed to replay recorded simulations and to search all states of the protocol.
  */
 public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
 
@@ -22,15 +22,16 @@ public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
     /**
      * Timeouts and intervals, in nanoseconds.
      *
-     * @param beat the interval between the heartbeats of the coordinator (the leader), and the shortest delay before it
-     *     resends
-     * @param fetch how long a new coordinator waits for the node from which it copies missing entries; the time doubles
-     *     with each timeout in a term
+     * @param beat the interval between the heartbeats of the coordinator (the leader), which is also the shortest delay
+     *     before the coordinator resends a message
+     * @param fetch how long a new coordinator waits for a reply from the node from which it copies missing entries; the
+     *     time doubles with each timeout in a term
      * @param open how long a new coordinator may take to start accepting proposals before it must step down
-     * @param write how long a write may take before the disk counts as too slow for a leader
+     * @param write how long a disk write may take before the disk counts as too slow for a leader
      * @param handOff how long a leadership transfer may take, including the time for the target to catch up
-     * @param stepDown how long a node stays out of elections after it failed to start serving or to write
-     * @param silence how long a node that is far behind waits for a coordinator before it becomes eligible again
+     * @param stepDown how long a node stays out of elections after it failed to start serving or to write to its disk
+     * @param silence how long a node whose log is far behind waits to hear from a coordinator before it becomes
+     *     eligible for leadership anyway
      */
     public record Timing(long beat, long fetch, long open, long write, long handOff, long stepDown, long silence) {
         /** The defaults for a local network. */

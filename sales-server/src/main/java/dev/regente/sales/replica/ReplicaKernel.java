@@ -15,15 +15,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * One node of the replicated log, written as a kernel (a deterministic state machine). Once the kernel publishes an
- * entry (hands it to the application with {@link ReplicaNotice.Committed}), that entry stays at its index on every
- * node, despite crashes, delays and network partitions.
+ * One node's replica of the replicated log, written as a kernel (a deterministic state machine). The kernel publishes a
+ * committed entry by handing it to the application in a {@link ReplicaNotice.Committed}. A published entry stays at its
+ * index on every node, despite crashes, delays and network partitions.
  *
  * <p>The node becomes the coordinator (the leader) when an election grants it a token, which is a term number ({@link
  * ReplicaRequest.Lead}). The kernel assumes only that no token is granted to two nodes. Several nodes may believe that
- * they lead, but a majority follows at most one of them. A node follows a leader after it has promised, durably, to
- * accept no older term. No method blocks. The kernel writes to one append-only store on disk, {@code journal}. The
- * {@link Host} that runs the kernel must keep all records of that store.
+ * they lead, but a majority follows at most one of them. Before a node follows a leader, it promises to accept no older
+ * term, and writes that promise to disk.
+ *
+ * <p>No method blocks. The kernel writes to one append-only store on disk, the journal. The {@link Host} that runs the
+ * kernel must keep all records of the journal.
  *
  * <p>The kernel does not detect duplicates. A payload that is proposed twice is committed twice, and the state machine
  * that applies the entries must handle that.
@@ -40,8 +42,9 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
      */
     private final TreeMap<NodeId, Long> learners = new TreeMap<>();
     /**
-     * A token that was granted while this node, on a new data directory, was still waiting for the election to let it
-     * vote. The node leads with the token once it may vote. The value is 0 if there is no such token.
+     * A token that the election granted before this node was allowed to vote, or 0 if there is none. This can happen on
+     * a new data directory, where the node must wait until the election admits it. Once admitted, the node starts to
+     * lead with this token.
      */
     private long postponedToken;
 
@@ -63,9 +66,9 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     }
 
     /**
-     * Creates a replica that votes from the start, for tests and labs.
+     * Creates a replica that votes from the start, for tests and teaching exercises.
      *
-     * @param removed the safety rules to switch off; without any one of them the log can lose entries
+     * @param removed the safety rules to switch off. Switching off any rule allows the log to lose entries.
      */
     public ReplicaKernel(
             Roster roster,
@@ -136,7 +139,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     @Override
     public void persistFailed(long ticket, String reason, Host<ReplicaMessage> host) {
         if (!state.hasWriteFailed()) {
-            coordinator.end("cannot-write");
+            coordinator.endTerm("cannot-write");
             state.onWriteFailed(reason);
         }
     }
@@ -145,14 +148,14 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     public void timerFired(String timer, Host<ReplicaMessage> host) {
         if (state.onWriteTimeout(timer)) {
             if (!coordinator.isIdle()) {
-                coordinator.end("disk-slow");
+                coordinator.endTerm("disk-slow");
                 state.stepDown("disk-slow");
             }
         } else if (voter.findDelayedPromiseTerm(timer) > 0) {
             // This happens only in tests and labs that switch off the rule POSITION_AFTER_PROMISE.
             makeDelayedPromise(voter.findDelayedPromiseTerm(timer));
         } else if (!state.onCoordinatorTimeout(timer) && !learner.onTimer(timer) && !coordinator.onTimer(timer)) {
-            state.explain("ignored-timer", "timer", timer);
+            state.reportProtocolStep("ignored-timer", "timer", timer);
         }
     }
 
@@ -196,14 +199,14 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         } else if (ask instanceof ReplicaRequest.CancelHandOff) {
             coordinator.cancelHandOff();
         } else {
-            state.explain("ignored-ask", "ask", ask);
+            state.reportProtocolStep("ignored-ask", "ask", ask);
         }
     }
 
     private void onDiskRestored(long number) {
         if (!state.hasWriteFailed() && !state.hasConflict()) {
             postponedToken = 0;
-            coordinator.end("returned-from-copy");
+            coordinator.endTerm("returned-from-copy");
             voter.dropPendingAnswers();
             learner.onDiskRestored(number);
         }
@@ -217,7 +220,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
 
     private void onMembersChanged(ReplicaRequest.Members change) {
         state.setMembers(change.members());
-        state.explain("members", "voters", change.members().voters());
+        state.reportProtocolStep("members", "voters", change.members().voters());
         coordinator.onMembersChanged();
         learner.onMembersChanged(change.isFirstDisk());
     }
@@ -234,7 +237,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     }
 
     private void onAdmitted() {
-        if (learner.admit() && postponedToken > 0) {
+        if (learner.startVotingIfAwaitingAdmission() && postponedToken > 0) {
             long token = postponedToken;
             postponedToken = 0;
             onLeadRequest(token);
@@ -244,18 +247,18 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     private void onLeadRequest(long token) {
         if (learner.status() == VotingStatus.WAITS) {
             postponedToken = token;
-            state.explain("lead-held", "term", token, "reason", "not-admitted");
+            state.reportProtocolStep("lead-held", "term", token, "reason", "not-admitted");
             return;
         }
         if (token == coordinator.term()) {
-            state.explain("ignored-lead", "term", token, "reason", "leads-already");
+            state.reportProtocolStep("ignored-lead", "term", token, "reason", "leads-already");
             return;
         }
         String refusal = learner.canVote()
                 ? coordinator.findRefusalReason(token)
                 : learner.status().reasonCode();
         if (refusal != null) {
-            state.explain("lead-refused", "term", token, "promised", log.promisedTerm(), "reason", refusal);
+            state.reportProtocolStep("lead-refused", "term", token, "promised", log.promisedTerm(), "reason", refusal);
             if (refusal.equals("term-too-small")) {
                 state.reportTermFloor(log.promisedTerm());
             }
@@ -265,9 +268,9 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             }
             return;
         }
-        coordinator.end("newer-token");
+        coordinator.endTerm("newer-token");
         raisePromisedTerm(token);
-        coordinator.begin(token);
+        coordinator.beginTerm(token);
     }
 
     private void onEndLeadRequest(long token) {
@@ -276,9 +279,9 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             return;
         }
         if (token == coordinator.term()) {
-            coordinator.end("token-taken-back");
+            coordinator.endTerm("token-taken-back");
         } else {
-            state.explain("ignored-end-lead", "term", token, "leads", coordinator.term());
+            state.reportProtocolStep("ignored-end-lead", "term", token, "leads", coordinator.term());
         }
     }
 
@@ -287,7 +290,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     @Override
     public void received(NodeId from, ReplicaMessage message, Host<ReplicaMessage> host) {
         if (!state.roster.contains(from) || state.hasWriteFailed() || message.term() < 1) {
-            ignore(
+            reportIgnoredMessage(
                     from,
                     message,
                     state.hasWriteFailed() ? "journal-broken" : message.term() < 1 ? "no-term" : "no-member");
@@ -300,12 +303,13 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
                 learner.onLogEndReply(from, reply);
             }
         } else if (state.hasConflict()) {
-            ignore(from, message, ReplicaNotice.Eligible.CONTRADICTED);
+            reportIgnoredMessage(from, message, ReplicaNotice.Eligible.CONTRADICTED);
         } else if (message instanceof ReplicaMessage.Promised end && learner.onLogEndPosition(from, end)) {
-            // Here the Promised message only tells this node, a learner, where a peer's log ends.
-            state.explain("log-ends", "of", from, "position", end.position());
+            // This node is a learner that asked where the peer's log ends. The peer answers that question with a
+            // Promised message, which in this case is not a promise.
+            state.reportProtocolStep("log-ends", "of", from, "position", end.position());
         } else if (!learner.canStoreEntries()) {
-            ignore(from, message, learner.status().reasonCode());
+            reportIgnoredMessage(from, message, learner.status().reasonCode());
         } else if (message instanceof ReplicaMessage.Append append) {
             if (acceptTerm(from, append)) {
                 voter.onAppend(from, append);
@@ -319,23 +323,24 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         } else if (message instanceof ReplicaMessage.Promise promise && learner.canPromiseTo(from)) {
             onPromiseRequest(from, promise);
         } else if (!learner.canVote()) {
-            ignore(from, message, learner.status().reasonCode());
+            reportIgnoredMessage(from, message, learner.status().reasonCode());
         } else if (message instanceof ReplicaMessage.Fetch fetch) {
             voter.onFetch(from, fetch);
         } else if (message.term() != coordinator.term()) {
-            state.explain("ignored-late-answer", "from", from, "term", message.term(), "leads", coordinator.term());
+            state.reportProtocolStep(
+                    "ignored-late-answer", "from", from, "term", message.term(), "leads", coordinator.term());
         } else {
             onAnswer(from, message);
         }
     }
 
-    private void ignore(NodeId from, ReplicaMessage message, String reason) {
-        state.explain("ignored-message", "from", from, "term", message.term(), "reason", reason);
+    private void reportIgnoredMessage(NodeId from, ReplicaMessage message, String reason) {
+        state.reportProtocolStep("ignored-message", "from", from, "term", message.term(), "reason", reason);
     }
 
     private void answerLearner(NodeId from, ReplicaMessage.LogEndRequest request) {
         if (!Long.valueOf(request.nonce()).equals(learners.put(from, request.nonce()))) {
-            state.explain("new-disk", "of", from);
+            state.reportProtocolStep("new-disk", "of", from);
             coordinator.onPeerDiskReplaced(from);
         }
         if (request.waits()) {
@@ -352,14 +357,15 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
 
     private void onLogLengthReminder(long lastIndex) {
         if (learner.onLogLengthReminder(lastIndex)) {
-            coordinator.end("returned-from-copy");
+            coordinator.endTerm("returned-from-copy");
         }
     }
 
     /** Handles a reply to a message that this node sent as the coordinator of the current term. */
     private void onAnswer(NodeId from, ReplicaMessage message) {
         if (message instanceof ReplicaMessage.Refused refused) {
-            state.explain("term-refused", "by", from, "term", refused.term(), "promised", refused.promised());
+            state.reportProtocolStep(
+                    "term-refused", "by", from, "term", refused.term(), "promised", refused.promised());
             state.reportTermFloor(refused.promised());
         } else if (message instanceof ReplicaMessage.FetchRefused refused) {
             state.reportTermFloor(refused.promised());
@@ -368,8 +374,9 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     }
 
     /**
-     * Promises the message's term if it is new, or sends a refusal if it is too old. Returns whether the term is
-     * accepted.
+     * Decides whether to accept a message from a leader, based on the message's term. If the term is higher than this
+     * node's promised term, the node promises the new term and returns true. If it is equal, returns true. If it is
+     * lower, sends a refusal and returns false.
      */
     private boolean acceptTerm(NodeId from, ReplicaMessage message) {
         if (message.term() > log.promisedTerm()) {
@@ -386,7 +393,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         if (message instanceof ReplicaMessage.Append && !state.enforces(ReplicaRule.REFUSE_SMALLER_TERM)) {
             return true;
         }
-        state.explain("refused-term", "from", from, "term", message.term(), "promised", log.promisedTerm());
+        state.reportProtocolStep("refused-term", "from", from, "term", message.term(), "promised", log.promisedTerm());
         state.host.send(from, new ReplicaMessage.Refused(message.term(), log.promisedTerm()));
         return false;
     }
@@ -413,7 +420,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     /** Promises a higher term, and ends this node's own leadership of an older term. */
     private void raisePromisedTerm(long newTerm) {
         if (coordinator.term() > 0 && state.enforces(ReplicaRule.OWN_PROMISE_BINDS)) {
-            coordinator.end("promised-higher");
+            coordinator.endTerm("promised-higher");
             state.reportTermFloor(newTerm);
         }
         voter.raisePromisedTerm(newTerm);
@@ -449,7 +456,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         return coordinator.findMembershipChangeBlocker(next);
     }
 
-    // ---- for checkers
+    // ---- inspecting the state, for tests and the simulator
 
     /** Returns the log of this node. */
     public ReplicaLog log() {

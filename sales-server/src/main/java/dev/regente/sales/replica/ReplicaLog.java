@@ -9,10 +9,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One node's log entries and its highest promised term, together with how much of both is durable. The promised term is
- * the term below which the node refuses leaders. Entries and promises are kept in one store, the journal, so that their
- * writes are ordered. Each write has a ticket, an increasing number by which the host (the server or the simulator)
- * later reports that the write is durable. The node uses a write at once, but reports it to other nodes only after it
+ * One node's copy of the replicated log: its entries, its promised term, and how much of both is already durable on
+ * disk. The node refuses leaders whose term is lower than the promised term.
+ *
+ * <p>Entries and promises are written to one store, the journal, so that their writes stay in order. Each write gets a
+ * ticket, which is an increasing number. The host (the server or the simulator) later uses the ticket to report that
+ * the write is durable. A change takes effect in memory at once, but the node tells other nodes about it only after it
  * is durable.
  */
 public final class ReplicaLog {
@@ -20,8 +22,8 @@ public final class ReplicaLog {
     public static final String STORE = "journal";
 
     /**
-     * The name of the record that replaces all earlier ones. It holds the position before the first remaining entry
-     * (the base), the promised term and the remaining entries.
+     * The name of the journal record that a compaction writes, and that replaces all earlier records. It holds the
+     * position before the first remaining entry (the base), the promised term and the remaining entries.
      */
     public static final String COMPACTED = "compacted";
 
@@ -54,14 +56,14 @@ public final class ReplicaLog {
     private long promiseTicket = RESTORED;
     private VotingStatus status;
     /**
-     * Identifies the last occasion on which the data directory was detected to be a restored copy; see
-     * {@link dev.regente.election.kernel.Restored#copy}.
+     * Identifies the last time that the data directory was found to have been restored from a backup or other copy; 0
+     * if that never happened. See {@link dev.regente.election.kernel.Restored#copy}.
      */
     private long copy;
 
     // ---- reading
 
-    /** Returns the index of the last entry, or of the base if there is none after it. */
+    /** Returns the index of the last entry. If the log holds no entries, returns the index of {@link #base}. */
     public long lastIndex() {
         return base.index() + entries.size();
     }
@@ -99,7 +101,10 @@ public final class ReplicaLog {
         return durableIndex;
     }
 
-    /** Returns whether the log has an entry at this position. Two logs that share a position are equal up to it. */
+    /**
+     * Returns whether the log has an entry with this index and term. If two logs have such an entry in common, all
+     * their entries up to it are equal too.
+     */
     boolean contains(Position position) {
         return position.index() >= base.index()
                 && position.index() <= lastIndex()
@@ -157,7 +162,10 @@ public final class ReplicaLog {
         return positionAt(low);
     }
 
-    /** Returns as many entries from {@code from} to {@code upTo} as fit into one message, and at least one. */
+    /**
+     * Returns the entries from {@code from} to at most {@code upTo} that fit into one message. The first entry is
+     * included even if it alone exceeds the size limit.
+     */
     List<Entry> sliceForMessage(long from, long upTo, ReplicaConfig.Limits limits) {
         List<Entry> batch = new ArrayList<>();
         long bytes = 0;
@@ -228,8 +236,8 @@ public final class ReplicaLog {
     }
 
     /**
-     * Adds the field {@code copy} only if it is set, so that journals that were never restored from a copy keep their
-     * record format.
+     * Adds the field {@code copy} to a journal record if the data directory was ever restored from a copy. Otherwise
+     * the field is left out, so that the format of the records stays unchanged.
      */
     private Value.Rec withRestoredCopyId(Value.Rec rec) {
         return copy == 0 ? rec : rec.with("copy", copy);
@@ -249,7 +257,7 @@ public final class ReplicaLog {
                         .with("index", index)
                         .with("payload", entry.payload())
                         .with("term", entry.term()));
-        add(entry, lastTicket);
+        addEntryInMemory(entry, lastTicket);
     }
 
     /**
@@ -298,7 +306,7 @@ public final class ReplicaLog {
         return true;
     }
 
-    private void add(Entry entry, long ticket) {
+    private void addEntryInMemory(Entry entry, long ticket) {
         int at = entries.size();
         Invariant.check(
                 entry.term() >= termAt(lastIndex()),
@@ -311,7 +319,8 @@ public final class ReplicaLog {
         }
         entries.add(entry);
         tickets[at] = ticket;
-        hashes[at] = mixIntoHash(mixIntoHash(at == 0 ? baseHash : hashes[at - 1], entry.term()), hash(entry.payload()));
+        hashes[at] = mixIntoHash(
+                mixIntoHash(at == 0 ? baseHash : hashes[at - 1], entry.term()), hashPayload(entry.payload()));
         bytes += entry.sizeBytes();
     }
 
@@ -325,8 +334,8 @@ public final class ReplicaLog {
     // ---- compaction
 
     /**
-     * Returns the highest index, at most {@code upTo}, that can be compacted while keeping as many recent entries as
-     * {@code limits} allows.
+     * Returns the index up to which a compaction may drop entries. The result is at most {@code upTo}, and is low
+     * enough to keep the number and size of recent entries that {@code limits} specifies.
      */
     long findCompactableIndex(long upTo, ReplicaConfig.Limits limits) {
         long index = lastIndex();
@@ -340,7 +349,7 @@ public final class ReplicaLog {
         return Math.min(index, upTo);
     }
 
-    /** Drops the entries up to this index, and writes one journal record that replaces all earlier ones. */
+    /** Drops the entries up to this index, and writes one journal record that replaces all earlier records. */
     void compact(long index, boolean keepTerm, Host<ReplicaMessage> host) {
         int cut = toOffset(index) + 1;
         baseHash = hashes[cut - 1];
@@ -393,17 +402,17 @@ public final class ReplicaLog {
                 case COMPACTED -> {
                     entries.clear();
                     bytes = 0;
-                    base = Position.of(rec.get("base"));
+                    base = Position.fromValue(rec.get("base"));
                     baseHash = mixIntoHash(base.term(), base.index());
                     durableIndex = base.index();
-                    rec.seq("entries").forEach(entry -> add(Entry.of(entry), RESTORED));
+                    rec.seq("entries").forEach(entry -> addEntryInMemory(Entry.fromValue(entry), RESTORED));
                     promised = Math.max(promised, rec.num("promised"));
                     readStatus(rec);
                 }
                 case STATUS -> readStatus(rec);
                 case "append" -> {
                     Invariant.check(rec.num("index") == lastIndex() + 1, "journal-in-order", rec);
-                    add(new Entry(rec.num("term"), (Value.Bytes) rec.get("payload")), RESTORED);
+                    addEntryInMemory(new Entry(rec.num("term"), (Value.Bytes) rec.get("payload")), RESTORED);
                 }
                 case "truncate" -> {
                     long from = rec.num("from");
@@ -429,7 +438,7 @@ public final class ReplicaLog {
     // ---- saving and restoring the state
 
     void saveOrRestoreFields(StateFields fields) {
-        base = fields.value("base", base, Position::toValue, Position::of);
+        base = fields.value("base", base, Position::toValue, Position::fromValue);
         promised = fields.number("promised", promised);
         promiseTicket = fields.number("promiseTicket", isPromiseDurable() ? RESTORED : promiseTicket);
         lastTicket = fields.number("lastTicket", lastTicket);
@@ -439,7 +448,7 @@ public final class ReplicaLog {
         // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         copy = fields.optional("copy", copy != 0) ? fields.number("copy", copy) : 0;
         if (fields.saving() && entries.size() > SAVED_ENTRIES) {
-            fields.value("last", lastPosition(), Position::toValue, Position::of);
+            fields.value("last", lastPosition(), Position::toValue, Position::fromValue);
             fields.number("hash", hashes[entries.size() - 1]);
             return;
         }
@@ -448,14 +457,14 @@ public final class ReplicaLog {
                     + " entries is saved only as a hash");
         }
         List<Entry> all = new ArrayList<>(entries);
-        fields.items("entries", all, Entry::toValue, Entry::of);
+        fields.items("entries", all, Entry::toValue, Entry::fromValue);
         List<Long> late = new ArrayList<>();
         for (long index = durableIndex + 1; fields.saving() && index <= lastIndex(); index++) {
             late.add(tickets[toOffset(index)]);
         }
         ReplicaState.saveOrRestoreNumbers(fields, "undurable", late);
         if (!fields.saving()) {
-            restore(all, late);
+            restoreEntries(all, late);
         }
     }
 
@@ -464,18 +473,18 @@ public final class ReplicaLog {
      *
      * @param late the write tickets of the last entries, which are not durable yet
      */
-    private void restore(List<Entry> all, List<Long> late) {
+    private void restoreEntries(List<Entry> all, List<Long> late) {
         entries.clear();
         bytes = 0;
         baseHash = mixIntoHash(base.term(), base.index());
         int durable = all.size() - late.size();
         for (int i = 0; i < all.size(); i++) {
-            add(all.get(i), i < durable ? RESTORED : late.get(i - durable));
+            addEntryInMemory(all.get(i), i < durable ? RESTORED : late.get(i - durable));
         }
         durableIndex = base.index() + durable;
     }
 
-    private static long hash(Value.Bytes payload) {
+    private static long hashPayload(Value.Bytes payload) {
         long hash = payload.length();
         for (byte b : payload.toArray()) {
             hash = (hash ^ (b & 0xFF)) * 0x100000001B3L;

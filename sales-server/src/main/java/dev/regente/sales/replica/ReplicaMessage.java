@@ -3,10 +3,12 @@ package dev.regente.sales.replica;
 import java.util.List;
 
 /**
- * A message between replicas of the log. Each message carries its term, but does not identify the sending process. That
+ * A message between replicas of the sales log. Below, the coordinator is the elected leader, and a promise is a voter's
+ * durable commitment to follow no older term.
+ *
+ * <p>Each message carries its term, but does not say whether it was sent before or after a restart of its sender. That
  * is safe for two reasons. A restarted coordinator never continues its old term, and so ignores replies from before the
- * restart. A voter reports only state that survives a restart. The coordinator is the elected leader, and a promise is
- * a voter's durable commitment to follow no older term.
+ * restart. A voter reports only state that survives a restart.
  */
 public sealed interface ReplicaMessage {
 
@@ -62,7 +64,7 @@ public sealed interface ReplicaMessage {
 
     /**
      * Sent by the coordinator if it has compacted the entries that a follower lacks. The follower must fetch a snapshot
-     * that reaches {@code base} or later. The message carries no data, and is sent instead of a heartbeat.
+     * that covers the log at least up to {@code base}. The message carries no data, and is sent instead of a heartbeat.
      *
      * @param commit the coordinator's commit index
      * @param round the number of the heartbeat round, as in {@link Append}
@@ -72,12 +74,13 @@ public sealed interface ReplicaMessage {
     /**
      * Sent by a learner (a node that must catch up before it votes) to ask all voters where their logs end. It also
      * tells them that the learner's data directory is new or was restored from an older copy, so its earlier
-     * acknowledgements no longer count. The message has no real term.
+     * acknowledgements no longer count. The message belongs to no term, so {@code term()} returns the placeholder 1.
      *
-     * @param nonce identifies this attempt to catch up. If it is at least {@link #WANTS_POSITION}, the reply is
-     *     followed by a {@link Promised} that carries the nonce in place of a term, and the last position of the
-     *     voter's log. Nodes of earlier releases send smaller nonces and ignore that extra message
-     * @param waits whether the learner already has all replies, and now waits for a newer entry
+     * @param nonce identifies this attempt to catch up. A voter answers with a {@link LogEndReply}. If the nonce is at
+     *     least {@link #WANTS_POSITION}, the voter also sends the last position of its log, in a {@link Promised} whose
+     *     term field holds the nonce. Nodes of earlier releases send smaller nonces and ignore that extra message
+     * @param waits whether the learner has already received all replies, and now waits for a committed entry beyond the
+     *     ends of all reported logs. The coordinator then appends an empty entry for that purpose
      */
     record LogEndRequest(long nonce, boolean waits) implements ReplicaMessage {
         /**
@@ -93,11 +96,14 @@ public sealed interface ReplicaMessage {
     }
 
     /**
-     * A voter's reply to a {@link LogEndRequest}. With the nonce 0 it is instead a reminder that the receiver's log
-     * once had at least {@code last} entries. Earlier releases ignore reminders.
+     * A voter's reply to a {@link LogEndRequest}. With the nonce 0 the message is instead a reminder: it says that the
+     * receiver's log once had at least {@code last} entries, so that the receiver can detect that it has lost some.
+     * Earlier releases ignore reminders.
      *
-     * @param last the last index of the sender's log
-     * @param votes whether the sender votes
+     * @param nonce the nonce of the request, or 0 in a reminder
+     * @param last in a reply, the last index of the sender's log
+     * @param promised the highest term that the sender has promised
+     * @param votes whether the sender currently votes, which a learner does not
      */
     record LogEndReply(long nonce, long last, long promised, boolean votes) implements ReplicaMessage {
         /** Creates the reminder that the log of the receiver had at least this many entries. */

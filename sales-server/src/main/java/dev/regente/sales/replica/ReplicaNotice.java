@@ -33,8 +33,9 @@ public sealed interface ReplicaNotice extends Notice {
     record Committed(long index, long term, Value.Bytes payload, long ownRequest) implements ReplicaNotice {}
 
     /**
-     * This node was the leader at some moment after the read was requested. The entries up to this index are published,
-     * and include everything that was acknowledged before the request.
+     * Confirms that a read is safe, because this node was the leader at some moment after the read was requested. The
+     * entries up to {@code index} have been published as committed, and include everything that was acknowledged before
+     * the request.
      */
     record ReadConfirmed(long request, long index) implements ReplicaNotice {}
 
@@ -47,15 +48,15 @@ public sealed interface ReplicaNotice extends Notice {
     record RequestRefused(long request, boolean surelyNotDone, String reason) implements ReplicaNotice {}
 
     /**
-     * The application must install a snapshot from the given node that reaches {@code base} or later, and then send
-     * {@link ReplicaRequest.Installed}. The notice is repeated until the snapshot is installed.
+     * The application must install a snapshot from the node {@code from} that covers the log at least up to {@code
+     * base}, and then send {@link ReplicaRequest.Installed}. The notice is repeated until the snapshot is installed.
      */
     record SnapshotNeeded(NodeId from, Position base) implements ReplicaNotice {}
 
     /**
-     * This node has committed entries that the other nodes lack, because they continued from an older copy of a data
-     * directory. The node stops participating so that its entries are not overwritten. The notice is published once per
-     * process.
+     * This node has committed entries that the other nodes lack, because the other nodes continued from an older copy
+     * of a data directory. This node stops participating so that its entries are not overwritten. The notice is
+     * published once per process.
      *
      * @param from the node whose log differs
      * @param first an index at which the logs differ
@@ -63,7 +64,7 @@ public sealed interface ReplicaNotice extends Notice {
      */
     record Contradicted(NodeId from, long first, long last) implements ReplicaNotice {}
 
-    /** The log was compacted, and now begins after this position. */
+    /** The oldest entries of the log were dropped, and the log now begins after the position {@code base}. */
     record Compacted(Position base) implements ReplicaNotice {}
 
     /**

@@ -55,8 +55,8 @@ public sealed interface ReplicaRequest extends Ask {
     record PrepareHandOff(NodeId target) implements ReplicaRequest {}
 
     /**
-     * The application's state up to this index is durable, so the log may drop the entries that led to it. A limited
-     * number of these entries is kept for followers that are slightly behind.
+     * Tells the replica that the application's state is durable up to {@code index}, so the log may drop the entries up
+     * to that index. A limited number of these entries is kept for followers that are slightly behind.
      */
     record Compact(long index) implements ReplicaRequest {}
 
@@ -67,8 +67,8 @@ public sealed interface ReplicaRequest extends Ask {
     record Installed(Position position) implements ReplicaRequest {}
 
     /**
-     * The election confirmed that this node never voted with another data directory. Has no effect unless the replica's
-     * status is {@link VotingStatus#WAITS}.
+     * The election confirmed that this node never voted with another data directory, so the replica may start to vote.
+     * Has no effect unless the replica is waiting for this confirmation ({@link VotingStatus#WAITS}).
      */
     record Admitted() implements ReplicaRequest {}
 
@@ -89,9 +89,10 @@ public sealed interface ReplicaRequest extends Ask {
     record RestoredFromCopy(long number) implements ReplicaRequest {}
 
     /**
-     * The member list has changed. A coordinator keeps its leadership across the change only if it already accepts
-     * proposals.
+     * Tells the replica that the member list has changed. A coordinator keeps its leadership across the change only if
+     * it already accepts proposals.
      *
+     * @param members the new member list
      * @param isFirstDisk whether this node became a voter with its current data directory, and never voted with another
      *     one
      */

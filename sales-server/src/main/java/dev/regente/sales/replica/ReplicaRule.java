@@ -12,13 +12,19 @@ public enum ReplicaRule {
     /** A node counts towards an entry's majority only when that entry and all earlier ones are on its disk. */
     COPY_DURABLE_BEFORE_COUNTED,
     /**
-     * Before it accepts proposals, a coordinator copies the most up-to-date log among a majority that promised its
-     * term.
+     * A new coordinator first collects promises for its term from a majority. It then copies the most up-to-date log
+     * among those nodes, and only afterwards accepts proposals.
      */
     ADOPT_BEFORE_SERVING,
-    /** The more up-to-date log has the higher last term; the length decides only between equal terms. */
+    /**
+     * Of two logs, the one whose last entry has the higher term is more up to date. If these terms are equal, the
+     * longer log is more up to date.
+     */
     COMPARE_LAST_TERM_FIRST,
-    /** A coordinator commits by majority only entries of its own term. Older entries are committed along with them. */
+    /**
+     * A coordinator commits an entry because a majority has it only if the entry is from the coordinator's own term.
+     * Entries of older terms are committed together with such an entry.
+     */
     COMMIT_ONLY_OWN_TERM,
     /** A follower refuses messages from a term below the one it has promised. */
     REFUSE_SMALLER_TERM,
@@ -34,13 +40,19 @@ public enum ReplicaRule {
      * position that the voter reported with its promise.
      */
     FETCH_ONLY_WHILE_PROMISED,
-    /** If copying from a voter fails, that voter's promise no longer counts towards the majority. */
+    /**
+     * If a new coordinator fails to copy the log from a voter, that voter's promise no longer counts towards the
+     * majority.
+     */
     FAILED_SOURCE_LEAVES,
     /** A restarted coordinator does not continue its term. */
     RESTART_ENDS_TERM,
     /** A follower advances its commit index only as far as its log is known to match the current coordinator's. */
     FOLLOWER_COMMIT_COMPARED,
-    /** A log is truncated only from the first entry with a different term. */
+    /**
+     * When a follower receives entries, it truncates its log only from the first entry whose term differs from the term
+     * of the received entry at the same index.
+     */
     CUT_AT_FIRST_DIFFERENCE,
     /** A compaction keeps the position of the last dropped entry, including its term. */
     COMPACTION_KEEPS_POSITION,

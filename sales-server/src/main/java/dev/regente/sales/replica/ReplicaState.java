@@ -16,11 +16,10 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The state that the roles of one replica, such as follower and leader, share: the log, the commit index, and the
- * {@link Host} through which the current event sends messages, writes to disk and starts timers.
+ * The state that is shared by the roles of one replica, such as follower and coordinator (leader). It includes the log,
+ * the commit index, and the {@link Host} through which the replica sends messages, writes to disk and starts timers.
  *
- * <p>To publish an entry is to hand it to the application as committed. The coordinator is the leader. A node is
- * eligible if it may become the leader.
+ * <p>To publish an entry is to hand it to the application as committed. A node is eligible if it may become the leader.
  */
 final class ReplicaState {
 
@@ -54,11 +53,15 @@ final class ReplicaState {
     /** The host passed with the event being handled. It is valid only until the handler returns. */
     Host<ReplicaMessage> host;
 
+    /** The safety rules that a test has switched off; empty in a real server. */
     private final Set<ReplicaRule> removed;
+    /** The log position of the snapshot that the application had installed when this process started. */
     private final Position installed;
+
     private long commit;
     private long published;
     private long reportedFloor;
+    /** Whether a write to the log on disk has failed. */
     private boolean broken;
     /** Whether the other nodes lack entries that this node has committed. */
     private boolean contradicted;
@@ -120,6 +123,9 @@ final class ReplicaState {
         return broken;
     }
 
+    /**
+     * Returns whether {@link #detectConflict} has found that the other nodes lack entries that this node has committed.
+     */
     boolean hasConflict() {
         return contradicted;
     }
@@ -142,7 +148,7 @@ final class ReplicaState {
                                 + " are committed");
         if (first > 0 && !contradicted) {
             contradicted = true;
-            explain("contradicted", "by", from, "at", first, "commit", commit);
+            reportProtocolStep("contradicted", "by", from, "at", first, "commit", commit);
             host.publish(new ReplicaNotice.Contradicted(from, first, commit));
             setVoting(false, ReplicaNotice.Eligible.CONTRADICTED);
             stepDown(ReplicaNotice.Eligible.CONTRADICTED);
@@ -153,7 +159,7 @@ final class ReplicaState {
     // ---- effects
 
     /** Reports a step of the protocol for traces and logs. The details are alternating names and values. */
-    void explain(String key, Object... details) {
+    void reportProtocolStep(String key, Object... details) {
         host.explain(Explanation.of(key, details));
     }
 
@@ -164,7 +170,7 @@ final class ReplicaState {
     void refuseRequest(long request, boolean surelyNotDone, String reason) {
         host.publish(new ReplicaNotice.RequestRefused(request, surelyNotDone, reason));
         String outcome = surelyNotDone ? "not-done" : "unknown";
-        explain("request-refused", "request", request, "outcome", outcome, "reason", reason);
+        reportProtocolStep("request-refused", "request", request, "outcome", outcome, "reason", reason);
     }
 
     /** Asks the election to end this node's leadership, and not to elect it for a while. */
@@ -214,34 +220,37 @@ final class ReplicaState {
         return published < log.base().index();
     }
 
+    /** Drops old entries from the log, given that the application's state is durable up to {@code durableIndex}. */
     void compact(long durableIndex) {
         long limit =
                 enforces(ReplicaRule.COMPACT_ONLY_COMMITTED) ? Math.min(durableIndex, published) : log.durableIndex();
         long index = log.findCompactableIndex(limit, config.limits());
         if (index > log.base().index()) {
             log.compact(index, enforces(ReplicaRule.COMPACTION_KEEPS_POSITION), host);
-            explain("compacted", "base", log.base(), "bytes", log.sizeBytes());
+            reportProtocolStep("compacted", "base", log.base(), "bytes", log.sizeBytes());
             host.publish(new ReplicaNotice.Compacted(log.base()));
         }
     }
 
     /**
-     * Continues after a snapshot that the application has installed. Returns false if the snapshot is too old to help.
+     * Advances the log and the commit index to the position of a snapshot that the application has installed, and
+     * publishes the committed entries that follow it. Returns false if the snapshot is too old: it contains nothing
+     * new, or it ends before the log begins.
      */
     boolean continueAfterSnapshot(Position position) {
         if (position.index() <= published) {
-            explain("ignored-installed", "position", position, "published", published);
+            reportProtocolStep("ignored-installed", "position", position, "published", published);
             return false;
         }
         if (position.index() < log.base().index()) {
-            explain("installed-too-little", "position", position, "base", log.base());
+            reportProtocolStep("installed-too-little", "position", position, "base", log.base());
             published = position.index();
             return false;
         }
         if (!log.contains(position)) {
             log.resetToSnapshot(position, host);
         }
-        explain("installed", "position", position);
+        reportProtocolStep("installed", "position", position);
         published = position.index();
         commit = Math.max(commit, position.index());
         updateEligibility(diskSlow, false, notVoting, "state-taken-over");
@@ -252,12 +261,12 @@ final class ReplicaState {
     // ---- eligibility
 
     void onStarted() {
-        // A snapshot was installed, but the process exited before the log on disk was updated.
+        // If a snapshot was installed, but the process exited before the log on disk was updated, update the log now.
         if (installed.index() > log.base().index() && !log.contains(installed)) {
             log.resetToSnapshot(installed, host);
         }
-        // The highest term that this node has promised to follow must be at least the term of its last entry, but a
-        // database restored from a backup comes without a promised term.
+        // The promised term (the term below which this node follows nobody) must be at least the term of the last
+        // entry. A database that was restored from a backup comes without a promised term, so raise the term here.
         if (log.promisedTerm() < installed.term()) {
             log.writePromise(installed.term(), host);
         }
@@ -274,7 +283,7 @@ final class ReplicaState {
 
     void onWriteFailed(String reason) {
         broken = true;
-        explain("journal-broken", "reason", reason);
+        reportProtocolStep("journal-broken", "reason", reason);
         host.stopTimer(WRITE);
         host.publish(new ReplicaNotice.Eligible(false, ReplicaNotice.Eligible.CANNOT_WRITE));
         stepDown(ReplicaNotice.Eligible.CANNOT_WRITE);
@@ -300,18 +309,24 @@ final class ReplicaState {
         }
     }
 
-    /** Marks the disk as too slow for a leader if the write timeout fired. Returns false for any other timer. */
+    /**
+     * Handles the timer that detects a slow disk: makes this node ineligible until the write completes. Returns false
+     * for any other timer.
+     */
     boolean onWriteTimeout(String timer) {
         if (!timer.equals(WRITE)) {
             return false;
         }
-        explain("write-too-slow", "limitNanos", config.timing().write());
+        reportProtocolStep("write-too-slow", "limitNanos", config.timing().write());
         updateEligibility(true, farBehind, notVoting, "disk-slow");
         return true;
     }
 
-    /** Marks this node as ineligible while its log is far behind the coordinator's commit index. */
-    void checkLag(long leaderCommit) {
+    /**
+     * Makes this node ineligible if its log is far behind the coordinator's commit index or it needs a snapshot, and
+     * removes that restriction once the node has caught up.
+     */
+    void updateEligibilityForLag(long leaderCommit) {
         long missing = leaderCommit - log.lastIndex();
         boolean isFar = missing > config.limits().farBehind() || needsSnapshot();
         updateEligibility(diskSlow, isFar, notVoting, isFar ? "behind-by-" + missing : "caught-up");
@@ -337,7 +352,10 @@ final class ReplicaState {
         updateEligibility(diskSlow, farBehind, !votes, reason);
     }
 
-    /** Publishes whether this node may lead, if that changes. */
+    /**
+     * Stores the three conditions that each make this node ineligible, and publishes a notice if the eligibility has
+     * changed as a result.
+     */
     private void updateEligibility(boolean slow, boolean isFar, boolean isNotVoting, String reason) {
         boolean before = !diskSlow && !farBehind && !notVoting;
         if (farBehind && !isFar) {
@@ -352,6 +370,10 @@ final class ReplicaState {
         }
     }
 
+    /**
+     * Saves this object's fields to {@code state}, or restores them from it, depending on the mode of {@code state}.
+     * Simulations use this to copy and compare states.
+     */
     void saveOrRestoreFields(StateFields state) {
         state.part("journal", log::saveOrRestoreFields);
         // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.

@@ -19,7 +19,10 @@ final class ReplicaVoter {
 
     /** The candidate that gets a reply once this node's latest promise is durable; null if no candidate is waiting. */
     private NodeId candidate;
-    /** The term of a delayed promise, or 0. Used only if the rule POSITION_AFTER_PROMISE is switched off. */
+    /**
+     * The term of a delayed promise, or 0. Used only if a test switches off the rule POSITION_AFTER_PROMISE; see {@link
+     * #readPositionAndDelayPromise}.
+     */
     private long lateTerm;
 
     private NodeId lateCandidate;
@@ -34,8 +37,8 @@ final class ReplicaVoter {
     /** The newest heartbeat round that this node has acknowledged to its coordinator. */
     private long answeredRound;
     /**
-     * For each message that still needs an acknowledgement, the number (ticket) of the disk write that must be durable
-     * first.
+     * The sequence numbers (tickets) of the disk writes that store entries which are not acknowledged yet. When such a
+     * write becomes durable, this node sends an acknowledgement.
      */
     private final ArrayDeque<Long> unacknowledged = new ArrayDeque<>();
 
@@ -113,12 +116,16 @@ final class ReplicaVoter {
 
     // ---- on reception of FETCH
 
+    /**
+     * Answers a new coordinator that wants to copy this node's log: sends the requested entries, or a reply that says
+     * why they cannot be sent.
+     */
     void onFetch(NodeId from, ReplicaMessage.Fetch m) {
         long upTo = m.upTo().index();
         if (state.enforces(ReplicaRule.FETCH_ONLY_WHILE_PROMISED)) {
             boolean valid = log.promisedTerm() == m.term() && log.isPromiseDurable();
             if (!valid || !log.contains(m.upTo()) || upTo > log.durableIndex()) {
-                state.explain(
+                state.reportProtocolStep(
                         "fetch-refused",
                         "from",
                         from,
@@ -146,7 +153,7 @@ final class ReplicaVoter {
         } else {
             Position hint = log.findLastPositionAtMost(
                     Math.min(m.after().index(), upTo), m.after().term());
-            state.explain("fetch-mismatch", "from", from, "after", m.after(), "hint", hint);
+            state.reportProtocolStep("fetch-mismatch", "from", from, "after", m.after(), "hint", hint);
             state.host.send(from, new ReplicaMessage.FetchMismatch(m.term(), m.after(), hint));
         }
     }
@@ -160,8 +167,8 @@ final class ReplicaVoter {
         if (state.detectConflict(from, m.previous(), m.entries())) {
             return;
         }
-        follow(from, m.term());
-        state.checkLag(m.commit());
+        followCoordinator(from, m.term());
+        state.updateEligibilityForLag(m.commit());
         if (state.needsSnapshot()) {
             state.host.publish(new ReplicaNotice.SnapshotNeeded(from, log.base()));
         }
@@ -187,7 +194,7 @@ final class ReplicaVoter {
                 new ReplicaNotice.LeaderHeard(from, m.term(), m.commit(), log.lastIndex(), state.host.now()));
     }
 
-    private void follow(NodeId from, long term) {
+    private void followCoordinator(NodeId from, long term) {
         if (followedTerm != term) {
             forgetCoordinator();
             followedTerm = term;
@@ -201,18 +208,21 @@ final class ReplicaVoter {
 
     // ---- on reception of INSTALL
 
-    /** Asks the application for a snapshot, unless this log already reaches the coordinator's compaction point. */
+    /**
+     * Handles a coordinator's message that it has compacted entries that this node seems to lack. Asks the application
+     * to install a snapshot, unless this node's log already contains the last compacted entry.
+     */
     void onInstall(NodeId from, ReplicaMessage.Install m) {
         if (state.detectConflict(from, m.base(), List.of())) {
             return;
         }
-        follow(from, m.term());
-        state.checkLag(m.commit());
+        followCoordinator(from, m.term());
+        state.updateEligibilityForLag(m.commit());
         if (log.containsOrHasCompacted(m.base())) {
             compared = Math.max(compared, m.base().index());
             advanceCommit(m.commit());
         } else {
-            state.explain("install-asked", "from", from, "base", m.base(), "own", log.lastPosition());
+            state.reportProtocolStep("install-asked", "from", from, "base", m.base(), "own", log.lastPosition());
             state.host.publish(new ReplicaNotice.SnapshotNeeded(from, m.base()));
         }
         acknowledge(m.round());
@@ -232,7 +242,8 @@ final class ReplicaVoter {
     private void sendMismatch(NodeId from, ReplicaMessage.Append m) {
         long at = m.previous().index();
         Position hint = log.findLastPositionAtMost(at, m.previous().term());
-        state.explain("append-mismatch", "from", from, "term", m.term(), "previous", m.previous(), "hint", hint);
+        state.reportProtocolStep(
+                "append-mismatch", "from", from, "term", m.term(), "previous", m.previous(), "hint", hint);
         answeredRound = Math.max(answeredRound, m.round());
         state.host.send(from, new ReplicaMessage.Mismatch(m.term(), m.previous(), hint, m.round()));
     }
@@ -260,6 +271,7 @@ final class ReplicaVoter {
 
     // ---- completed writes
 
+    /** Sends the promise and the acknowledgement that were waiting for a disk write, if that write is now durable. */
     void onDurable() {
         sendPromiseIfDurable();
         boolean due = false;
@@ -276,7 +288,7 @@ final class ReplicaVoter {
         candidate = fields.node("asker", candidate);
         lateTerm = fields.number("lateTerm", lateTerm);
         lateCandidate = fields.node("lateAsker", lateCandidate);
-        earlyPosition = fields.value("earlyPosition", earlyPosition, Position::toValue, Position::of);
+        earlyPosition = fields.value("earlyPosition", earlyPosition, Position::toValue, Position::fromValue);
         followedTerm = fields.number("obeyedTerm", followedTerm);
         coordinator = fields.node("coordinator", coordinator);
         compared = fields.number("compared", compared);

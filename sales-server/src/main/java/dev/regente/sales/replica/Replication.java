@@ -29,6 +29,7 @@ final class Replication {
          */
         final boolean votes;
 
+        /** The index of the next entry to send to the follower. */
         long next;
         /** The index up to which the follower's log is durable and equal to the coordinator's. Never decreases. */
         long durable;
@@ -44,8 +45,9 @@ final class Replication {
         /** While probing, the index at which the coordinator tests whether both logs have the same entry. */
         long probe;
         /**
-         * The value of {@code compared} at the last heartbeat. If {@link ReplicaConfig#fixedResend} is set, no progress
-         * since then means that a message was lost.
+         * The value of {@code compared} at the last heartbeat. If {@link ReplicaConfig#fixedResend} is set and {@code
+         * compared} has not grown by the next heartbeat, the coordinator assumes that a message was lost and resends
+         * it.
          */
         long comparedAtBeat;
         /**
@@ -54,7 +56,7 @@ final class Replication {
          * entries, they were lost. This test works for any round-trip time.
          */
         long lossRound;
-        /** The last index of each unacknowledged message. */
+        /** For each unacknowledged message, the index of the last entry in that message. */
         final ArrayDeque<Long> inFlight = new ArrayDeque<>();
 
         Follower(NodeId id, long next, boolean votes) {
@@ -92,7 +94,7 @@ final class Replication {
             return next - 1 > compared;
         }
 
-        void restartFromUnacknowledged() {
+        void rewindToFirstUnacknowledgedEntry() {
             probeFrom(probing ? probe + 1 : compared + 1);
         }
 
@@ -156,8 +158,9 @@ final class Replication {
     }
 
     /**
-     * Updates the followers to match the member list, and keeps the progress of those that stay. An observer that
-     * becomes a voter starts from scratch, because it may have acknowledged entries with another data directory.
+     * Updates the followers to match the member list, and keeps the progress of the followers that remain members. The
+     * progress of an observer that becomes a voter is reset, because the observer may have acknowledged entries with
+     * another data directory.
      */
     private void updateFollowers() {
         followers.keySet().retainAll(state.roster.ids());
@@ -184,7 +187,7 @@ final class Replication {
         return "";
     }
 
-    void end() {
+    void stopReplicating() {
         term = 0;
         round = 0;
         followers.clear();
@@ -224,19 +227,23 @@ final class Replication {
             if (follower.inFlight.isEmpty()) {
                 armLossDetection(follower);
             }
-            send(follower, follower.next - 1, batch);
+            sendAppend(follower, follower.next - 1, batch);
             follower.next += batch.size();
             follower.inFlight.add(follower.next - 1);
         }
     }
 
+    /**
+     * Notes the next heartbeat round, by which the follower must have acknowledged the entries sent so far. See {@link
+     * Follower#lossRound}.
+     */
     private void armLossDetection(Follower follower) {
         if (!state.config.fixedResend()) {
             follower.lossRound = round + 1;
         }
     }
 
-    private void send(Follower follower, long previous, List<Entry> batch) {
+    private void sendAppend(Follower follower, long previous, List<Entry> batch) {
         state.host.send(
                 follower.id,
                 new ReplicaMessage.Append(term, log.positionAt(previous), batch, state.commitIndex(), round));
@@ -248,7 +255,7 @@ final class Replication {
             return;
         }
         long previous = follower.probing ? follower.probe : follower.compared;
-        send(follower, Math.max(previous, log.base().index()), List.of());
+        sendAppend(follower, Math.max(previous, log.base().index()), List.of());
     }
 
     /** Starts a new round of heartbeats, which every follower answers at once, and returns the number of the round. */
@@ -262,7 +269,10 @@ final class Replication {
         state.startTimer(BEAT, state.config.timing().beat());
     }
 
-    /** Sends heartbeats, whose replies reveal lost entries. Returns false for any other timer. */
+    /**
+     * Handles the heartbeat timer: sends a round of heartbeats, whose replies reveal lost entries, and restarts the
+     * timer. Returns false for any other timer.
+     */
     boolean onTimer(String timer) {
         if (!timer.equals(BEAT)) {
             return false;
@@ -271,7 +281,7 @@ final class Replication {
             if (state.config.fixedResend()
                     && follower.hasUnacknowledged()
                     && follower.compared == follower.comparedAtBeat) {
-                follower.restartFromUnacknowledged();
+                follower.rewindToFirstUnacknowledgedEntry();
             }
             follower.comparedAtBeat = follower.compared;
         }
@@ -297,7 +307,7 @@ final class Replication {
     private void onAck(NodeId from, ReplicaMessage.Ack m) {
         long last = log.lastIndex();
         if (m.durable() > m.compared() || m.compared() > last || m.round() > round) {
-            state.explain(
+            state.reportProtocolStep(
                     "ignored-impossible-ack",
                     "from",
                     from,
@@ -315,7 +325,7 @@ final class Replication {
         }
         follower.onAck(m);
         if (follower.hasUnacknowledged() && follower.lossRound > 0 && follower.round >= follower.lossRound) {
-            follower.restartFromUnacknowledged();
+            follower.rewindToFirstUnacknowledgedEntry();
         }
         sendMissingEntries(follower);
     }
@@ -330,7 +340,7 @@ final class Replication {
         long at = m.previous().index();
         boolean stale = follower.probing ? at != follower.probe : at <= follower.durable;
         if (stale || at > log.lastIndex()) {
-            state.explain("ignored-late-answer", "from", from, "answer", "append-mismatch");
+            state.reportProtocolStep("ignored-late-answer", "from", from, "answer", "append-mismatch");
             return;
         }
         // Compacted entries cannot be compared, so a follower that needs them will be told to fetch a snapshot.
@@ -346,16 +356,20 @@ final class Replication {
     }
 
     /**
-     * Returns whether a follower lacks entries that it had acknowledged. The round number proves that the mismatch was
-     * sent after the acknowledgement.
+     * Returns whether a follower lacks entries that it had acknowledged. This is so if the follower reports a mismatch
+     * at an acknowledged index, and does so in a newer heartbeat round. The newer round rules out a delayed message
+     * from before the acknowledgement.
      */
     private static boolean hasLostAcknowledgedEntries(Follower follower, ReplicaMessage.Mismatch m) {
         return m.previous().index() <= follower.durable && m.round() > follower.round;
     }
 
-    /** Tells a follower that has lost entries the highest index that it had acknowledged, and resets its progress. */
+    /**
+     * Sends a follower that has lost entries the highest index that it had acknowledged, so that it notices the loss.
+     * Then resets the follower's progress.
+     */
     private void sendReminderAndReset(Follower follower) {
-        state.explain("returned-disk", "of", follower.id, "hadAcknowledged", follower.durable);
+        state.reportProtocolStep("returned-disk", "of", follower.id, "hadAcknowledged", follower.durable);
         state.host.send(follower.id, ReplicaMessage.LogEndReply.createReminder(follower.durable));
         resetFollowerProgress(follower.id);
     }
@@ -377,11 +391,15 @@ final class Replication {
         return log.termAt(index) == term || !state.enforces(ReplicaRule.COMMIT_ONLY_OWN_TERM) ? index : 0;
     }
 
-    /** Returns the newest round that a majority answered, including this node. */
+    /** Returns the newest heartbeat round that a majority has answered. This node counts towards that majority. */
     long confirmedRound() {
         return findHighestReachedByMajority(round, follower -> follower.round);
     }
 
+    /**
+     * Returns the highest value, such as a log index, that a majority of the voters has reached. {@code own} is this
+     * node's value, and {@code of} reads a follower's value.
+     */
     private long findHighestReachedByMajority(long own, ToLongFunction<Follower> of) {
         long[] values = new long[state.others.size() + 1];
         int i = 0;

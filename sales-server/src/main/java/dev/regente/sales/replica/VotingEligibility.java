@@ -31,11 +31,16 @@ final class VotingEligibility {
     private final ReplicaLog log;
     private final TreeMap<NodeId, ReplicaMessage.LogEndReply> answers = new TreeMap<>();
     /**
-     * The last log position of each other voter. Nodes of earlier releases report only an index, in {@link #answers}.
+     * The last log position (term and index) of each other voter. Nodes of earlier releases are missing here: they
+     * report only an index, which is kept in {@link #answers}.
      */
     private final TreeMap<NodeId, Position> ends = new TreeMap<>();
 
     private VotingStatus status;
+    /**
+     * A number that identifies the current attempt to catch up. Replies repeat it, so that replies to earlier attempts
+     * can be ignored.
+     */
     private long nonce;
     /** The highest last index among the other voters' logs; {@link #UNKNOWN} until all have replied. */
     private long highestPeerIndex = UNKNOWN;
@@ -47,12 +52,14 @@ final class VotingEligibility {
     }
 
     /**
-     * Determines at startup whether this node may vote. A disk without a stored log counts as new, even if an operator
-     * restored a database next to it. A disk restored from an empty copy does not count as new, because the node may
-     * have voted after the copy was taken.
+     * Determines at startup whether this node may vote. A disk counts as new if it has no stored log, even if an
+     * operator has restored the sales database into it. The exception is a disk that was detected to be a restored
+     * copy. It never counts as new, even without a log, because the node may have voted after the copy was taken.
      *
-     * @param copy a number that identifies the last occasion on which the disk was detected to be a restored copy; 0 if
-     *     that never happened
+     * @param identity the random number that identifies this disk
+     * @param isNew whether the disk is new
+     * @param copy a random number that is drawn anew each time the disk is detected to be a restored copy; 0 if that
+     *     never happened
      */
     void onStarted(long identity, boolean isNew, long copy) {
         nonce = Math.max(1, identity);
@@ -61,8 +68,8 @@ final class VotingEligibility {
         if (hasReturned) {
             status = VotingStatus.LEARNS;
         } else if (log.votingStatus() == VotingStatus.WAITS && !isObserver()) {
-            // The node started as an observer and is now configured as a voter. Another disk may have voted under its
-            // id.
+            // The node started as an observer and is now configured as a voter. It must catch up first, because it may
+            // have voted earlier with another disk.
             status = VotingStatus.LEARNS;
         } else if (log.votingStatus() != null) {
             status = log.votingStatus();
@@ -104,7 +111,8 @@ final class VotingEligibility {
         if (status == VotingStatus.WAITS && !isObserver() && isFirstDisk) {
             startVoting("new-member");
         } else if (status == VotingStatus.WAITS && !isObserver() && log.votingStatus() != null) {
-            // Another disk voted under this node's id, and may have stored entries and promises that this disk lacks.
+            // This node voted earlier with another disk, which may have stored entries and promises that the current
+            // disk lacks.
             status = VotingStatus.LEARNS;
             state.setVoting(false, status.reasonCode());
             startCatchingUp(nonce);
@@ -139,7 +147,7 @@ final class VotingEligibility {
         if (status != VotingStatus.VOTES || lastIndex <= log.lastIndex()) {
             return false;
         }
-        state.explain("returned-from-copy", "had", lastIndex, "own", log.lastPosition());
+        state.reportProtocolStep("returned-from-copy", "had", lastIndex, "own", log.lastPosition());
         onDiskRestored(lastIndex);
         return true;
     }
@@ -191,7 +199,7 @@ final class VotingEligibility {
      * Lets this node vote because the election admitted its disk. Returns false if the node was not waiting for
      * admission.
      */
-    boolean admit() {
+    boolean startVotingIfAwaitingAdmission() {
         if (status != VotingStatus.WAITS || log.votingStatus() != null) {
             return false;
         }
@@ -204,7 +212,7 @@ final class VotingEligibility {
         log.writeStatus(VotingStatus.VOTES, state.host);
         answers.clear();
         state.host.stopTimer(LEARN);
-        state.explain("votes", "reason", reason, "mark", highestPeerIndex);
+        state.reportProtocolStep("votes", "reason", reason, "mark", highestPeerIndex);
         ends.clear();
         state.setVoting(true, reason);
     }
@@ -223,7 +231,8 @@ final class VotingEligibility {
             return false;
         }
         if (status == VotingStatus.LEARNS && state.others.isEmpty()) {
-            // This is not done at startup, because the election may still report members that joined later.
+            // There is no other voter to catch up with. A node does not conclude this at startup, because its list of
+            // members may be out of date. The timer gives the election time to report the current members.
             startVoting("alone");
         } else if (status == VotingStatus.LEARNS) {
             requestLogEnds();
@@ -239,6 +248,10 @@ final class VotingEligibility {
         evaluateLogEndReplies();
     }
 
+    /**
+     * Once all other voters have replied, records their highest log index and adopts their highest promised term. Then
+     * starts to vote if all nodes are new or this node has caught up.
+     */
     private void evaluateLogEndReplies() {
         if (highestPeerIndex != UNKNOWN || !answers.keySet().containsAll(state.others)) {
             return;
@@ -252,7 +265,7 @@ final class VotingEligibility {
             anyVotes |= answer.votes();
         }
         highestPeerIndex = last;
-        state.explain("learns", "mark", highestPeerIndex, "promised", promised);
+        state.reportProtocolStep("learns", "mark", highestPeerIndex, "promised", promised);
         if (promised > log.promisedTerm()) {
             log.writePromise(promised, state.host);
         }
@@ -304,7 +317,7 @@ final class VotingEligibility {
                 rec -> new ReplicaMessage.LogEndReply(nonce, rec.num("last"), rec.num("promised"), rec.flag("votes")));
         // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         if (fields.optional("ended", !ends.isEmpty())) {
-            ReplicaState.saveOrRestoreMap(fields, "ended", "ends", ends, Position::toValue, Position::of);
+            ReplicaState.saveOrRestoreMap(fields, "ended", "ends", ends, Position::toValue, Position::fromValue);
         } else {
             ends.clear();
         }

@@ -39,7 +39,7 @@ final class BackupCommand extends DataFileCommand {
         }
         try {
             BackupMembership members = BackupMembership.readForBackup(data);
-            long index = DatabaseCopier.create(file, target).index();
+            long index = DatabaseCopier.createCopy(file, target).index();
             DatabaseCopier.writeMembers(target, members.format());
             return printResult("Wrote a backup up to log entry " + index + " to " + target);
         } catch (DatabaseException | IllegalArgumentException e) {

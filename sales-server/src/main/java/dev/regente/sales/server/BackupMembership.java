@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The cluster's member list as recorded in a backup. A restore writes it to the file {@code restored} in the data
- * directory. That file also tells the node that it belongs to a new cluster.
+ * The cluster's member list as recorded in a backup. The restore command writes this list to a file named {@code
+ * restored} in the data directory. From the existence of that file, the node also knows that it belongs to a new
+ * cluster.
  *
  * @param peers the members in the format of {@code --peers}; empty if the membership was never changed
  * @param removed the ids of the nodes that were removed before the backup
@@ -29,7 +30,7 @@ record BackupMembership(String peers, Set<Integer> removed) {
 
     /** Returns the membership to record in a backup of this data directory. */
     static BackupMembership readForBackup(Path data) throws IOException {
-        BackupMembership earlier = read(data).orElse(UNCHANGED);
+        BackupMembership earlier = readRestoredFile(data).orElse(UNCHANGED);
         Optional<Members.Stored> stored = Members.stored(data);
         if (stored.isEmpty()) {
             return earlier;
@@ -46,7 +47,7 @@ record BackupMembership(String peers, Set<Integer> removed) {
      *
      * @throws IllegalArgumentException if the file cannot be read
      */
-    static Optional<BackupMembership> read(Path data) {
+    static Optional<BackupMembership> readRestoredFile(Path data) {
         Path file = data.resolve(FILE);
         try {
             return Files.exists(file) ? Optional.of(parse(Files.readString(file))) : Optional.empty();
@@ -78,7 +79,7 @@ record BackupMembership(String peers, Set<Integer> removed) {
     }
 
     /** Writes the file {@code restored} in a data directory. The file is durable when this method returns. */
-    void write(Path data) throws IOException {
+    void writeRestoredFile(Path data) throws IOException {
         Path file = data.resolve(FILE);
         Files.writeString(file, format(), StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         PrivateFiles.copyOwnerFromParent(file);
@@ -88,6 +89,8 @@ record BackupMembership(String peers, Set<Integer> removed) {
      * Returns whether the backup's member list overrides {@code --peers}. That is the case only if {@code --peers} is
      * clearly outdated: the option names a voter that was removed, and this node has the same address as in the backup.
      * Any other difference may be intended, for example when restoring on other machines or on fewer nodes.
+     *
+     * @param options the configuration that the command line gives, including {@code --peers}
      */
     boolean overridesPeers(ElectionConfig options) {
         String place = options.self().number() + "=" + options.addresses().get(options.self());

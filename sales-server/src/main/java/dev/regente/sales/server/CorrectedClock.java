@@ -38,9 +38,10 @@ final class CorrectedClock extends Clock {
     /**
      * Creates a clock.
      *
+     * @param machine this machine's wall clock
      * @param nanos the monotonic clock
-     * @param correction returns how far the machine's clock is ahead of the cluster, or zero if it is not known to be
-     *     wrong. It is called at most once a second, and after the machine's clock was set
+     * @param correction returns how far the machine's clock is ahead of the cluster's time, or zero if the machine's
+     *     clock is not known to be wrong. The result is cached for a second, or until somebody sets the machine's clock
      */
     CorrectedClock(Clock machine, LongSupplier nanos, Supplier<Duration> correction) {
         this.machine = machine;

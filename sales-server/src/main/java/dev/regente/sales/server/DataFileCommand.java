@@ -40,8 +40,8 @@ abstract class DataFileCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns why a file cannot be read; empty if it can. This keeps a permission problem from being reported as a
-     * missing or corrupt file.
+     * Returns why a file cannot be read; empty if it can. Commands call this first, so that they do not report a
+     * permission problem as a missing or corrupt file.
      */
     static Optional<String> findUnreadableReason(Path file) {
         try {

@@ -11,8 +11,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
- * The file in the data directory with the operator's request to create the first manager account. Only the server's own
- * user or an administrator can write it. It contains the hash of the password, never the password.
+ * The file in the data directory that holds the operator's request to create the first manager account. Only the
+ * operating system user that runs the server, or an administrator, can write the file. It contains the hash of the
+ * password, never the password.
  */
 final class FirstManagerFile {
     private static final int MAX_BYTES = 4096;
@@ -27,7 +28,7 @@ final class FirstManagerFile {
     void write(Command.FirstManager command) throws IOException {
         Path parent = file.getParent();
         PrivateFiles.createDirectories(parent);
-        // A temporary file is readable only by its owner.
+        // Write to a temporary file first. Java creates such a file so that only its owner can read it.
         Path draft = Files.createTempFile(parent, "first-manager", ".tmp");
         try {
             Files.write(draft, CommandCodec.encode(command).toArray());

@@ -29,22 +29,22 @@ public record HttpAddress(String host, int port) {
     }
 
     /**
-     * Returns whether only this machine can reach the host.
+     * Returns whether the host is a loopback address, which only this machine can reach.
      *
      * @param option the command-line option to name in error messages
      * @throws UncheckedIOException if the host name cannot be resolved at the moment; a later attempt may succeed
      */
     boolean isLoopback(String option) {
-        return resolve(option).isLoopbackAddress();
+        return resolveHost(option).isLoopbackAddress();
     }
 
     /** Returns whether the host is a wildcard address such as {@code 0.0.0.0}, which clients cannot connect to. */
     boolean isWildcard() {
-        return resolve("--http").isAnyLocalAddress();
+        return resolveHost("--http").isAnyLocalAddress();
     }
 
     /** Returns whether the host is valid in a URL. Some names that resolve, such as {@code sales_1}, are not. */
-    boolean isUrlHost() {
+    boolean isHostValidInUrl() {
         try {
             return new URI(toUrl("http", port)).getHost() != null;
         } catch (URISyntaxException e) {
@@ -52,7 +52,7 @@ public record HttpAddress(String host, int port) {
         }
     }
 
-    private InetAddress resolve(String option) {
+    private InetAddress resolveHost(String option) {
         try {
             return InetAddress.getAllByName(host)[0];
         } catch (UnknownHostException e) {

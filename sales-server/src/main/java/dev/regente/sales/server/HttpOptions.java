@@ -107,10 +107,13 @@ final class HttpOptions {
             })
     List<AddressRange> proxies = List.of();
 
-    /** Checks that other nodes can forward requests to this node. */
+    /**
+     * Checks that the host of {@code --http} is valid in a URL, because other nodes forward requests to that URL. The
+     * check is skipped if {@code --advertise} gives another URL.
+     */
     void checkHostName() {
         rejectIf(
-                advertised == null && !address.isUrlHost(),
+                advertised == null && !address.isHostValidInUrl(),
                 "--http " + address.host() + " contains characters that are not allowed in a URL's host, such as an"
                         + " underscore, so other nodes cannot forward requests to it. Use only"
                         + " letters, digits, dots and hyphens, or set --advertise " + scheme() + "://HOST:PORT");
@@ -132,11 +135,11 @@ final class HttpOptions {
                 "--http " + address.host() + " is a wildcard address, which clients cannot connect to. Set --advertise "
                         + scheme() + "://HOST:PORT to the address at which they reach this node");
         if (advertised != null) {
-            checkAdvertised(encrypted, insecure);
+            checkAdvertisedUrl(encrypted, insecure);
         }
     }
 
-    private void checkAdvertised(boolean encrypted, boolean insecure) {
+    private void checkAdvertisedUrl(boolean encrypted, boolean insecure) {
         boolean plain = "http".equalsIgnoreCase(advertised.getScheme());
         rejectIf(
                 advertised.getHost() == null || !(plain || "https".equalsIgnoreCase(advertised.getScheme())),
@@ -153,7 +156,10 @@ final class HttpOptions {
                         + " risk with --insecure");
     }
 
-    /** Returns whether only this machine reaches this node, as far as the options tell. */
+    /**
+     * Returns whether {@code --http}, and {@code --advertise} if it is set, are loopback addresses. As far as the
+     * options show, no other machine can then reach this node.
+     */
     boolean isLocalOnly() {
         return address.isLoopback("--http")
                 && (advertised == null

@@ -43,7 +43,10 @@ final class LoggingSetup {
         return System.getenv("JOURNAL_STREAM") != null;
     }
 
-    /** Returns the prefix for a line that is printed without a logger. */
+    /**
+     * Returns the timestamp with which to begin a line that is printed without a logger. Returns an empty string if the
+     * output goes to systemd's journal.
+     */
     static String formatTimestampPrefix() {
         return isLoggingToJournald()
                 ? ""

@@ -210,18 +210,18 @@ public final class NodeSettings {
     static NodeSettings parse(String... options) {
         NodeSettings settings = new NodeSettings();
         new CommandLine(settings).parseArgs(options);
-        settings.check();
+        settings.validateOptions();
         return settings;
     }
 
     /**
-     * Checks that the options fit together. Required options are checked here and not by the parser, because
-     * subcommands do not need them.
+     * Checks that the options are valid and consistent with each other. Required options are checked here and not by
+     * the parser, because subcommands such as {@code backup} must work without them.
      *
      * @throws IllegalArgumentException with a one-line message that names the option
      * @throws java.io.UncheckedIOException if a host name in the options cannot be resolved at the moment
      */
-    void check() {
+    void validateOptions() {
         requireOption("--id", id);
         requireOption("--peers", peers);
         requireOption("--http", http.address);
@@ -247,7 +247,7 @@ public final class NodeSettings {
         Optional.ofNullable(demoAddress).ifPresent(demoAddresses::add);
         for (URI address : demoAddresses) {
             rejectIf(
-                    !demoControls || !isOnThisMachine(address),
+                    !demoControls || !isLoopbackHttpUrl(address),
                     "--demo-address and --demo-pages require --demo-controls, and must begin with"
                             + " http://127.0.0.1:PORT; got " + address);
         }
@@ -258,7 +258,7 @@ public final class NodeSettings {
         http.parseLimits();
     }
 
-    private static boolean isOnThisMachine(URI address) {
+    private static boolean isLoopbackHttpUrl(URI address) {
         return address.toString().matches("http://127\\.0\\.0\\.1:[0-9]{1,5}(/[A-Za-z0-9/-]*)?");
     }
 
@@ -284,11 +284,12 @@ public final class NodeSettings {
     }
 
     /**
-     * Returns a builder for this node's election, before the log is attached. If the data directory was restored from a
-     * backup and {@code --peers} is outdated, the builder uses the member list recorded in the backup.
+     * Returns a builder for this node's election. The caller still has to attach the sales log to it. If the data
+     * directory was restored from a backup and {@code --peers} is outdated, the builder uses the member list recorded
+     * in the backup.
      */
     ElectionBuilder createElectionBuilder() {
-        Optional<BackupMembership> restored = BackupMembership.read(data);
+        Optional<BackupMembership> restored = BackupMembership.readRestoredFile(data);
         if (restored.isEmpty()) {
             return createElectionBuilder(peers);
         }
@@ -323,8 +324,8 @@ public final class NodeSettings {
     }
 
     /**
-     * Returns the preemption policy. By default the preferred leader takes over again once it has been healthy for
-     * longer than failure detection takes.
+     * Returns the preemption policy, which says when the preferred leader takes the leadership back. By default it does
+     * so once it has been stable for 3 seconds, or for twice the timeout or the lease if that is longer.
      */
     private Preemption resolvePreemption() {
         if (preemption != null) {

@@ -3,7 +3,7 @@ package dev.regente.sales.server;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.database.DatabaseException;
-import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
@@ -14,7 +14,7 @@ import dev.regente.sales.http.access.PasswordHasher;
 import dev.regente.sales.log.AbstractSalesLog;
 import dev.regente.sales.log.ClusterStatus;
 import dev.regente.sales.log.DaemonThreads;
-import dev.regente.sales.log.LogException;
+import dev.regente.sales.log.SalesLogException;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -25,15 +25,16 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs a node's periodic background tasks. It submits an operator's request to create the first manager account, and
- * loads the sample data into an empty system. Each task is retried until the node's own database shows the result.
+ * Runs a node's setup tasks on a background thread, about once a second. One task submits an operator's request to
+ * create the first manager account, and another loads the sample data into an empty system. Each is retried until the
+ * node's own database shows the result. The thread also warns if another node advertises the same HTTP address.
  */
 final class NodeSetupTasks implements AutoCloseable {
     private static final QueuedLog LOG =
             QueuedLog.of("dev.regente.sales.server.Housekeeping").onAllThreads();
     private static final long PERIOD_SECONDS = 1;
 
-    private final SalesData database;
+    private final SalesDataReader database;
     private final AbstractSalesLog log;
     private final FirstManagerFile firstManager;
     private final Runnable eachSecond;
@@ -51,7 +52,7 @@ final class NodeSetupTasks implements AutoCloseable {
      *
      * @param eachSecond an additional task to run about once a second
      */
-    NodeSetupTasks(SalesData database, AbstractSalesLog log, NodeSettings settings, Runnable eachSecond) {
+    NodeSetupTasks(SalesDataReader database, AbstractSalesLog log, NodeSettings settings, Runnable eachSecond) {
         this.database = database;
         this.log = log;
         this.firstManager = new FirstManagerFile(settings.data);
@@ -59,16 +60,19 @@ final class NodeSetupTasks implements AutoCloseable {
         this.demoData = settings.demoData;
         this.zone = settings.zone;
         this.eachSecond = eachSecond;
-        this.thread = DaemonThreads.newDaemon("housekeeping", this::run);
+        this.thread = DaemonThreads.newDaemon("housekeeping", this::runTasksUntilClosed);
         thread.start();
     }
 
-    /** Runs the tasks soon, because the state has changed. Thread-safe. */
-    void wake() {
+    /**
+     * Makes the thread run the tasks now instead of at the next second, for example because this node has started to
+     * accept sales. Thread-safe.
+     */
+    void triggerTasks() {
         wakeUps.release();
     }
 
-    private void run() {
+    private void runTasksUntilClosed() {
         Runnable tasks = DaemonThreads.withFailureReporting(this::runTasks);
         while (!closed) {
             try {
@@ -85,15 +89,17 @@ final class NodeSetupTasks implements AutoCloseable {
 
     private void runTasks() {
         try {
-            checkAddresses();
+            warnIfAddressIsShared();
             eachSecond.run();
-            createFirstManager();
+            createFirstManagerIfRequested();
             loadSampleData();
         } catch (IOException | DatabaseException e) {
             warnOnce(e.getMessage());
         } catch (CompletionException e) {
-            if (e.getCause() instanceof LogException refusal && (refusal.isLeadershipMoving() || !log.isServing())) {
-                // A planned transfer causes this too, and the task is repeated, so nobody has to act.
+            if (e.getCause() instanceof SalesLogException refusal
+                    && (refusal.isLeadershipMoving() || !log.isServing())) {
+                // This also happens in a planned leadership transfer, and the task will be retried, so it is not a
+                // warning.
                 LOG.info("A setup task (first manager or sample data) is postponed, because the coordinator changes");
             } else {
                 warnOnce(String.valueOf(e.getCause().getMessage()));
@@ -110,10 +116,10 @@ final class NodeSetupTasks implements AutoCloseable {
     }
 
     /**
-     * Warns if nodes share an address: clients that are redirected to the coordinator (the leader) could then reach any
-     * node.
+     * Warns if another node advertises the same HTTP address as this node. A client that is redirected to the
+     * coordinator (the leader) could then reach the wrong node.
      */
-    private void checkAddresses() {
+    private void warnIfAddressIsShared() {
         ClusterStatus status = log.status();
         boolean shared = status.ownHttpAddress().isPresent()
                 && status.nodes().stream()
@@ -129,7 +135,7 @@ final class NodeSetupTasks implements AutoCloseable {
         sharedAddress = shared;
     }
 
-    private void createFirstManager() throws IOException {
+    private void createFirstManagerIfRequested() throws IOException {
         Optional<Value.Bytes> request = firstManager.read();
         if (request.isEmpty()) {
             return;
@@ -144,7 +150,10 @@ final class NodeSetupTasks implements AutoCloseable {
                             : "Skipped the request from init-manager: a manager already exists");
             firstManager.delete();
         } else if (log.isServing()) {
-            logOutcome(submit(request.get()), "First manager created", "The first manager was not created");
+            logOutcome(
+                    submitAndAwaitDecision(request.get()),
+                    "First manager created",
+                    "The first manager was not created");
             firstManager.delete();
         } else {
             log.sendToCoordinator(request.get());
@@ -153,8 +162,8 @@ final class NodeSetupTasks implements AutoCloseable {
 
     /**
      * Returns the demo managers whose accounts must be closed before the operator's first manager is created. The list
-     * is empty unless all managers still have the published sample password and other machines can reach this node.
-     * Such a node refuses the sample password, so no manager could log in.
+     * is empty unless all managers still have the published sample password and other machines can reach this node. A
+     * node that other machines can reach refuses the sample password, so none of these managers could log in.
      */
     private List<User> findSampleManagersToReplace() {
         if (sampleLogins) {
@@ -179,10 +188,10 @@ final class NodeSetupTasks implements AutoCloseable {
                     + old.get().id().number() + " runs a release that cannot close accounts. Upgrade all nodes");
         } else if (log.isServing()) {
             logOutcome(
-                    submit(command),
+                    submitAndAwaitDecision(command),
                     "Closed the sample manager's account, because its password is public",
                     "The sample manager's account was not closed");
-            wake();
+            triggerTasks();
         } else {
             log.sendToCoordinator(command);
         }
@@ -205,9 +214,9 @@ final class NodeSetupTasks implements AutoCloseable {
             demoData = false;
         } else if (log.isServing()) {
             String hash = PasswordHasher.hashBlocking(PasswordHasher.DEFAULT_COST, DemoData.PASSWORD);
-            Command.Seed seed = DemoData.createSeed(hash, LocalDate.now(zone));
+            Command.Seed seed = DemoData.createLoadCommand(hash, LocalDate.now(zone));
             logOutcome(
-                    submit(CommandCodec.encode(seed)),
+                    submitAndAwaitDecision(CommandCodec.encode(seed)),
                     "Sample data loaded; " + DemoData.LOGINS,
                     "The sample data was not loaded");
         }
@@ -217,14 +226,14 @@ final class NodeSetupTasks implements AutoCloseable {
         LOG.info("{}", decision instanceof Decision.Declined declined ? failure + ": " + declined.detail() : success);
     }
 
-    private Decision submit(Value.Bytes command) {
+    private Decision submitAndAwaitDecision(Value.Bytes command) {
         return log.submit(command).toCompletableFuture().join();
     }
 
     @Override
     public void close() {
         closed = true;
-        wake();
+        triggerTasks();
         DaemonThreads.awaitEnd(thread);
     }
 }

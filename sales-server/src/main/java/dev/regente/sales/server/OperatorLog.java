@@ -27,7 +27,7 @@ final class OperatorLog implements NodeStatusListener {
      */
     static final String SHUTTING_DOWN = "it is stopped";
 
-    /** The prefix of the status that a node reports during its first start, in this and earlier releases. */
+    /** The prefix of the status that a node reports during its first start. Earlier releases use the same prefix. */
     private static final String FIRST_START = "its data directory is new";
 
     private static final String CATCHING_UP = "it is catching up";
@@ -106,7 +106,12 @@ final class OperatorLog implements NodeStatusListener {
     /** Why the state of the replicated log keeps this node from leading; empty if the node is eligible. */
     private String ineligibleReason = "";
 
-    /** Creates a log that also runs {@code onChange} whenever this node starts or stops accepting sales. */
+    /**
+     * Creates the operator log of the node {@code self}.
+     *
+     * @param log receives each line with its level
+     * @param onChange runs whenever this node starts or stops accepting sales
+     */
     OperatorLog(NodeId self, BiConsumer<Level, String> log, Runnable onChange) {
         this.self = self;
         this.log = log;
@@ -142,7 +147,10 @@ final class OperatorLog implements NodeStatusListener {
         }
     }
 
-    /** Warns at most once a minute in each term, because on slow links every heartbeat is answered late. */
+    /**
+     * Warns that the majority does not answer this leader's heartbeats in time. The warning appears at most once a
+     * minute in each term, because on slow links every heartbeat is answered late.
+     */
     private void warnOfSlowMajority(ElectionEvent event) {
         if (event.term() != warnedTerm || event.nanos() - warnedNanos >= WARN_AGAIN_NANOS) {
             warnedTerm = event.term();
@@ -167,7 +175,7 @@ final class OperatorLog implements NodeStatusListener {
                     (current.get().equals(self) ? "(this node) " : "") + "is now the coordinator (term " + event.term()
                             + ")" + (event.hearsay() ? ", according to other nodes" : ""));
         } else if (previous.isPresent() && !stopping && !previous.get().equals(self)) {
-            // The end of this node's own leadership was already logged when it was revoked.
+            // This branch is only for other nodes, because logEvent reports the end of this node's own leadership.
             boolean planned = PLANNED.contains(suspicion) || isShuttingDown(previous.get());
             logAboutNode(
                     planned ? Level.INFO : Level.WARN,
@@ -235,7 +243,13 @@ final class OperatorLog implements NodeStatusListener {
         }
     }
 
-    /** Logs whether a node that reconnects was restarted or paused, and any change in the status that it reports. */
+    /**
+     * Logs whether a peer that reconnects was restarted or only paused, and logs any change in the status that the peer
+     * reports.
+     *
+     * @param process a number that identifies the peer's process, and so changes with a restart; 0 if unknown
+     * @param state why the peer cannot lead; empty if it is healthy
+     */
     @Override
     public synchronized void onPeerReported(NodeId peer, long process, String state) {
         Long before = process == 0 ? null : processes.put(peer, process);
@@ -256,7 +270,7 @@ final class OperatorLog implements NodeStatusListener {
             logAboutNode(
                     ROUTINE_STATES.stream().anyMatch(state::startsWith) ? Level.INFO : Level.WARN,
                     peer,
-                    "reports that it cannot become the coordinator for now: " + TextSanitizer.of(state));
+                    "reports that it cannot become the coordinator for now: " + TextSanitizer.sanitize(state));
         }
     }
 

@@ -58,19 +58,19 @@ final class RestoreCommand extends DataFileCommand {
             return reportFailure("cannot list the directory " + data + ": " + DatabaseException.describeReason(e));
         }
         try {
-            List<String> faults = DatabaseCopier.verify(from);
+            List<String> faults = DatabaseCopier.findIntegrityProblems(from);
             if (!faults.isEmpty()) {
                 return reportFailure(from + " failed verification and was not restored: " + faults.get(0));
             }
-            return restore();
+            return restoreDataDirectory();
         } catch (DatabaseException e) {
             return reportFailure(e.getMessage());
         }
     }
 
     /**
-     * Returns whether the path exists and is not an empty directory. An administrator may have created an empty one for
-     * the node's user.
+     * Returns whether the path exists and is not an empty directory. An empty directory is acceptable, because an
+     * administrator may have created it for the user that runs the node.
      */
     private static boolean existsAndIsNotEmptyDirectory(Path data) throws IOException {
         if (!Files.isDirectory(data)) {
@@ -81,7 +81,7 @@ final class RestoreCommand extends DataFileCommand {
         }
     }
 
-    private int restore() {
+    private int restoreDataDirectory() {
         Path part = data.resolve("sales.db.part");
         boolean existed = Files.exists(data);
         try {
@@ -90,7 +90,7 @@ final class RestoreCommand extends DataFileCommand {
             DatabaseCopier.endSessions(part);
             BackupMembership members = BackupMembership.parse(DatabaseCopier.readMembers(part));
             DatabaseCopier.writeMembers(part, "");
-            members.write(data);
+            members.writeRestoredFile(data);
             Position end = DatabaseCopier.assignToNode(part, "n" + id);
             PrivateFiles.copyOwnerFromParent(part);
             Files.move(part, data.resolve("sales.db"), StandardCopyOption.ATOMIC_MOVE);
@@ -100,18 +100,18 @@ final class RestoreCommand extends DataFileCommand {
                             : ". The membership was changed before this backup. If you restore on the"
                                     + " same machines, start all nodes with --peers " + members.peers()));
         } catch (DatabaseException | IllegalArgumentException e) {
-            return reportFailure(e.getMessage() + cleanUp(part, existed));
+            return reportFailure(e.getMessage() + removePartialRestore(part, existed));
         } catch (IOException e) {
-            return reportFailure(
-                    "cannot write to " + data + ": " + DatabaseException.describeReason(e) + cleanUp(part, existed));
+            return reportFailure("cannot write to " + data + ": " + DatabaseException.describeReason(e)
+                    + removePartialRestore(part, existed));
         }
     }
 
     /**
-     * Removes the files of a failed restore, which would block the next attempt. Returns advice to append to the error
-     * if that fails.
+     * Removes the files of a failed restore, which would block the next attempt. Returns an empty string on success. If
+     * the files cannot be removed, returns advice to append to the error message.
      */
-    private String cleanUp(Path part, boolean existed) {
+    private String removePartialRestore(Path part, boolean existed) {
         try {
             Files.deleteIfExists(part);
             Files.deleteIfExists(data.resolve(BackupMembership.FILE));

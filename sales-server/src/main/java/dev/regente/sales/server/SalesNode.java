@@ -11,7 +11,7 @@ import dev.regente.election.observe.TraceLog;
 import dev.regente.election.tls.ServerTls;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.PrivateFiles;
-import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.database.SharedDatabase;
 import dev.regente.sales.http.SalesHttp;
@@ -43,10 +43,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.event.Level;
 
 /**
- * A running sales server, which consists of the database, the command log, the leader election and the HTTP server. It
- * is started and closed once.
+ * A running sales server, which consists of the database, the command log, the leader election and the HTTP server. An
+ * instance cannot be started again after it was closed.
  *
- * <p>A node is serving while it accepts sales as the leader.
+ * <p>A node is "serving" while it accepts sales as the leader.
  */
 public final class SalesNode implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(SalesNode.class);
@@ -67,14 +67,14 @@ public final class SalesNode implements AutoCloseable {
     /** The components to close, the last started first. */
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
 
-    private SalesData data;
+    private SalesDataReader data;
     private AbstractSalesLog log;
     private SalesHttp http;
     private Election election;
     private volatile Election runningElection;
     /**
-     * Why this node may not vote at present. The value is refreshed once a second, because HTTP requests must not wait
-     * for the election.
+     * Why this node may not vote at present; empty if it may. The value is cached here and refreshed once a second, so
+     * that an HTTP request that reads it never blocks on the election.
      */
     private volatile Optional<String> nonVotingReason = Optional.empty();
 
@@ -131,13 +131,13 @@ public final class SalesNode implements AutoCloseable {
             LOG.info(
                     "Node {} is warming up the JVM for a few seconds, so that its first failover is fast",
                     election.config().self().number());
-            ServerWarmUp.run(settings.zone);
+            ServerWarmUp.warmUpJvm(settings.zone);
         }
         LOG.info(
                 "Node {} is starting with the data directory {}",
                 election.config().self().number(),
                 settings.data);
-        BackupMembership.read(settings.data)
+        BackupMembership.readRestoredFile(settings.data)
                 .flatMap(restored -> restored.findPeersWarning(settings.createConfigFromOptions(), settings.data))
                 .ifPresent(advice -> LOG.warn("{}: {}", election.config().self(), advice));
         SalesNode node = start(settings, Optional.empty());
@@ -146,8 +146,8 @@ public final class SalesNode implements AutoCloseable {
     }
 
     /**
-     * Warns if other users can read the data. The node creates a private directory, but an administrator may have
-     * created it first.
+     * Warns if other users of this machine can read the data directory. A directory that the node creates is private,
+     * but an administrator may have created the directory beforehand with wider permissions.
      */
     private static void warnIfOpenToOthers(Path data) {
         try {
@@ -198,8 +198,9 @@ public final class SalesNode implements AutoCloseable {
         Election election = settings.createElectionBuilder().build();
         SalesNode node = new SalesNode(settings, election.config(), warmUp);
         try {
-            // Check the directory before opening the database, because it may belong to another node or process. If it
-            // has election data but no log, it may be the replacement of a lost directory.
+            // Check the directory before opening the database, because the directory may belong to another node or
+            // process. The log is told whether the election already has data there: a directory with election data but
+            // no log may be the replacement of a lost directory.
             boolean knownDisk = election.control().checkData();
             node.createAndStartParts(election.config(), knownDisk);
             return node;
@@ -244,8 +245,8 @@ public final class SalesNode implements AutoCloseable {
         }
         election = builder.build();
         log.connectToElection(election);
-        // The log is closed after the election and before HTTP, so that the last clients get the outcome of their
-        // requests.
+        // Parts are closed in reverse order, so the log is closed after the election and before the HTTP server. The
+        // last clients then still get the outcome of their requests.
         parts.push(log);
         election.start();
         runningElection = election;
@@ -254,11 +255,12 @@ public final class SalesNode implements AutoCloseable {
         nonVotingReason = election.whyMute();
         housekeeping = new NodeSetupTasks(data, log, settings, () -> {
             nonVotingReason = election.whyMute();
-            publishState();
+            reportStatusToPeers();
         });
         parts.push(housekeeping);
-        // This runs first on shutdown, because the peers must receive the final status before the connections close.
-        parts.push(this::publishState);
+        // Pushed last, so that it runs first on shutdown: the peers must receive the final status before the
+        // connections close.
+        parts.push(this::reportStatusToPeers);
         http.markStarted();
     }
 
@@ -340,15 +342,17 @@ public final class SalesNode implements AutoCloseable {
         onChange.run();
         NodeSetupTasks known = housekeeping;
         if (known != null) {
-            known.wake();
+            known.triggerTasks();
         }
     }
 
     /**
-     * Tells the peers why this node cannot lead, whenever that changes, so that their logs can explain what happens.
+     * Sends the peers the reason why this node cannot lead (empty if it can) if that reason has changed. The peers log
+     * the reason for their operators.
      */
-    private void publishState() {
-        // Without the lock, the housekeeping thread could overwrite the final status of a shutdown with an older one.
+    private void reportStatusToPeers() {
+        // Without the lock, the thread of NodeSetupTasks could overwrite the final status of a shutdown with an older
+        // status.
         synchronized (publishedState) {
             String state =
                     stopping ? OperatorLog.SHUTTING_DOWN : log.unhealthyReason().orElse(operatorLog.ineligibleReason());
@@ -378,7 +382,10 @@ public final class SalesNode implements AutoCloseable {
         return log;
     }
 
-    /** Returns a future that completes with the reason when this node fails. A failed node only waits to be closed. */
+    /**
+     * Returns a future that completes with the reason when this node fails. A failed node does not recover, and the
+     * caller should close it.
+     */
     CompletableFuture<String> whenFailed() {
         return failure;
     }

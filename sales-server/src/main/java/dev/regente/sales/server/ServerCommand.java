@@ -38,7 +38,7 @@ public final class ServerCommand implements Callable<Integer> {
         LoggingSetup.apply();
         SalesNode node;
         try {
-            settings.check();
+            settings.validateOptions();
             node = SalesNode.start(settings);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage());
@@ -48,7 +48,7 @@ public final class ServerCommand implements Callable<Integer> {
             return 1;
         } catch (StartException e) {
             printError(e.getMessage());
-            // Supervisors restart the node after exit code 1, but not after 2.
+            // A process supervisor such as systemd should restart the node after exit code 1, but not after 2.
             return e.isTemporary() ? 1 : 2;
         }
         Runtime.getRuntime().addShutdownHook(new Thread(node::close, "shutdown"));

@@ -73,15 +73,15 @@ final class ServerWarmUp implements AutoCloseable {
     }
 
     /** Runs the warm-up. If it fails or takes too long, for example on a busy machine, the node starts anyway. */
-    static void run(ZoneId zone) {
-        run(zone, TIMEOUT);
+    static void warmUpJvm(ZoneId zone) {
+        warmUpJvm(zone, TIMEOUT);
     }
 
     /**
      * Runs the warm-up and returns whether it finished in time. The caller never waits longer than the timeout, because
      * the cluster may need this node. An unfinished warm-up stops by itself in the background.
      */
-    static boolean run(ZoneId zone, Duration timeout) {
+    static boolean warmUpJvm(ZoneId zone, Duration timeout) {
         CompletableFuture<Void> warmUp = CompletableFuture.runAsync(
                 () -> warmUpOrThrow(zone, timeout),
                 task -> DaemonThreads.newDaemon("rehearsal", task).start());
@@ -113,12 +113,13 @@ final class ServerWarmUp implements AutoCloseable {
         } catch (StartException | IOException | InterruptedException e) {
             throw new CompletionException(e.getMessage(), e);
         } finally {
-            delete(directory);
+            deleteRecursively(directory);
         }
     }
 
     private void runWorkload() throws IOException, InterruptedException, StartException {
         for (int id = 1; id <= NODES; id++) {
+            // Throws if the deadline has passed, so that no further node is started.
             await(() -> true);
             nodes.add(SalesNode.start(createSettings(id), Optional.of(changed::release)));
         }
@@ -128,20 +129,20 @@ final class ServerWarmUp implements AutoCloseable {
             for (int j = 0; j < SALES_BETWEEN_HAND_OFFS; j++) {
                 // Any node will do: it answers the request, forwards it, or holds it until a coordinator serves.
                 String sale = "{\"id\":\"r-" + i + "-" + j + "\",\"store\":\"martins-1\",\"amount\":\"1,00\"}";
-                send(nodes.get((i + j) % NODES), "POST", "/api/sales", seller, sale);
+                sendRequest(nodes.get((i + j) % NODES), "POST", "/api/sales", seller, sale);
             }
             if (i < HAND_OFFS) {
                 transferLeadership();
             }
         }
         String manager = logIn("56789012345");
-        send(awaitCoordinator(), "GET", "/api/reports/best-seller", manager, "");
-        send(awaitCoordinator(), "GET", "/api/cluster", manager, "");
+        sendRequest(awaitCoordinator(), "GET", "/api/reports/best-seller", manager, "");
+        sendRequest(awaitCoordinator(), "GET", "/api/cluster", manager, "");
     }
 
     private void loadSampleData() throws IOException, InterruptedException {
-        Value.Bytes seed = CommandCodec.encode(
-                DemoData.createFixedDateSeed(PasswordHasher.hashBlocking(PASSWORD_COST, DemoData.PASSWORD)));
+        Value.Bytes seed = CommandCodec.encode(DemoData.createLoadCommandWithFixedDates(
+                PasswordHasher.hashBlocking(PASSWORD_COST, DemoData.PASSWORD)));
         CompletableFuture<Decision> seeded;
         do {
             seeded = awaitCoordinator().log().submit(seed).toCompletableFuture();
@@ -149,14 +150,18 @@ final class ServerWarmUp implements AutoCloseable {
         } while (seeded.isCompletedExceptionally());
     }
 
-    /** Transfers leadership. If no other node is ready, the coordinator stays the same. */
+    /**
+     * Asks the coordinator to transfer its leadership, and waits for the outcome. If no other node is ready, the
+     * coordinator stays the same.
+     */
     private void transferLeadership() throws IOException, InterruptedException {
         SalesNode leaving = awaitCoordinator();
         long token = leaving.log().status().token();
         CompletableFuture<HandOffResult> handedOff = leaving.election().handOff(0);
         await(handedOff);
         if (handedOff.join().done()) {
-            // The node may already lead again, with another token.
+            // Wait for the token to change rather than for the node to stop leading, because the node may already lead
+            // again with another token.
             await(() -> leaving.log().status().token() != token);
         }
     }
@@ -208,7 +213,7 @@ final class ServerWarmUp implements AutoCloseable {
 
     private String logIn(String cpf) throws IOException, InterruptedException {
         String body = "{\"cpf\":\"" + cpf + "\",\"password\":\"" + DemoData.PASSWORD + "\"}";
-        Matcher token = TOKEN.matcher(send(awaitCoordinator(), "POST", "/api/session", "", body));
+        Matcher token = TOKEN.matcher(sendRequest(awaitCoordinator(), "POST", "/api/session", "", body));
         if (!token.find()) {
             throw new IOException("the login response contained no token");
         }
@@ -216,7 +221,7 @@ final class ServerWarmUp implements AutoCloseable {
     }
 
     /** Sends a request, and repeats it until a coordinator answers. */
-    private String send(SalesNode node, String method, String path, String token, String body)
+    private String sendRequest(SalesNode node, String method, String path, String token, String body)
             throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + node.httpPort() + path + "?forward=true"))
@@ -226,7 +231,7 @@ final class ServerWarmUp implements AutoCloseable {
                 .build();
         HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() == 503) {
-            return send(awaitCoordinator(), method, path, token, body);
+            return sendRequest(awaitCoordinator(), method, path, token, body);
         }
         if (answer.statusCode() / 100 != 2) {
             throw new IOException(path + " returned HTTP status " + answer.statusCode());
@@ -241,7 +246,7 @@ final class ServerWarmUp implements AutoCloseable {
         nodes.forEach(SalesNode::close);
     }
 
-    private static void delete(Path directory) {
+    private static void deleteRecursively(Path directory) {
         if (directory == null) {
             return;
         }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
-/** {@code regente server verify}: checks a node's state or a copy of it for damage. */
+/** The command {@code regente server verify}, which checks a node's database or a backup for damage. */
 @Command(
         name = "verify",
         header = "Checks a node's data, or a backup.",
@@ -30,7 +30,7 @@ final class VerifyCommand extends DataFileCommand {
             return reportUsageError(unreadable.get());
         }
         try {
-            List<String> faults = DatabaseCopier.verify(file);
+            List<String> faults = DatabaseCopier.findIntegrityProblems(file);
             if (faults.isEmpty()) {
                 return printResult("No problems found. The file contains the log up to entry "
                         + DatabaseCopier.readPosition(file).index());

@@ -51,7 +51,8 @@ class ApplyOnceProperties {
             throws IOException {
         List<SalesDatabase.CommittedEntry> log = new ArrayList<>();
         log.add(new SalesDatabase.CommittedEntry(1, Value.of(new byte[0])));
-        log.add(new SalesDatabase.CommittedEntry(2, CommandCodec.encode(DemoData.createFixedDateSeed("hash"))));
+        log.add(new SalesDatabase.CommittedEntry(
+                2, CommandCodec.encode(DemoData.createLoadCommandWithFixedDates("hash"))));
         for (Command command : commands) {
             log.add(new SalesDatabase.CommittedEntry(log.size() + 1L, CommandCodec.encode(command)));
         }
@@ -160,7 +161,8 @@ class ApplyOnceProperties {
         Path file = Files.createTempDirectory("sales-sessions").resolve("s.db");
         try (SalesDatabase database = SalesDatabase.open(file, "n1")) {
             List<SalesDatabase.CommittedEntry> log = new ArrayList<>();
-            log.add(new SalesDatabase.CommittedEntry(1, CommandCodec.encode(DemoData.createFixedDateSeed("hash"))));
+            log.add(new SalesDatabase.CommittedEntry(
+                    1, CommandCodec.encode(DemoData.createLoadCommandWithFixedDates("hash"))));
             for (int i = 0; i < logins; i++) {
                 Session session = new Session(Value.of(new byte[] {(byte) i}), new Cpf("12345678901"), 1000 + i);
                 log.add(new SalesDatabase.CommittedEntry(

@@ -69,7 +69,7 @@ class PostgresErrorClassifierTest {
     void brokenConnectionIsRetryableAndRejectedCertificateIsNot(boolean retryable, Exception cause) {
         SQLException error = new SQLException("The connection attempt failed.", "08006", cause);
         assertThat(PostgresErrorClassifier.isRetryable(error)).isEqualTo(retryable);
-        assertThat(PostgresErrorClassifier.describe(error).contains("certificate"))
+        assertThat(PostgresErrorClassifier.describeWithAdvice(error).contains("certificate"))
                 .isEqualTo(!retryable);
     }
 
@@ -78,7 +78,8 @@ class PostgresErrorClassifierTest {
     void poolerErrorIsRetryableUnlessSettingIsUnsupported(String message, boolean retryable) {
         SQLException error = new SQLException("FATAL: " + message, "08P01");
         assertThat(PostgresErrorClassifier.isRetryable(error)).isEqualTo(retryable);
-        assertThat(PostgresErrorClassifier.describe(error).contains("pooler")).isEqualTo(!retryable);
+        assertThat(PostgresErrorClassifier.describeWithAdvice(error).contains("pooler"))
+                .isEqualTo(!retryable);
     }
 
     @org.junit.jupiter.api.Test

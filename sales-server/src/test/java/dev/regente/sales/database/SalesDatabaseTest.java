@@ -75,7 +75,7 @@ class SalesDatabaseTest {
     }
 
     private void loadSamples() {
-        database.apply(List.of(openingEntry(1), entry(2, DemoData.createFixedDateSeed("hash"))));
+        database.apply(List.of(openingEntry(1), entry(2, DemoData.createLoadCommandWithFixedDates("hash"))));
     }
 
     private String totals(Period period) {
@@ -125,7 +125,8 @@ class SalesDatabaseTest {
             assertThat(view.findSale("b-130")).isEmpty();
             return null;
         });
-        assertThat(DatabaseCopier.verify(dir.resolve("sales.db"))).isEmpty();
+        assertThat(DatabaseCopier.findIntegrityProblems(dir.resolve("sales.db")))
+                .isEmpty();
     }
 
     @Test
@@ -167,7 +168,7 @@ class SalesDatabaseTest {
         Value.Bytes token = Value.of(new byte[] {1, 2, 3});
         assertThat(database.findLogin(token)).isEmpty();
         apply(3, new Command.OpenSession(new Session(token, ANA, 5_000), 1));
-        SalesData.Login login = database.findLogin(token).orElseThrow();
+        SalesDataReader.Login login = database.findLogin(token).orElseThrow();
         assertThat(login.expiresMillis()).isEqualTo(5_000);
         assertThat(database.findLogin(token).orElseThrow()).isSameAs(login);
         apply(4, new Command.ChangePassword(ANA, "other", ANA, Optional.of(token), 2));
@@ -338,7 +339,7 @@ class SalesDatabaseTest {
     void invalidCopyIsReportedWithoutAdviceToStopNode() throws Exception {
         Path file = Files.writeString(dir.resolve("copy.db"), "no database");
 
-        assertThat(DatabaseCopier.verify(file))
+        assertThat(DatabaseCopier.findIntegrityProblems(file))
                 .singleElement()
                 .asString()
                 .startsWith("the file is damaged or is not a sales database")
@@ -350,12 +351,12 @@ class SalesDatabaseTest {
         loadSamples();
         Path copy = dir.resolve("copy.db");
         database.copyTo(copy);
-        assertThat(DatabaseCopier.verify(copy)).isEmpty();
+        assertThat(DatabaseCopier.findIntegrityProblems(copy)).isEmpty();
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
                 var statement = connection.createStatement()) {
             statement.execute("UPDATE sales SET cents = cents + 1 WHERE id = 'demo-1'");
         }
-        assertThat(DatabaseCopier.verify(copy))
+        assertThat(DatabaseCopier.findIntegrityProblems(copy))
                 .hasSize(6)
                 .first()
                 .asString()
@@ -370,11 +371,11 @@ class SalesDatabaseTest {
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
                 var statement = connection.createStatement()) {
             statement.execute("DELETE FROM totals WHERE kind = 'V'");
-            assertThat(DatabaseCopier.verify(copy))
+            assertThat(DatabaseCopier.findIntegrityProblems(copy))
                     .containsExactly(
                             "the monthly totals of the sellers add up to 0 sales and 0.00, but there are 9 sales and 1670.00");
             statement.execute("DELETE FROM totals");
-            assertThat(DatabaseCopier.verify(copy)).hasSize(6);
+            assertThat(DatabaseCopier.findIntegrityProblems(copy)).hasSize(6);
         }
     }
 
@@ -382,7 +383,7 @@ class SalesDatabaseTest {
     void verificationAcceptsDatabaseWithoutSales() {
         Path copy = dir.resolve("copy.db");
         database.copyTo(copy);
-        assertThat(DatabaseCopier.verify(copy)).isEmpty();
+        assertThat(DatabaseCopier.findIntegrityProblems(copy)).isEmpty();
     }
 
     @Test

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** The shared database on a real PostgreSQL. */
 class SharedDatabaseIT {
-    private static final Value.Bytes SEED = CommandCodec.encode(DemoData.createFixedDateSeed("hash"));
+    private static final Value.Bytes SEED = CommandCodec.encode(DemoData.createLoadCommandWithFixedDates("hash"));
 
     @BeforeAll
     static void start() {
@@ -58,12 +58,12 @@ class SharedDatabaseIT {
             database.registerToken(3);
             database.registerToken(4);
             assertThatThrownBy(() -> database.apply(3, List.of(SEED)))
-                    .isInstanceOfSatisfying(SharedDatabase.WriteFailed.class, failure -> {
+                    .isInstanceOfSatisfying(SharedDatabase.WriteFailedException.class, failure -> {
                         assertThat(failure.isCertainlyNotCommitted()).isTrue();
                         assertThat(failure.isStaleToken()).isTrue();
                     });
             assertThat(database.<Boolean>read(SalesView::isEmpty)).isTrue();
-            assertThatThrownBy(() -> database.registerToken(3)).isInstanceOf(SharedDatabase.WriteFailed.class);
+            assertThatThrownBy(() -> database.registerToken(3)).isInstanceOf(SharedDatabase.WriteFailedException.class);
         }
     }
 
@@ -98,13 +98,13 @@ class SharedDatabaseIT {
         try (SharedDatabase database = PostgresFixture.database()) {
             database.registerToken(3);
             database.apply(3, List.of(SEED));
-            Sale sale =
-                    database.read(view -> view.listRecordedAfter(0, 1).get(0).sale());
+            Sale sale = database.read(
+                    view -> view.listSalesRecordedAfter(0, 1).get(0).sale());
             Sale.Voiding by = new Sale.Voiding(new Cpf("56789012345"), "typed twice", 7);
             database.apply(3, List.of(CommandCodec.encode(new Command.VoidSale(sale.id(), by))));
-            assertThat(database.<List<SalesView.Voided>>read(view -> view.listVoidedAfter(1, 10)))
-                    .containsExactly(new SalesView.Voided(sale.withVoiding(by), 2));
-            assertThat(database.<List<SalesView.Voided>>read(view -> view.listVoidedAfter(2, 10)))
+            assertThat(database.<List<SalesView.VoidedSale>>read(view -> view.listSalesVoidedAfter(1, 10)))
+                    .containsExactly(new SalesView.VoidedSale(sale.withVoiding(by), 2));
+            assertThat(database.<List<SalesView.VoidedSale>>read(view -> view.listSalesVoidedAfter(2, 10)))
                     .isEmpty();
         }
     }
@@ -155,9 +155,9 @@ class SharedDatabaseIT {
 
             vanishes.abortWrite();
             assertThat(end.get(5, TimeUnit.MINUTES))
-                    .isInstanceOfSatisfying(
-                            SharedDatabase.WriteFailed.class, failure -> assertThat(failure.isCertainlyNotCommitted())
-                                    .isTrue());
+                    .isInstanceOfSatisfying(SharedDatabase.WriteFailedException.class, failure -> assertThat(
+                                    failure.isCertainlyNotCommitted())
+                            .isTrue());
         }
     }
 
@@ -171,7 +171,7 @@ class SharedDatabaseIT {
                 Statement statement = other.createStatement()) {
             other.setAutoCommit(false);
             statement.execute("SELECT 1 FROM regente_fencing FOR UPDATE");
-            assertThatThrownBy(() -> database.registerToken(3)).isInstanceOf(SharedDatabase.WriteFailed.class);
+            assertThatThrownBy(() -> database.registerToken(3)).isInstanceOf(SharedDatabase.WriteFailedException.class);
             String blocked = "SELECT 1 FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid))";
             long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
             while (statement.executeQuery(blocked).next()) {
@@ -190,11 +190,12 @@ class SharedDatabaseIT {
             statement.execute("CREATE ROLE demoted LOGIN SUPERUSER");
             statement.execute("ALTER ROLE demoted SET default_transaction_read_only = on");
             try (SharedDatabase database = SharedDatabase.open(url.replace("user=postgres", "user=demoted"), "test")) {
-                assertThatThrownBy(() -> database.registerToken(3)).isInstanceOf(SharedDatabase.WriteFailed.class);
-                assertThat(database.probeWritability()).isPresent();
+                assertThatThrownBy(() -> database.registerToken(3))
+                        .isInstanceOf(SharedDatabase.WriteFailedException.class);
+                assertThat(database.probeForWriteProblem()).isPresent();
                 statement.execute("ALTER ROLE demoted RESET default_transaction_read_only");
                 long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-                while (database.probeWritability().isPresent()
+                while (database.probeForWriteProblem().isPresent()
                         || catchThrowable(() -> database.registerToken(3)) != null) {
                     assertThat(System.nanoTime()).as("it writes again").isLessThan(end);
                 }
@@ -207,11 +208,11 @@ class SharedDatabaseIT {
     void readOnlyDatabaseIsReportedAsTrouble() throws Exception {
         String url = PostgresFixture.url();
         try (SharedDatabase database = SharedDatabase.open(url, "test")) {
-            assertThat(database.probeWritability()).isEmpty();
+            assertThat(database.probeForWriteProblem()).isEmpty();
         }
         String readOnly = url + "&options=-c%20default_transaction_read_only=on";
         try (SharedDatabase standby = SharedDatabase.open(readOnly, "test")) {
-            assertThat(standby.probeWritability())
+            assertThat(standby.probeForWriteProblem())
                     .hasValueSatisfying(why -> assertThat(why).contains("read-only"));
         }
     }

@@ -41,12 +41,12 @@ class CommandCodecTest {
                         LocalDate.of(2023, 5, 16),
                         JOAO,
                         5,
-                        Optional.of(new Command.Source("i", "maio.csv"))),
+                        Optional.of(new Command.ImportSource("i", "maio.csv"))),
                 new Command.VoidImport("i", new Sale.Voiding(JOAO, "por engano", 5)),
                 new Command.RestoreImport("i", new Sale.Voiding(JOAO, "era certo", 5)),
                 new Command.CloseAccount(JOAO, Optional.of(JOAO), 5),
                 new Command.CloseAccount(JOAO, Optional.empty(), 5),
-                DemoData.createFixedDateSeed("hash"));
+                DemoData.createLoadCommandWithFixedDates("hash"));
     }
 
     private static Sale returnedSale() {

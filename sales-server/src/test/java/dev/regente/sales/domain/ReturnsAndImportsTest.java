@@ -16,7 +16,7 @@ class ReturnsAndImportsTest {
     private static final Cpf JOAO = new Cpf("12345678901");
     private static final Cpf LUCAS = new Cpf("56789012345");
     private static final LocalDate TODAY = LocalDate.of(2026, 3, 1);
-    private static final Optional<Command.Source> MAY = Optional.of(new Command.Source("may", "maio.csv"));
+    private static final Optional<Command.ImportSource> MAY = Optional.of(new Command.ImportSource("may", "maio.csv"));
 
     private final InMemorySalesState state = new InMemorySalesState();
     private final SalesMachine machine = new SalesMachine(state);
@@ -24,7 +24,7 @@ class ReturnsAndImportsTest {
 
     @BeforeEach
     void sampleData() {
-        apply(DemoData.createFixedDateSeed("hash"));
+        apply(DemoData.createLoadCommandWithFixedDates("hash"));
     }
 
     private Decision apply(Command command) {
@@ -69,7 +69,7 @@ class ReturnsAndImportsTest {
         assertThat(record("r2", -1, "a")).as("nothing was sold").isEqualTo(Reason.RETURN_TOO_LARGE);
     }
 
-    private void importBatch(String batch, int from, int to, Optional<Command.Source> source) {
+    private void importBatch(String batch, int from, int to, Optional<Command.ImportSource> source) {
         List<Sale> sales = new ArrayList<>();
         for (int i = from; i < to; i++) {
             sales.add(sale("s" + i, 100, ""));

@@ -23,7 +23,7 @@ class SalesMachineTest {
 
     @BeforeEach
     void sampleData() {
-        assertThat(apply(DemoData.createFixedDateSeed("hash"))).isEqualTo(new Decision.Seeded(9));
+        assertThat(apply(DemoData.createLoadCommandWithFixedDates("hash"))).isEqualTo(new Decision.Seeded(9));
     }
 
     private Decision apply(Command command) {
@@ -125,12 +125,13 @@ class SalesMachineTest {
 
     @Test
     void sampleDataNeedsEmptySystemAndKeepsFirstManager() {
-        assertDeclined(apply(DemoData.createFixedDateSeed("other")), Reason.NOT_EMPTY);
+        assertDeclined(apply(DemoData.createLoadCommandWithFixedDates("other")), Reason.NOT_EMPTY);
         InMemorySalesState fresh = new InMemorySalesState();
         SalesMachine other = new SalesMachine(fresh);
         User lucas = new User(LUCAS, "Lucas", 1988, Role.MANAGER, "own hash");
         other.apply(1, new Command.FirstManager(lucas, 1));
-        assertThat(other.apply(2, DemoData.createFixedDateSeed("demo hash"))).isInstanceOf(Decision.Seeded.class);
+        assertThat(other.apply(2, DemoData.createLoadCommandWithFixedDates("demo hash")))
+                .isInstanceOf(Decision.Seeded.class);
         assertThat(fresh.findUser(LUCAS)).contains(lucas);
     }
 

@@ -223,7 +223,7 @@ class EventsIT {
         record("first");
         record("second");
         voidSale("first", manager);
-        long before = server.store.read(view -> view.queryLastSeq()) - 2;
+        long before = server.store.read(view -> view.queryLastSequenceNumber()) - 2;
         try (Stream stream = new Stream(open(manager, Long.toString(before)).body())) {
             assertSale(stream.next("sale"), "first", true);
             assertSale(stream.next("sale"), "second", false);

@@ -14,7 +14,7 @@ import dev.regente.sales.http.HttpFixture.Answer;
 import dev.regente.sales.http.exchange.AuthenticatedUser;
 import dev.regente.sales.http.routing.CoordinatorRouter;
 import dev.regente.sales.http.routing.RequestForwarder;
-import dev.regente.sales.log.LogException;
+import dev.regente.sales.log.SalesLogException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -74,7 +74,7 @@ class FollowerIT {
     /** During a hand-off, the old coordinator redirects requests that it no longer accepts. */
     @Test
     void requestDuringHandOffIsRedirected() throws Exception {
-        coordinator.log.failWith(LogException.leadershipMoving("handing off"));
+        coordinator.log.failWith(SalesLogException.leadershipMoving("handing off"));
         var asked = CompletableFuture.supplyAsync(
                 () -> coordinator.post("/api/sales", ana, sale("moving", "martins-1", "1")));
         assertThatThrownBy(() -> asked.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
@@ -88,7 +88,7 @@ class FollowerIT {
     /** A client that accepts old data gets it from this node, even if its lead ends at that moment. */
     @Test
     void staleReadIsNeverRedirected() throws Exception {
-        coordinator.log.failWith(LogException.leadershipMoving("handing off"));
+        coordinator.log.failWith(SalesLogException.leadershipMoving("handing off"));
         var asked = CompletableFuture.supplyAsync(() -> coordinator.get("/api/stores?stale=true", ana));
         assertThatThrownBy(() -> asked.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         coordinator.log.follow(follower.uri("/"));
@@ -246,7 +246,7 @@ class FollowerIT {
 
     @Test
     void unconfirmedSessionIsUnavailableNotUnauthorized() {
-        coordinator.log.failWith(LogException.notDone("no majority"));
+        coordinator.log.failWith(SalesLogException.notDone("no majority"));
         Answer answer = coordinator.post("/api/sales", "unknown-here", sale("a", "martins-1", "1"));
         assertThat(answer.status())
                 .as("not 401: the session may be newer than this node's data")

@@ -2,7 +2,7 @@ package dev.regente.sales.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.election.tls.ServerTls;
-import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.DemoData;
@@ -38,7 +38,7 @@ public final class HttpFixture implements AutoCloseable {
     static final String ANA = "45678901234";
     static final String LUCAS = "56789012345";
 
-    public final SalesData store;
+    public final SalesDataReader store;
     public final LocalLog log;
     public final ManualClock clock = new ManualClock();
     final SalesHttp http;
@@ -114,7 +114,7 @@ public final class HttpFixture implements AutoCloseable {
     }
 
     /** With any store. */
-    HttpFixture(SalesData data, LocalLog dataLog) {
+    HttpFixture(SalesDataReader data, LocalLog dataLog) {
         this(
                 data,
                 dataLog,
@@ -125,7 +125,7 @@ public final class HttpFixture implements AutoCloseable {
     }
 
     private HttpFixture(
-            SalesData data,
+            SalesDataReader data,
             LocalLog dataLog,
             AccountRules accounts,
             HttpSettings web,
@@ -135,8 +135,8 @@ public final class HttpFixture implements AutoCloseable {
         scheme = web.tls().isPresent() ? "https" : "http";
         store = data;
         log = dataLog;
-        log.submit(CommandCodec.encode(
-                        DemoData.createFixedDateSeed(PasswordHasher.hashBlocking(BCRYPT_COST, DemoData.PASSWORD))))
+        log.submit(CommandCodec.encode(DemoData.createLoadCommandWithFixedDates(
+                        PasswordHasher.hashBlocking(BCRYPT_COST, DemoData.PASSWORD))))
                 .toCompletableFuture()
                 .join();
         RouteContext services = new RouteContext(

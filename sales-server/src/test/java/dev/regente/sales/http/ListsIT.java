@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.http.HttpFixture.Answer;
@@ -274,7 +274,7 @@ class ListsIT {
     }
 
     /** A store that fails after this number of further queries. */
-    private record Failing(SalesDatabase store, AtomicInteger left) implements SalesData {
+    private record Failing(SalesDatabase store, AtomicInteger left) implements SalesDataReader {
         @Override
         public <T> T read(Function<SalesView, T> query) {
             if (left.getAndDecrement() == 0) {

@@ -58,7 +58,7 @@ public final class PostgresFixture {
         LocalLog log = new LocalLog(store, payload -> {
             try {
                 return store.apply(TOKEN, List.of(payload)).get(0);
-            } catch (SharedDatabase.WriteFailed e) {
+            } catch (SharedDatabase.WriteFailedException e) {
                 throw new IllegalStateException(e);
             }
         });

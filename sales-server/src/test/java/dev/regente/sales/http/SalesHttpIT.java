@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.sales.http.HttpFixture.Answer;
 import dev.regente.sales.http.api.AccountRoutes;
 import dev.regente.sales.http.exchange.ClientExchange;
-import dev.regente.sales.log.LogException;
+import dev.regente.sales.log.SalesLogException;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.Socket;
@@ -573,12 +573,12 @@ class SalesHttpIT {
     @Test
     void logFailureSaysWhetherSaleWasRecorded() {
         String ana = server.logIn(ANA);
-        server.log.failWith(LogException.notDone("the term ended"));
+        server.log.failWith(SalesLogException.notDone("the term ended"));
         Answer notDone = server.post("/api/sales", ana, sale("a", "martins-1", "1"));
         assertProblem(notDone, 503, "not-committed", "not-done");
         assertThat(notDone.response().headers().firstValue("Retry-After")).contains("1");
         assertProblem(server.get("/api/stores", ana), 503, "not-committed", "not-done");
-        server.log.failWith(LogException.unknownOutcome("no majority answered in time"));
+        server.log.failWith(SalesLogException.unknownOutcome("no majority answered in time"));
         assertProblem(server.post("/api/sales", ana, sale("a", "martins-1", "1")), 503, "outcome-unknown", "unknown");
     }
 

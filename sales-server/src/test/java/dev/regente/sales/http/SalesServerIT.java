@@ -179,7 +179,7 @@ class SalesServerIT {
     void sampleDataIsLoadedOnce() {
         String hash = PasswordHasher.hashBlocking(HttpFixture.BCRYPT_COST, DemoData.PASSWORD);
         server.log
-                .submit(CommandCodec.encode(DemoData.createFixedDateSeed(hash)))
+                .submit(CommandCodec.encode(DemoData.createLoadCommandWithFixedDates(hash)))
                 .toCompletableFuture()
                 .join();
         assertThat(server.get("/api/sales", manager).json().path("sales")).hasSize(9);

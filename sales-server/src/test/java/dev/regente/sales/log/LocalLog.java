@@ -3,7 +3,7 @@ package dev.regente.sales.log;
 import dev.regente.election.clocks.ClockComparison;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
-import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
@@ -26,7 +26,7 @@ public final class LocalLog implements SalesLog, AutoCloseable {
     /** The same for all, as if they belonged to one cluster. */
     private static final long SECRET = 0x00c0ffee00c0ffeeL;
 
-    private final SalesData database;
+    private final SalesDataReader database;
     private final Function<Value.Bytes, Decision> applying;
     private final ExecutorService applier = Executors.newSingleThreadExecutor(r -> new Thread(r, "local-log"));
     private final AtomicInteger submitted = new AtomicInteger();
@@ -35,7 +35,7 @@ public final class LocalLog implements SalesLog, AutoCloseable {
     private volatile boolean serving = true;
     private volatile long layoutOfOther = CommandCodec.NEWEST;
     private volatile long clockOfOtherMillis;
-    private volatile LogException failure;
+    private volatile SalesLogException failure;
     private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
 
     public LocalLog(SalesDatabase database) {
@@ -47,7 +47,7 @@ public final class LocalLog implements SalesLog, AutoCloseable {
     }
 
     /** With any store. */
-    public LocalLog(SalesData database, Function<Value.Bytes, Decision> applying) {
+    public LocalLog(SalesDataReader database, Function<Value.Bytes, Decision> applying) {
         this.database = database;
         this.applying = applying;
     }
@@ -140,7 +140,7 @@ public final class LocalLog implements SalesLog, AutoCloseable {
     }
 
     /** Makes all further calls fail with this exception; null ends that. */
-    public void failWith(LogException e) {
+    public void failWith(SalesLogException e) {
         failure = e;
     }
 

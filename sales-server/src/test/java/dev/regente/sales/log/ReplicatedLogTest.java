@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplicatedLogTest {
     private static final Value.Bytes NOTHING = Value.of(new byte[0]);
     private static final int COMPACTION = 100;
-    private static final Value.Bytes SEED = CommandCodec.encode(DemoData.createFixedDateSeed("hash"));
+    private static final Value.Bytes SEED = CommandCodec.encode(DemoData.createLoadCommandWithFixedDates("hash"));
 
     @TempDir
     Path dir;
@@ -52,7 +52,7 @@ class ReplicatedLogTest {
     private ReplicatedLog log;
     private final List<Ask> asked = new ArrayList<>();
     private final BlockingQueue<ReplicaRequest.Compact> compactions = new LinkedBlockingQueue<>();
-    private final BlockingQueue<ContactMessage.SnapshotPart> pieces = new LinkedBlockingQueue<>();
+    private final BlockingQueue<PeerMessage.SnapshotPart> pieces = new LinkedBlockingQueue<>();
     private final AtomicInteger served = new AtomicInteger();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
     private volatile boolean running = true;
@@ -103,8 +103,8 @@ class ReplicatedLogTest {
     private void onAsk(Ask ask) {
         if (ask instanceof ReplicaRequest.Compact compact) {
             compactions.add(compact);
-        } else if (ask instanceof ContactRequest.Send send
-                && send.message() instanceof ContactMessage.SnapshotPart piece) {
+        } else if (ask instanceof PeerMessagingRequest.Send send
+                && send.message() instanceof PeerMessage.SnapshotPart piece) {
             pieces.add(piece);
         } else if (ask instanceof ReplicaRequest.ProposeAll all) {
             asked.addAll(all.proposals());
@@ -131,11 +131,11 @@ class ReplicatedLogTest {
         } while (answer.isCompletedExceptionally());
     }
 
-    private static LogException cause(Runnable call) {
+    private static SalesLogException cause(Runnable call) {
         try {
             call.run();
         } catch (CompletionException e) {
-            return (LogException) e.getCause();
+            return (SalesLogException) e.getCause();
         }
         throw new AssertionError("it did not fail");
     }
@@ -330,13 +330,13 @@ class ReplicatedLogTest {
     @Test
     void addressesOfPeersAreReported() {
         assertThat(log.status().leaderHttpAddress()).isEmpty();
-        log.onContactNotice(new ContactNotice.Received(
-                NodeId.of(2), new ContactMessage.Address("http://127.0.0.1:8102", 2, 0, "")));
-        log.onContactNotice(new ContactNotice.Received(NodeId.of(2), new ContactMessage.LogEnd(17)));
+        log.onContactNotice(new PeerMessagingNotice.Received(
+                NodeId.of(2), new PeerMessage.Address("http://127.0.0.1:8102", 2, 0, "")));
+        log.onContactNotice(new PeerMessagingNotice.Received(NodeId.of(2), new PeerMessage.LogEnd(17)));
         assertThat(log.status().leaderHttpAddress()).contains(URI.create("http://127.0.0.1:8102"));
         assertThat(log.status().nodes().get(1).lastIndex()).hasValue(17);
         log.onContactNotice(
-                new ContactNotice.Received(NodeId.of(2), new ContactMessage.Address("no address at all", 2, 0, "")));
+                new PeerMessagingNotice.Received(NodeId.of(2), new PeerMessage.Address("no address at all", 2, 0, "")));
         assertThat(log.status().leaderHttpAddress()).contains(URI.create("http://127.0.0.1:8102"));
     }
 
@@ -357,9 +357,9 @@ class ReplicatedLogTest {
         log.onReplicaNotice(new ReplicaNotice.Committed(to, 4, NOTHING, 0));
     }
 
-    private ContactMessage.SnapshotPart requestPiece(long index, long offset) throws InterruptedException {
+    private PeerMessage.SnapshotPart requestPiece(long index, long offset) throws InterruptedException {
         log.onContactNotice(
-                new ContactNotice.Received(NodeId.of(2), new ContactMessage.SnapshotPartRequest(0, index, offset)));
+                new PeerMessagingNotice.Received(NodeId.of(2), new PeerMessage.SnapshotPartRequest(0, index, offset)));
         return pieces.poll(5, TimeUnit.MINUTES);
     }
 
@@ -368,7 +368,7 @@ class ReplicatedLogTest {
     void logKeepsEntriesAfterCopyUntilReceiverFollows() throws Exception {
         commit(1, COMPACTION);
         assertThat(compactions.poll(5, TimeUnit.MINUTES).index()).isGreaterThanOrEqualTo(COMPACTION - 1);
-        ContactMessage.SnapshotPart first = requestPiece(0, 0);
+        PeerMessage.SnapshotPart first = requestPiece(0, 0);
         for (int i = 1; i <= 5; i++) {
             commit(i * COMPACTION + 1, (i + 1) * COMPACTION);
             // sent by the thread that compacts, after the compaction
@@ -376,7 +376,7 @@ class ReplicatedLogTest {
         }
         assertThat(compactions).allMatch(compact -> compact.index() <= first.index());
         compactions.clear();
-        log.onContactNotice(new ContactNotice.Received(NodeId.of(2), new ContactMessage.LogEnd(6 * COMPACTION)));
+        log.onContactNotice(new PeerMessagingNotice.Received(NodeId.of(2), new PeerMessage.LogEnd(6 * COMPACTION)));
         commit(6 * COMPACTION + 1, 7 * COMPACTION);
         assertThat(compactions.poll(5, TimeUnit.MINUTES)).isEqualTo(new ReplicaRequest.Compact(6 * COMPACTION));
     }

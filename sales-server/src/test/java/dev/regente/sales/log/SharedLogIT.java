@@ -50,7 +50,7 @@ class SharedLogIT {
                 assertThat(System.nanoTime()).as("it serves").isLessThan(end);
                 TimeUnit.MILLISECONDS.sleep(20);
             }
-            assertThat(log.submit(CommandCodec.encode(DemoData.createFixedDateSeed("hash")))
+            assertThat(log.submit(CommandCodec.encode(DemoData.createLoadCommandWithFixedDates("hash")))
                             .toCompletableFuture()
                             .get(5, TimeUnit.MINUTES))
                     .isEqualTo(new Decision.Seeded(9));

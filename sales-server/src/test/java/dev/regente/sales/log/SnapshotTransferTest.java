@@ -23,7 +23,7 @@ class SnapshotTransferTest {
     @TempDir
     private Path directory;
 
-    private final BlockingQueue<ContactMessage> sent = new LinkedBlockingQueue<>();
+    private final BlockingQueue<PeerMessage> sent = new LinkedBlockingQueue<>();
     private final BlockingQueue<Path> completed = new LinkedBlockingQueue<>();
 
     /** Blocks the thread of the transfer while it sends to {@link #OTHER}. */
@@ -41,7 +41,7 @@ class SnapshotTransferTest {
                 completed::add);
     }
 
-    private void send(NodeId to, ContactMessage message) {
+    private void send(NodeId to, PeerMessage message) {
         if (to.equals(OTHER)) {
             try {
                 assertEquals(true, otherAnswers.await(30, TimeUnit.SECONDS));
@@ -62,25 +62,25 @@ class SnapshotTransferTest {
                 SalesDatabase two = SalesDatabase.open(directory.resolve("two.db"), "n2");
                 SnapshotTransfer giver = transfer(one, "n1");
                 SnapshotTransfer taker = transfer(two, "n2")) {
-            taker.fetch(SOURCE, 0);
-            giver.onPartRequested(SOURCE, next(ContactMessage.SnapshotPartRequest.class));
-            taker.onPartReceived(SOURCE, next(ContactMessage.SnapshotPart.class));
+            taker.fetchSnapshot(SOURCE, 0);
+            giver.onPartRequested(SOURCE, next(PeerMessage.SnapshotPartRequest.class));
+            taker.onPartReceived(SOURCE, next(PeerMessage.SnapshotPart.class));
             assertNotNull(completed.poll(30, TimeUnit.SECONDS));
 
-            taker.onPartRequested(OTHER, new ContactMessage.SnapshotPartRequest(0, 0, 0));
+            taker.onPartRequested(OTHER, new PeerMessage.SnapshotPartRequest(0, 0, 0));
             for (int i = 0; i < 200; i++) {
-                taker.fetch(SOURCE, 0);
+                taker.fetchSnapshot(SOURCE, 0);
             }
             taker.finishDownload();
             otherAnswers.countDown();
-            next(ContactMessage.SnapshotPart.class);
+            next(PeerMessage.SnapshotPart.class);
 
-            ContactMessage wanted = null;
+            PeerMessage wanted = null;
             for (int i = 0; i < 300 && wanted == null; i++) {
-                taker.fetch(SOURCE, 0); // as the log does: repeatedly, because a busy transfer drops requests
+                taker.fetchSnapshot(SOURCE, 0); // as the log does: repeatedly, because a busy transfer drops requests
                 wanted = sent.poll(100, TimeUnit.MILLISECONDS);
             }
-            assertInstanceOf(ContactMessage.SnapshotPartRequest.class, wanted);
+            assertInstanceOf(PeerMessage.SnapshotPartRequest.class, wanted);
         }
     }
 }

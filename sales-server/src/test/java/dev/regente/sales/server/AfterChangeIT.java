@@ -56,7 +56,7 @@ class AfterChangeIT {
         for (int id : ids) {
             await(
                     "node " + id + " has " + count + " sales",
-                    () -> cluster.node(id).database().read(view -> view.queryLastSeq()) == SAMPLES + count);
+                    () -> cluster.node(id).database().read(view -> view.queryLastSequenceNumber()) == SAMPLES + count);
         }
     }
 

@@ -56,7 +56,7 @@ class NodeSettingsTest {
     void helpSaysHowToLogInToSampleData() {
         String help = new CommandLine(new ServerCommand()).getUsageMessage();
         for (Role role : Role.values()) {
-            assertThat(DemoData.createFixedDateSeed("").users())
+            assertThat(DemoData.createLoadCommandWithFixedDates("").users())
                     .filteredOn(user -> user.role() == role)
                     .extracting(user -> user.cpf().digits())
                     .anyMatch(cpf -> help.contains(cpf) && DemoData.LOGINS.contains(cpf));

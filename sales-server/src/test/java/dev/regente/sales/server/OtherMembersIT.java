@@ -50,7 +50,9 @@ class OtherMembersIT {
             for (int id = 4; id <= MACHINES; id++) {
                 SalesNode node = cluster.node(id);
                 // nine are of the demonstration
-                await("node " + id + " has all", () -> node.database().read(view -> view.queryLastSeq()) == 9 + sales);
+                await(
+                        "node " + id + " has all",
+                        () -> node.database().read(view -> view.queryLastSequenceNumber()) == 9 + sales);
                 assertThat(node.log().status().nodes())
                         .extracting(member -> member.id().number() + " " + member.role())
                         .containsExactlyInAnyOrder("4 voter", "5 voter", "6 voter");

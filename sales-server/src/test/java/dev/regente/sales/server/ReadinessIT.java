@@ -11,8 +11,8 @@ import dev.regente.election.kernel.Value;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Cpf;
-import dev.regente.sales.log.LogException;
 import dev.regente.sales.log.ReplicatedLog;
+import dev.regente.sales.log.SalesLogException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -129,7 +129,7 @@ class ReadinessIT {
             Value.Bytes command =
                     CommandCodec.encode(new Command.CloseAccount(new Cpf(TestCluster.LUCAS), Optional.empty(), 1));
             assertThatThrownBy(cluster.node(1).log().submit(command).toCompletableFuture()::join)
-                    .hasCauseInstanceOf(LogException.class);
+                    .hasCauseInstanceOf(SalesLogException.class);
             await(
                     "it says why it is not ready",
                     () -> ready(cluster, 1).body().path("detail").asText().contains("was deleted"));

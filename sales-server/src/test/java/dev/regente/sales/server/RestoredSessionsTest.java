@@ -27,7 +27,8 @@ class RestoredSessionsTest {
         Path backup = dir.resolve("backup.db");
         try (SalesDatabase database = SalesDatabase.open(backup, "n1")) {
             database.apply(List.of(
-                    new SalesDatabase.CommittedEntry(1, CommandCodec.encode(DemoData.createFixedDateSeed("hash"))),
+                    new SalesDatabase.CommittedEntry(
+                            1, CommandCodec.encode(DemoData.createLoadCommandWithFixedDates("hash"))),
                     new SalesDatabase.CommittedEntry(
                             2, CommandCodec.encode(new Command.OpenSession(new Session(token, ana, 100), 1)))));
             assertThat(database.findLogin(token)).isPresent();

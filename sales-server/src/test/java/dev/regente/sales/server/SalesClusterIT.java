@@ -292,7 +292,7 @@ class SalesClusterIT {
     }
 
     private static long countSales(int node) {
-        return cluster.node(node).database().read(view -> view.queryLastSeq());
+        return cluster.node(node).database().read(view -> view.queryLastSequenceNumber());
     }
 
     private static String explanation(int node) {

@@ -13,11 +13,13 @@ class ServerWarmUpIT {
      */
     @Test
     void rehearsalStopsAtTimeLimit() {
-        assertThat(ServerWarmUp.run(ZoneId.of("UTC"), Duration.ofMillis(1))).isFalse();
+        assertThat(ServerWarmUp.warmUpJvm(ZoneId.of("UTC"), Duration.ofMillis(1)))
+                .isFalse();
     }
 
     @Test
     void rehearsalCompletes() {
-        assertThat(ServerWarmUp.run(ZoneId.of("UTC"), Duration.ofMinutes(5))).isTrue();
+        assertThat(ServerWarmUp.warmUpJvm(ZoneId.of("UTC"), Duration.ofMinutes(5)))
+                .isTrue();
     }
 }

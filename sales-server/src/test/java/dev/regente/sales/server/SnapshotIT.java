@@ -67,7 +67,7 @@ class SnapshotIT {
     }
 
     private static long countSales(TestCluster of, int id) {
-        return of.node(id).database().read(view -> view.queryLastSeq());
+        return of.node(id).database().read(view -> view.queryLastSequenceNumber());
     }
 
     @Test

@@ -13,8 +13,8 @@ import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.Sale;
-import dev.regente.sales.log.LogException;
 import dev.regente.sales.log.ReplicatedLog;
+import dev.regente.sales.log.SalesLogException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -186,7 +186,7 @@ final class TestCluster implements AutoCloseable {
                             node.log().submit(payload).toCompletableFuture().join());
                     return true;
                 } catch (CompletionException e) {
-                    assertThat(e.getCause()).isInstanceOf(LogException.class);
+                    assertThat(e.getCause()).isInstanceOf(SalesLogException.class);
                 }
             }
             return false;

@@ -18,7 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The main class of a Gradescope autograder: grades {@code submission}, and writes {@code results/results.json}. */
+/**
+ * The main class of an autograder for Gradescope, a web service to which students upload their work. It grades the
+ * student's code in the directory {@code submission}, and writes the grade to {@code results/results.json}, where
+ * Gradescope expects it.
+ */
 final class Autograder {
     /** The time limit for grading a submission. It is below Gradescope's default limit of ten minutes. */
     private static final long MAX_SECONDS = 400;

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "copy",
         header = "Copies a lab with its hidden tests, for teachers.",
         description = "Copies a lab with its hidden tests, for teachers who want to change it.")
-final class CopyCommand extends LabCommand.Base {
+final class CopyCommand extends LabCommand.AbstractSubcommand {
     @Parameters(
             index = "0",
             paramLabel = "LAB",
@@ -25,7 +25,7 @@ final class CopyCommand extends LabCommand.Base {
     private Path to;
 
     @Override
-    int run(LocalizedTexts texts, PrintWriter out) throws IOException {
+    int execute(LocalizedTexts texts, PrintWriter out) throws IOException {
         LabFiles files = LabFiles.find(name);
         Lab lab = Lab.read(files);
         if (!NewCommand.isEmptyOrMissing(to)) {

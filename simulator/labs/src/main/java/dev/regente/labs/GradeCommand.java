@@ -36,13 +36,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code lab grade}: grades a folder of submissions, as exported by a learning platform. */
+/**
+ * The command {@code lab grade}, which grades all students' solutions to a lab (a programming assignment). It reads the
+ * folder or zip file of submissions that a learning platform such as Moodle exports.
+ */
 @Command(
         name = "grade",
         header = "Grades a folder of submissions.",
         description =
                 "Grades a folder of submissions on all processors. A second run reuses the results of unchanged submissions.")
-final class GradeCommand extends LabCommand.Base {
+final class GradeCommand extends LabCommand.AbstractSubcommand {
     @Parameters(
             index = "0",
             paramLabel = "DIR",
@@ -141,9 +144,9 @@ final class GradeCommand extends LabCommand.Base {
     private final Set<String> chosen = new HashSet<>();
 
     @Override
-    int run(LocalizedTexts texts, PrintWriter out) throws IOException {
+    int execute(LocalizedTexts texts, PrintWriter out) throws IOException {
         try (SubmissionDownload download = SubmissionDownload.open(submissions, texts)) {
-            return gradeAll(download.directory(), texts, out);
+            return gradeAll(download.findSubmissionsDirectory(), texts, out);
         }
     }
 
@@ -175,7 +178,7 @@ final class GradeCommand extends LabCommand.Base {
         List<Submission> dated = applyLatePenalties(all, lateness, grades, export, texts);
         byte[] key = secret == null ? new byte[0] : Files.readAllBytes(secret);
         ResultCache results = new ResultCache(target.resolve("results"), tests, key, texts);
-        Gradebook book = new Gradebook(target, tests, dated, texts, err());
+        Gradebook book = new Gradebook(target, tests, dated, texts, getErrorWriter());
         Similarity.Fingerprint[] programs = new Similarity.Fingerprint[all.size()];
         try (Sandbox sandbox = Sandbox.create();
                 Grader grader =
@@ -183,8 +186,8 @@ final class GradeCommand extends LabCommand.Base {
                 WorkerPool workers = new WorkerPool(Runtime.getRuntime().availableProcessors())) {
             grader.setAllowsUnsandboxedPython(trustsPython);
             if (!sandbox.providesIsolation()) {
-                err().println(texts.format("no-sandbox") + " " + sandbox.explainUnavailable(texts));
-                err().flush();
+                getErrorWriter().println(texts.format("no-sandbox") + " " + sandbox.explainUnavailable(texts));
+                getErrorWriter().flush();
             }
             workers.runAll(dated.size(), i -> {
                 programs[i] = gradeOrUseCachedResult(dated.get(i), i, grader, results, book, texts);
@@ -195,8 +198,8 @@ final class GradeCommand extends LabCommand.Base {
     }
 
     /**
-     * Returns whether a submission has Python files. Python files can be graded without a Java compiler. That matters
-     * because the Java runtime bundled in Regente's Linux archive has no compiler.
+     * Returns whether a submission has Python files, which can be graded without a Java compiler. The Java runtime in
+     * Regente's Linux archive has no compiler, and grading must still start there if some submissions are in Python.
      */
     private static boolean hasPython(Submission submission) {
         try {
@@ -207,6 +210,7 @@ final class GradeCommand extends LabCommand.Base {
         }
     }
 
+    /** Returns whether {@code --only} selects the submission. Without that option, all submissions are selected. */
     private boolean isChosen(Submission submission) {
         return only == null || chosen.contains(submission.id());
     }
@@ -225,8 +229,8 @@ final class GradeCommand extends LabCommand.Base {
         SubmissionTimes times = SubmissionTimes.of(all, dates, export == null ? Map.of() : export.dates());
         String warning = times.formatWarning(texts);
         if (warning != null) {
-            err().println(warning);
-            err().flush();
+            getErrorWriter().println(warning);
+            getErrorWriter().flush();
         }
         return all.stream()
                 .map(each -> each.withLatePenalty(lateness, times.findTime(each)))
@@ -248,13 +252,13 @@ final class GradeCommand extends LabCommand.Base {
         Grade grade;
         try {
             SubmissionSources sources = SubmissionSources.of(submission.files());
-            files = sources.all();
+            files = sources.allFiles();
             Grade cached = results.find(submission, files);
             if (cached != null && (only == null || !isChosen(submission))) {
                 book.addCached(index, cached);
                 return Similarity.Fingerprint.of(submission.name(), files);
             } else if (!isChosen(submission)) {
-                book.skip();
+                book.countSkippedSubmission();
                 return Similarity.Fingerprint.of(submission.name(), files);
             }
             grade = grader.grade(submission, sources);
@@ -304,8 +308,8 @@ final class GradeCommand extends LabCommand.Base {
         if (!grade.graded()) {
             return grade.formatRemark(texts);
         }
-        String points = grade.formatFinalPoints(BigDecimal.valueOf(tests.points()), tests.points());
-        return texts.format("total", points, tests.points())
+        String points = grade.formatFinalPoints(BigDecimal.valueOf(tests.totalPoints()), tests.totalPoints());
+        return texts.format("total", points, tests.totalPoints())
                 + (grade.submission().late() ? " (" + texts.format("late") + ")" : "");
     }
 
@@ -315,8 +319,8 @@ final class GradeCommand extends LabCommand.Base {
         Similarity similarity = new Similarity();
         files.readAllStarters(tests.kernel()).forEach(similarity::exclude);
         List.of(programs).forEach(similarity::add);
-        similarity.addPublished();
-        for (Similarity.Pair pair : similarity.findPairs(minSimilarityPercent)) {
+        similarity.addPublishedSolutions();
+        for (Similarity.Pair pair : similarity.findSimilarPairs(minSimilarityPercent)) {
             String message = pair.second().published() ? "alike-published" : "alike";
             out.println(texts.format(message, pair.first().name(), pair.second().name(), pair.percent()));
         }

@@ -22,14 +22,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code lab gradescope}: writes the zip file of a Gradescope autograder, which contains this program and a lab (a
- * programming assignment).
+ * The command {@code lab gradescope}. It writes the zip file that a teacher uploads to the Gradescope web service to
+ * have submissions graded automatically. The file contains this program and a lab (a programming assignment).
  */
 @Command(
         name = "gradescope",
         header = "Writes an autograder for Gradescope.",
         description = "Writes an autograder for Gradescope: a zip file with Regente and a lab.")
-final class GradescopeCommand extends LabCommand.Base {
+final class GradescopeCommand extends LabCommand.AbstractSubcommand {
     @Parameters(
             index = "0",
             paramLabel = "LAB",
@@ -52,7 +52,7 @@ final class GradescopeCommand extends LabCommand.Base {
     private Path secret;
 
     @Override
-    int run(LocalizedTexts texts, PrintWriter out) throws IOException {
+    int execute(LocalizedTexts texts, PrintWriter out) throws IOException {
         LabFiles files = LabFiles.find(name);
         Lab lab = Lab.read(files);
         if (secret != null && !Files.isReadable(secret)) {
@@ -78,7 +78,7 @@ final class GradescopeCommand extends LabCommand.Base {
             }
         }
         Files.move(next, target, StandardCopyOption.REPLACE_EXISTING);
-        out.println(texts.format("autograder", target, lab.points()));
+        out.println(texts.format("autograder", target, lab.totalPoints()));
         return LabCommand.PASSED;
     }
 
@@ -89,8 +89,8 @@ final class GradescopeCommand extends LabCommand.Base {
     }
 
     /**
-     * Returns a class path entry as a jar without the bundled labs. Submissions can read the libraries, and must not
-     * see the hidden tests.
+     * Returns a class path entry as a jar, without the labs that are bundled with this program. The labs are removed
+     * because they contain the hidden tests, and a student's code can read these jars.
      */
     private static byte[] readAsJarWithoutLabs(Path entry) throws IOException {
         if (Files.isDirectory(entry)) {

@@ -5,7 +5,7 @@ import dev.regente.labs.definition.LabFiles;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.jvm.HandlerWatchdog;
-import dev.regente.sim.replay.LauncherCommand;
+import dev.regente.sim.replay.ShellCommandFormatter;
 import dev.regente.sim.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -52,7 +52,7 @@ public final class LabCommand implements Callable<Integer> {
 
     /** The base class of all lab commands. It provides the {@code --lang} option and the error handling. */
     @Command(mixinStandardHelpOptions = true)
-    abstract static class Base implements Callable<Integer> {
+    abstract static class AbstractSubcommand implements Callable<Integer> {
         @Option(
                 names = "--lang",
                 paramLabel = "en|pt",
@@ -67,12 +67,12 @@ public final class LabCommand implements Callable<Integer> {
             PrintWriter out = spec.commandLine().getOut();
             LocalizedTexts texts = LocalizedTexts.forLanguage(language);
             try {
-                int status = run(texts, out);
+                int status = execute(texts, out);
                 out.flush();
                 return status;
             } catch (ScenarioException | IllegalArgumentException e) {
                 throw new CommandLine.ParameterException(spec.commandLine(), texts.translate(e.getMessage()), e);
-            } catch (UnusableSubmissionException | HandlerWatchdog.NoReturn e) {
+            } catch (UnusableSubmissionException | HandlerWatchdog.HandlerTimeoutException e) {
                 out.println(texts.translate(e.getMessage()));
                 out.flush();
                 return FAILED;
@@ -93,27 +93,28 @@ public final class LabCommand implements Callable<Integer> {
             if (language != null) {
                 all.addAll(List.of("--lang", language));
             }
-            return LauncherCommand.of("", all.toArray(new String[0]));
+            return ShellCommandFormatter.formatRegenteCommand("", all.toArray(new String[0]));
         }
 
         /** Returns the stream for warnings and progress. */
-        final PrintWriter err() {
+        final PrintWriter getErrorWriter() {
             return spec.commandLine().getErr();
         }
 
         /** Runs the command, and returns its exit code. */
-        abstract int run(LocalizedTexts texts, PrintWriter out)
+        abstract int execute(LocalizedTexts texts, PrintWriter out)
                 throws IOException, InterruptedException, UnusableSubmissionException;
     }
 
     /** {@code lab list}: lists the bundled labs. */
     @Command(name = "list", description = "Lists the labs that come with this program.")
-    static final class ListCommand extends Base {
+    static final class ListCommand extends AbstractSubcommand {
         @Override
-        int run(LocalizedTexts texts, PrintWriter out) throws IOException {
+        int execute(LocalizedTexts texts, PrintWriter out) throws IOException {
             for (String name : LabFiles.BUNDLED) {
                 Lab lab = Lab.read(LabFiles.find(name));
-                out.printf("%-10s %3d  %s%n", name, lab.points(), lab.title().inLanguage(texts.portuguese()));
+                out.printf(
+                        "%-10s %3d  %s%n", name, lab.totalPoints(), lab.title().inLanguage(texts.portuguese()));
             }
             return PASSED;
         }

@@ -8,7 +8,7 @@ import dev.regente.labs.definition.Lab;
 import dev.regente.labs.definition.LabFiles;
 import dev.regente.labs.project.ClassroomWorkflow;
 import dev.regente.labs.project.ProjectLibrary;
-import dev.regente.labs.project.PythonProject;
+import dev.regente.labs.project.PythonProjectGenerator;
 import dev.regente.labs.source.PythonSource;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.files.Resources;
@@ -26,15 +26,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code lab new}: creates a project for a student, ready for an editor. */
+/**
+ * The command {@code lab new}, which creates the project in which a student solves a lab (a programming assignment).
+ * The project can be opened directly in an IDE.
+ */
 @Command(
         name = "new",
         header = "Creates a project for a lab.",
         description = "Makes a project for a lab, to open in IntelliJ, Eclipse or VS Code.")
-final class NewCommand extends LabCommand.Base {
+final class NewCommand extends LabCommand.AbstractSubcommand {
     /**
-     * The name of the scenario file with which students model-check their solution, by exploring all orders of events.
-     * Not every lab has one.
+     * The name of an optional scenario file of a lab. Students use this scenario to model-check their solution, that
+     * is, to explore all possible orders of events.
      */
     static final String SEARCH = "search.yaml";
 
@@ -72,7 +75,7 @@ final class NewCommand extends LabCommand.Base {
     private Language programmingLanguage;
 
     @Override
-    int run(LocalizedTexts texts, PrintWriter out) throws IOException {
+    int execute(LocalizedTexts texts, PrintWriter out) throws IOException {
         LabFiles files = LabFiles.find(name);
         Lab lab = Lab.read(files);
         Path project = directory == null ? Path.of(files.name()) : directory;
@@ -116,7 +119,7 @@ final class NewCommand extends LabCommand.Base {
 
     private static String writePython(LabFiles files, Lab lab, Path project, LocalizedTexts texts) throws IOException {
         for (Map.Entry<String, String> file :
-                PythonProject.generateFiles(files, lab.kernel(), texts).entrySet()) {
+                PythonProjectGenerator.generateFiles(files, lab.kernel(), texts).entrySet()) {
             writeFile(project.resolve(file.getKey()), file.getValue());
         }
         return PythonSource.fileNameOf(lab.kernel());
@@ -137,7 +140,8 @@ final class NewCommand extends LabCommand.Base {
     }
 
     /**
-     * Copies the visible tests and their scenarios, and makes the lab's {@link #SEARCH} scenario run {@code algorithm}.
+     * Copies the tests that are not hidden, and their scenarios, to the directory {@code to}. If the lab has a {@link
+     * #SEARCH} scenario, also copies that file, with {@code algorithm} as the algorithm to run.
      */
     private static void copyTests(LabFiles files, Path to, String algorithm) throws IOException {
         YAMLMapper yaml = new YAMLMapper();

@@ -41,8 +41,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code lab node}: runs a student's kernel (the state machine that implements a lab's algorithm) as a real node, on
- * the library's transport and storage.
+ * The command {@code lab node}, which runs a student's solution to a lab (a programming assignment) as a real node
+ * instead of in the simulator. The solution is a kernel, that is, a deterministic state machine. The library's TCP
+ * transport and disk storage connect it to the outside world.
  */
 @Command(
         name = "node",
@@ -54,7 +55,7 @@ import picocli.CommandLine.Parameters;
             "On several: make a key with regente key FILE, and give all nodes the same --peers and --key.",
             "In the lab 'log', each line that you type in the leader's terminal is submitted as a sale."
         })
-final class NodeCommand extends LabCommand.Base {
+final class NodeCommand extends LabCommand.AbstractSubcommand {
     private static final int MAX_NODES = 64;
     private static final int MAX_SALE_LENGTH = 200;
     /**
@@ -109,7 +110,7 @@ final class NodeCommand extends LabCommand.Base {
     private boolean messages;
 
     @Override
-    int run(LocalizedTexts texts, PrintWriter out)
+    int execute(LocalizedTexts texts, PrintWriter out)
             throws IOException, InterruptedException, UnusableSubmissionException {
         Map<NodeId, Address> nodes = parsePeers(texts);
         try (StudentProject student = StudentProject.open(project, texts)) {
@@ -151,7 +152,7 @@ final class NodeCommand extends LabCommand.Base {
                     loop.abandon();
                     throw e;
                 }
-                printer.report(
+                printer.enqueueLocalizedLine(
                         lab.successorOnly() ? "node-waits-ring" : "node-waits", Integer.toString(id), network.bind());
                 loop.start(() -> {});
                 try {
@@ -193,8 +194,8 @@ final class NodeCommand extends LabCommand.Base {
     private Setting createSetting(Lab lab, List<NodeId> nodes, boolean restarted) {
         Scenario.Cluster times = lab.tests()
                 .get(0)
-                .scenario(1)
-                .scenario(List.of(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel())))
+                .scenarioForSeed(1)
+                .parseScenario(List.of(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel())))
                 .cluster();
         NodeId self = NodeId.of(id);
         return new Setting(
@@ -232,8 +233,8 @@ final class NodeCommand extends LabCommand.Base {
     }
 
     /**
-     * Starts a thread that submits each line of standard input to the student's kernel as a sale, the client request of
-     * the replicated-log lab.
+     * Starts a thread that passes each line of standard input to the student's kernel as a sale. In the lab about a
+     * replicated log, a sale is a client's request to append an entry.
      */
     private static void startReadingSales(KernelHost<Object> host) {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
@@ -251,7 +252,7 @@ final class NodeCommand extends LabCommand.Base {
     private record LoopOwner(NodeEventPrinter printer) implements NodeLoop.Owner {
         @Override
         public void onStopped(String reason, boolean hasFailed) {
-            printer.stop(reason);
+            printer.enqueueFailureLine(reason);
         }
 
         @Override

@@ -18,12 +18,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code lab test}: tests and scores a student's project, or replays one run and writes an HTML page that shows it. */
+/**
+ * The command {@code lab test}, which runs the tests of a lab (a programming assignment) on a student's project and
+ * prints the points. With {@code --seed}, it instead replays one simulated run and writes an HTML page that shows the
+ * run.
+ */
 @Command(
         name = "test",
         header = "Tests your solution and shows its points.",
         description = "Tests a project created by lab new, and shows the result and the points of each test.")
-final class TestCommand extends LabCommand.Base {
+final class TestCommand extends LabCommand.AbstractSubcommand {
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -42,7 +46,7 @@ final class TestCommand extends LabCommand.Base {
     private Long seed;
 
     @Override
-    int run(LocalizedTexts texts, PrintWriter out) throws IOException, UnusableSubmissionException {
+    int execute(LocalizedTexts texts, PrintWriter out) throws IOException, UnusableSubmissionException {
         Lab lab = StudentProject.readLab(project, texts);
         if (only < 0 || only > lab.tests().size()) {
             throw new IllegalArgumentException(
@@ -85,8 +89,8 @@ final class TestCommand extends LabCommand.Base {
     /** Runs a test. If the student's code hangs, this test fails and the remaining tests still run. */
     private static LabTestRunner.Verdict runTest(LabTestRunner judge, Lab.Test test) {
         try {
-            return HandlerWatchdog.callUnchecked(() -> judge.runTest(test, 1));
-        } catch (HandlerWatchdog.NoReturn e) {
+            return HandlerWatchdog.callUncheckedWithTimeLimit(() -> judge.runTest(test, 1));
+        } catch (HandlerWatchdog.HandlerTimeoutException e) {
             return new LabTestRunner.Verdict(test, 0, 1, e.getMessage());
         }
     }
@@ -108,7 +112,7 @@ final class TestCommand extends LabCommand.Base {
             out.println(texts.format(
                     "run-failed",
                     verdict.runs() + 1,
-                    test.seeds(1).length,
+                    test.listSeeds(1).length,
                     seedText,
                     texts.translate(verdict.reason())));
             String hint = verdict.findHint(texts);

@@ -165,7 +165,7 @@ class ArchiveReaderTest {
                         "__MACOSX/._Rui"));
         Path unpacked;
         try (SubmissionDownload download = SubmissionDownload.open(file, WORDS)) {
-            unpacked = download.directory();
+            unpacked = download.findSubmissionsDirectory();
             List<Submission> all = Submission.readAll(unpacked, directory);
             assertThat(all)
                     .extracting(each -> PlainText.normalize(each.name()))
@@ -182,7 +182,7 @@ class ArchiveReaderTest {
     void downloadOfOneStudentIsNoFolderAroundOthers() throws IOException {
         Path file = Files.write(directory.resolve("all.zip"), zip(UTF_8, "Ana_7_assignsubmission_file/Ring.java"));
         try (SubmissionDownload download = SubmissionDownload.open(file, WORDS)) {
-            assertThat(Submission.readAll(download.directory(), directory))
+            assertThat(Submission.readAll(download.findSubmissionsDirectory(), directory))
                     .extracting(Submission::id)
                     .containsExactly("7");
         }

@@ -44,6 +44,6 @@ class ChangedLabTest {
         String solution = Course.solution("ring");
         assertThat(points(lab, solution)).isLessThan(20);
         assertThat(points(lab, solution.replace("candidate > own", "candidate < own")))
-                .isEqualTo(lab.points());
+                .isEqualTo(lab.totalPoints());
     }
 }

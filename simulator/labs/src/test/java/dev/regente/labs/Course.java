@@ -4,7 +4,7 @@ import dev.regente.labs.definition.Lab;
 import dev.regente.labs.definition.LabFiles;
 import dev.regente.labs.program.CompiledSubmission;
 import dev.regente.labs.source.JavaSource;
-import dev.regente.labs.source.SourceSelection;
+import dev.regente.labs.source.SourceFileSelector;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
 import java.io.IOException;
@@ -61,6 +61,7 @@ final class Course {
         for (String source : sources) {
             files.add(JavaSource.of("file " + (files.size() + 1), source));
         }
-        return CompiledSubmission.compile(SourceSelection.of(files, kernel, List.of(), texts), kernel, texts);
+        return CompiledSubmission.compile(
+                SourceFileSelector.selectFiles(files, kernel, List.of(), texts), kernel, texts);
     }
 }

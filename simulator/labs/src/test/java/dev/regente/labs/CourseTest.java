@@ -106,7 +106,7 @@ class CourseTest {
                         .as(test.name().en())
                         .isNull());
         assertThat(events.get()).isLessThan(MOST_EVENTS);
-        assertThat(lab.points()).isEqualTo(100);
+        assertThat(lab.totalPoints()).isEqualTo(100);
     }
 
     private static <M> Kernel<M> counted(Kernel<M> kernel, AtomicLong events) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.labs.definition.Lab;
-import dev.regente.labs.grading.GeneratedRemarks;
+import dev.regente.labs.grading.GeneratedRemarkRemover;
 import dev.regente.labs.grading.Grade;
 import dev.regente.labs.grading.GradeSheet;
 import dev.regente.labs.grading.MoodleDateParser;
@@ -103,7 +103,7 @@ class GradeSheetTest {
             for (LocalizedTexts texts : List.of(new LocalizedTexts(true), new LocalizedTexts(false))) {
                 assertThatThrownBy(() -> Course.compile(List.of(source), "Ring", texts))
                         .isInstanceOf(UnusableSubmissionException.class)
-                        .satisfies(old -> assertThat(new GeneratedRemarks(Course.lab("ring"))
+                        .satisfies(old -> assertThat(new GeneratedRemarkRemover(Course.lab("ring"))
                                         .removeFrom(teachers + old.getMessage() + "\nAté logo"))
                                 .isEqualTo(teachers + "Até logo"));
             }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.labs.grading.GradeSheet;
 import dev.regente.labs.grading.SubmissionTimes;
 import dev.regente.labs.source.JavaSource;
-import dev.regente.labs.source.SourceSelection;
+import dev.regente.labs.source.SourceFileSelector;
 import dev.regente.labs.source.SubmissionSources;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.submission.LatePolicy;
@@ -130,12 +130,12 @@ class HandedInFilesTest {
         List<JavaSource> sources = SubmissionSources.of(List.of(directory)).javaFiles();
         List<JavaSource> starters = List.of(JavaSource.of("Ring.java", STARTER));
         if (each.question() != null) {
-            assertThatThrownBy(() -> SourceSelection.of(sources, "Ring", starters, WORDS))
+            assertThatThrownBy(() -> SourceFileSelector.selectFiles(sources, "Ring", starters, WORDS))
                     .isInstanceOfSatisfying(UnusableSubmissionException.class, e -> assertThat(e.needsReview())
                             .isTrue())
                     .hasMessageContaining(each.question());
         } else {
-            assertThat(SourceSelection.of(sources, "Ring", starters, WORDS))
+            assertThat(SourceFileSelector.selectFiles(sources, "Ring", starters, WORDS))
                     .extracting(JavaSource::name)
                     .containsExactlyElementsOf(each.chosen());
         }

@@ -262,7 +262,7 @@ class PythonLabsIT {
         String project = project("ring", old, replacement);
         PrintWriter writer = new PrintWriter(out, true);
 
-        int result = SimCommand.commandLine()
+        int result = SimCommand.createCommandLine()
                 .setOut(writer)
                 .setErr(writer)
                 .execute(

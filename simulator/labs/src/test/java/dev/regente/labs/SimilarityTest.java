@@ -21,7 +21,7 @@ class SimilarityTest {
         for (String source : sources) {
             similarity.add(Similarity.Fingerprint.of("", List.of(JavaSource.of("", source))));
         }
-        return similarity.findPairs(LISTED);
+        return similarity.findSimilarPairs(LISTED);
     }
 
     /** Other names, other modifiers, "this." and no braces, and a line that prints in each method. */

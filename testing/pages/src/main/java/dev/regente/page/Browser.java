@@ -37,8 +37,9 @@ public final class Browser {
     static final Duration LIMIT = Duration.ofMinutes(5);
 
     /**
-     * A script that suppresses clicks which miss the target element. {@code endClick} returns whether a click has hit
-     * the target; a click on an {@code option} always counts as a hit.
+     * A script that watches the next click on an element, and suppresses the click if it lands on another element. The
+     * script defines the function {@code endClick}, which stops watching and returns whether a click has hit the
+     * element. A click on an {@code option} always counts as a hit.
      */
     private static final String WATCH_CLICK = """
             const element = arguments[0], watch = new AbortController();
@@ -50,7 +51,9 @@ public final class Browser {
             }, {capture: true, signal: watch.signal});
             window.endClick = () => { watch.abort(); return hit; };""";
 
-    /** Browsers by language, which is fixed when a browser starts. */
+    /**
+     * The shared browsers, by language. Each language needs its own browser, because it is fixed when a browser starts.
+     */
     private static final Map<String, Browser> SHARED = new HashMap<>();
 
     private final ChromeDriver driver;
@@ -119,12 +122,12 @@ public final class Browser {
 
     /** Emulates a phone with a touch screen of the given size. */
     public void emulatePhone(int width, int height) {
-        emulate(width, height, true);
+        emulateScreen(width, height, true);
     }
 
     /** Emulates the part of a phone's screen that stays visible while the keyboard is open. */
     public void emulatePhoneWithKeyboard() {
-        emulate(390, 380, true);
+        emulateScreen(390, 380, true);
     }
 
     /**
@@ -132,19 +135,22 @@ public final class Browser {
      * the browser's toolbars.
      */
     public void emulateViewport(int width, int height) {
-        emulate(width, height, false);
+        emulateScreen(width, height, false);
     }
 
-    private void emulate(int width, int height, boolean phone) {
+    private void emulateScreen(int width, int height, boolean phone) {
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", phone ? 2 : 1, "mobile", phone));
         driver.executeCdpCommand("Emulation.setTouchEmulationEnabled", Map.of("enabled", phone));
-        // Check the document's width on a phone, because a phone widens its window if the page is too wide.
+        // A mobile browser widens its window if the page is too wide, so on a phone check the document's width instead.
         awaitLayout((phone ? "document.documentElement.clientWidth" : "innerWidth") + " === " + width);
     }
 
-    /** Waits for the new layout, because the browser resizes a page asynchronously. Skips an empty tab. */
+    /**
+     * Waits until the JavaScript expression {@code resized} is true and the page has been redrawn, because the browser
+     * resizes a page asynchronously. Does nothing if the tab is empty.
+     */
     private void awaitLayout(String resized) {
         if (!Boolean.TRUE.equals(evaluate("location.href === 'about:blank'"))) {
             await(resized);
@@ -157,7 +163,7 @@ public final class Browser {
         evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
     }
 
-    /** Runs statements in each page that the current tab opens from now on, before the page's own scripts. */
+    /** Makes every page that the current tab opens from now on run the given JavaScript before its own scripts. */
     public void runBeforeEachPage(String script) {
         driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
     }
@@ -235,12 +241,12 @@ public final class Browser {
     }
 
     /** Returns the number of matching elements. This is much faster than fetching them with {@link #findAll}. */
-    public long count(String css) {
+    public long countElements(String css) {
         return (Long) executeScript("return document.querySelectorAll(arguments[0]).length", css);
     }
 
     /** Returns the text of the first matching element, or an empty string if there is none. */
-    public String text(String css) {
+    public String readText(String css) {
         return retryIfStale(
                 () -> findAll(css).stream().map(WebElement::getText).findFirst().orElse(""));
     }
@@ -261,7 +267,7 @@ public final class Browser {
         StringBuilder seen = new StringBuilder();
         await(() -> "the text of " + css + " contains " + List.of(parts) + "; it is: " + seen, () -> {
             seen.setLength(0);
-            seen.append(text(css));
+            seen.append(readText(css));
             return List.of(parts).stream().allMatch(part -> seen.indexOf(part) >= 0);
         });
     }
@@ -284,7 +290,7 @@ public final class Browser {
     }
 
     /** Replaces the text of a field. */
-    public void type(String css, String text) {
+    public void replaceFieldText(String css, String text) {
         retryIfStale(() -> {
             WebElement element = find(css);
             element.clear();
@@ -294,8 +300,8 @@ public final class Browser {
     }
 
     /**
-     * Clicks on the first match with the mouse. The page may move or replace the element between the moment the driver
-     * locates it and the release of the mouse button; such a click has no effect, and is repeated.
+     * Clicks with the mouse on the first element that matches a CSS selector. If the page moves or replaces the element
+     * while the click is under way, the click is suppressed and tried again.
      */
     public void click(String css) {
         await(() -> "a click reaches " + css, () -> {
@@ -317,7 +323,7 @@ public final class Browser {
     }
 
     /** Presses keys on the element that has the focus, as a user without a mouse does. */
-    public void press(CharSequence... keys) {
+    public void pressKeys(CharSequence... keys) {
         new Actions(driver).sendKeys(keys).perform();
     }
 
@@ -327,7 +333,7 @@ public final class Browser {
             if (id.equals(focusedElementId())) {
                 return;
             }
-            press(Keys.TAB);
+            pressKeys(Keys.TAB);
         }
         throw new AssertionError("40 presses of Tab did not move the focus to the element with the id " + id);
     }

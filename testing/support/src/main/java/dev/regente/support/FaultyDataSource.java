@@ -21,7 +21,10 @@ public final class FaultyDataSource {
     private static final Set<String> NUMBERED =
             Set.of("getConnection", "execute", "executeQuery", "executeUpdate", "commit", "rollback", "setAutoCommit");
 
-    /** The fault to inject into a call. For {@code getConnection}, every fault but a pause refuses the connection. */
+    /**
+     * The fault to inject into a call. If the call is {@code getConnection}, every fault except {@link #PAUSE} makes it
+     * refuse the connection.
+     */
     public enum Fault {
         /** The call throws without being executed. */
         ERROR_BEFORE,
@@ -120,7 +123,7 @@ public final class FaultyDataSource {
     }
 
     private Object connect(JdbcCall call) throws Throwable {
-        if (isDown || numberCallAndAwaitResume(call) != null) {
+        if (isDown || chooseFaultAndWaitIfPaused(call) != null) {
             throw new SQLException("injected fault: the connection was refused", "08001");
         }
         Object connection = call.proceed();
@@ -136,7 +139,7 @@ public final class FaultyDataSource {
         if (action != null) {
             action.call();
         }
-        Fault how = numberCallAndAwaitResume(call);
+        Fault how = chooseFaultAndWaitIfPaused(call);
         if (how == null) {
             return call.proceed();
         }
@@ -154,10 +157,10 @@ public final class FaultyDataSource {
     }
 
     /**
-     * Numbers a call, and waits while the process is paused. Returns the fault to inject, or null if the call should
-     * succeed.
+     * Gives a call the next number, and blocks while a {@link Fault#PAUSE} is in effect. Returns the fault to inject,
+     * or null if the call should succeed.
      */
-    private Fault numberCallAndAwaitResume(JdbcCall call) throws InterruptedException {
+    private Fault chooseFaultAndWaitIfPaused(JdbcCall call) throws InterruptedException {
         Fault how = assignNumberAndFault(call);
         pause.await();
         return how == Fault.PAUSE ? null : how;

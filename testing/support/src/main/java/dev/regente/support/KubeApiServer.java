@@ -62,7 +62,7 @@ public final class KubeApiServer implements AutoCloseable {
                                 .formatted(started.etcdUrl())
                         + " --listen-peer-urls=%1$s --initial-advertise-peer-urls=%1$s --initial-cluster=default=%1$s"
                                 .formatted(peers));
-        started.startAgain();
+        started.startApiServer();
         return started;
     }
 
@@ -126,8 +126,11 @@ public final class KubeApiServer implements AutoCloseable {
         server.destroyForcibly().onExit().join();
     }
 
-    /** Starts the API server after {@link #kill}, and waits until it is ready. */
-    public void startAgain() throws IOException, InterruptedException {
+    /**
+     * Starts the API server process, and waits until it is ready. Tests call this method to restart the server after
+     * {@link #kill}.
+     */
+    public void startApiServer() throws IOException, InterruptedException {
         // The server may advertise a loopback address only if the endpoint reconciler is off. The ServiceAccount
         // admission plugin is off because no controller creates service accounts.
         server = launch(

@@ -30,7 +30,8 @@ public final class MariaDb implements AutoCloseable {
     }
 
     /**
-     * Starts a server and waits until it accepts connections. Without MariaDB, the calling test is {@linkplain Programs skipped}.
+     * Starts a server and waits until it accepts connections. If MariaDB is not installed, the calling test is
+     * {@linkplain Programs skipped}.
      *
      * @param directory an empty directory for its data and its log
      * @param options additional options for {@code mariadbd}
@@ -48,7 +49,7 @@ public final class MariaDb implements AutoCloseable {
         if (launch(installer, common, List.of("--auth-root-authentication-method=normal"), log)
                         .waitFor()
                 != 0) {
-            throw new IOException("mariadb-install-db failed:\n" + read(log));
+            throw new IOException("mariadb-install-db failed:\n" + readLog(log));
         }
         int port = findFreePort();
         // The socket's name is relative to the data directory, because an absolute path may exceed the length limit.
@@ -77,15 +78,15 @@ public final class MariaDb implements AutoCloseable {
 
     private void awaitStart(Path log) throws IOException, InterruptedException {
         long begin = System.nanoTime();
-        while (!read(log).contains("ready for connections")) {
+        while (!readLog(log).contains("ready for connections")) {
             if (server.waitFor(50, TimeUnit.MILLISECONDS) || System.nanoTime() - begin > START_LIMIT_NANOS) {
                 close();
-                throw new IOException("MariaDB did not start:\n" + read(log));
+                throw new IOException("MariaDB did not start:\n" + readLog(log));
             }
         }
     }
 
-    private static String read(Path log) throws IOException {
+    private static String readLog(Path log) throws IOException {
         return Files.readString(log, StandardCharsets.ISO_8859_1);
     }
 

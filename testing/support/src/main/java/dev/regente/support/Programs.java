@@ -32,8 +32,8 @@ public final class Programs {
     }
 
     /**
-     * Returns the path of a program if it is installed. Searches the PATH and {@code /usr/sbin}, where Debian puts
-     * servers and which is only on the PATH of root.
+     * Returns the path of a program if it is installed. Searches the PATH and also {@code /usr/sbin}, because Debian
+     * installs servers there, but puts that directory only on the PATH of root.
      */
     public static Optional<Path> find(String name) {
         String path = Objects.requireNonNullElse(System.getenv("PATH"), "");

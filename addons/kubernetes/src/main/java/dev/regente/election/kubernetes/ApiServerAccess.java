@@ -15,7 +15,7 @@ import java.nio.file.Path;
  * @param server the server's URL, without a slash at the end
  * @param namespace the namespace of the pod, or of the kubeconfig's context
  */
-record ApiServerAccess(String server, String namespace, ReloadingTlsSockets tls, Proxy proxy, Tokens tokens) {
+record ApiServerAccess(String server, String namespace, ReloadingTlsContext tls, Proxy proxy, Tokens tokens) {
     private static final int MAX_FILE_BYTES = 4 << 20;
 
     /** A source of bearer tokens. Thread-safe. */
@@ -45,7 +45,7 @@ record ApiServerAccess(String server, String namespace, ReloadingTlsSockets tls,
             return new ApiServerAccess(
                     "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port,
                     new String(readFile(serviceAccount.resolve("namespace")), UTF_8).strip(),
-                    new ReloadingTlsSockets(() -> readFile(serviceAccount.resolve("ca.crt")), () -> null, () -> null),
+                    new ReloadingTlsContext(() -> readFile(serviceAccount.resolve("ca.crt")), () -> null, () -> null),
                     Proxy.NO_PROXY,
                     tokens);
         } catch (IOException e) {

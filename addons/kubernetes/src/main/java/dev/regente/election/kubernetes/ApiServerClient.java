@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends HTTP requests to a Kubernetes API server, and handles expired tokens, throttling and timeouts. It uses no
- * thread pool, so a busy application cannot delay a renewal. Thread-safe.
+ * thread pool, so a busy application cannot delay the renewal of the leader's lease. Thread-safe.
  */
 final class ApiServerClient {
     private static final int MAX_ANSWER_BYTES = 4 << 20;
@@ -32,6 +32,7 @@ final class ApiServerClient {
     /** The time before which no request is sent, because the server has asked for a pause with Retry-After. */
     private volatile long resumeNanos = System.nanoTime();
 
+    /** The time at which the server last answered with 429 Too Many Requests. */
     private volatile long throttledNanos;
 
     ApiServerClient(ApiServerAccess access) {
@@ -39,20 +40,24 @@ final class ApiServerClient {
     }
 
     /**
-     * Sends a request and returns the answer. Throws an exception if the status is 401 or 429. The JDK may send a
-     * request twice if a connection breaks, so every write must be conditional.
+     * Sends a request and returns the answer. If the server refuses the bearer token (401) and a newer token is
+     * available, sends the request once more. Throws an exception if the final status is 401 or 429.
+     *
+     * <p>The JDK may send a request twice if a connection breaks, so every write must be a compare-and-set, which
+     * cannot take effect twice.
      */
     Answer send(String method, String path, @Nullable JsonNode body, int timeoutMillis) throws IOException {
-        // Never pause for longer than the request timeout, which the caller has derived from its lease.
+        // After a 429, requests fail at once for as long as the server has asked. That pause is limited to the request
+        // timeout, which the caller has derived from its lease.
         long now = System.nanoTime();
         if (resumeNanos - now > 0 && now - throttledNanos < TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
             throw createThrottledException();
         }
         String token = access.tokens().get(false);
-        Answer answer = exchange(method, path, body, token, timeoutMillis);
+        Answer answer = sendOnce(method, path, body, token, timeoutMillis);
         if (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
             String fresh = access.tokens().get(true);
-            answer = fresh.equals(token) ? answer : exchange(method, path, body, fresh, timeoutMillis);
+            answer = fresh.equals(token) ? answer : sendOnce(method, path, body, fresh, timeoutMillis);
         }
         if (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
             throw new IOException("401 Unauthorized: the API server rejects the token or the client"
@@ -75,10 +80,10 @@ final class ApiServerClient {
      * Performs one HTTP request. A single timeout covers name resolution, connecting, sending the request and reading
      * the whole response.
      */
-    private Answer exchange(String method, String path, @Nullable JsonNode body, String token, int timeoutMillis)
+    private Answer sendOnce(String method, String path, @Nullable JsonNode body, String token, int timeoutMillis)
             throws IOException {
         HttpURLConnection http = createConnection(method, path, token, timeoutMillis);
-        BackgroundTask<Answer> transfer = BackgroundTask.start("request", () -> transfer(http, body));
+        BackgroundTask<Answer> transfer = BackgroundTask.start("request", () -> writeRequestAndReadAnswer(http, body));
         try {
             return transfer.await(timeoutMillis, SocketTimeoutException::new);
         } catch (IOException e) {
@@ -100,7 +105,7 @@ final class ApiServerClient {
                 : "";
     }
 
-    private Answer transfer(HttpURLConnection http, @Nullable JsonNode body) throws IOException {
+    private Answer writeRequestAndReadAnswer(HttpURLConnection http, @Nullable JsonNode body) throws IOException {
         if (body != null) {
             http.setDoOutput(true);
             http.setRequestProperty("Content-Type", "application/json");

@@ -14,12 +14,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Reads and updates the Kubernetes Lease object that all elections of a cluster share. The object lists the candidates.
- * It also stores the highest fencing token and the longest lease duration, so that both survive the deletion of an
- * election's own Lease. If this object is deleted, each candidate restores what it has seen with its next heartbeat.
- * Only one thread may use this class at a time.
+ * Reads and updates the Kubernetes Lease object that all elections of a cluster share. Only one thread may use this
+ * class at a time.
  *
- * <p>A <em>record</em> is the leader and token of one election, as stored in that election's Lease.
+ * <p>Each election has a Lease of its own, which stores a <em>record</em>: the leader and the fencing token of that
+ * election. The shared Lease lists the candidates. It also stores the highest fencing token and the longest lease
+ * duration, so that both survive the deletion of an election's own Lease. If the shared Lease is deleted, each
+ * candidate writes back the values that it knows with its next heartbeat.
  */
 final class ClusterStateLease {
     private static final String STATE = "state";
@@ -49,15 +50,20 @@ final class ClusterStateLease {
         longestMillis = Math.max(longestMillis, lease.toMillis());
     }
 
-    /** Sets the lease renewals to run between the requests of a slow update; see {@link LeaseStore.Session#yieldTo}. */
+    /**
+     * Sets the work that renews this node's leases. An update runs this work between its requests, so that a slow
+     * update does not let a lease expire; see {@link LeaseStore.Session#yieldTo}.
+     */
     void yieldTo(LeaseStore.Operations work) {
         renewals = work;
     }
 
     /**
-     * Stores the token and the lease duration of a record <em>before</em> the record is written, because the election's
-     * Lease may be deleted at any moment. Throws an exception if storing them used up too much of the lease duration.
-     * The caller's next attempt then starts a new lease, and is faster because both values are already stored.
+     * Stores the token and the lease duration of a record in the shared Lease. Call this <em>before</em> the record is
+     * written to the election's own Lease, because that Lease may be deleted at any moment.
+     *
+     * <p>Throws an exception if storing the two values used up too much of the lease duration. The caller's next
+     * attempt then starts a new lease, and is faster because both values are already stored.
      */
     void storeTokenAndLeaseInAdvance(LeaseRecord next) throws IOException {
         recordTokenAndLease(next.token(), next.lease());
@@ -74,15 +80,18 @@ final class ClusterStateLease {
         }
     }
 
-    /** Returns a record with an unknown holder, whose token and lease are at least those of all earlier records. */
-    LeaseRecord refreshAndCreateUnknownRecord() throws IOException {
+    /**
+     * Refreshes the shared Lease, and returns a replacement for a record that was lost. The replacement says that the
+     * leader is unknown, and its token and lease duration are at least those of all earlier records.
+     */
+    LeaseRecord recoverLostRecord() throws IOException {
         refresh();
         return LeaseRecord.unknown(highestToken, Duration.ofMillis(longestMillis));
     }
 
     /** Reads the Lease, and updates it if this process has seen a higher token or a longer lease. */
     void refresh() throws IOException {
-        update(listed -> true);
+        updateCandidates(listed -> true);
     }
 
     /** Returns the candidates as of the last read or write. */
@@ -91,15 +100,18 @@ final class ClusterStateLease {
     }
 
     /**
-     * Atomically changes the map of candidates. After a write conflict, {@code change} is called again. Returns the
-     * result of its last call.
+     * Atomically changes the list of candidates in the shared Lease. The same write stores the highest known token and
+     * the longest known lease duration.
+     *
+     * @param change modifies the candidates, which are keyed by node number; it is called again after a write conflict
+     * @return the result of the last call of {@code change}
      */
-    boolean update(Predicate<SortedMap<Integer, Candidate>> change) throws IOException {
+    boolean updateCandidates(Predicate<SortedMap<Integer, Candidate>> change) throws IOException {
         for (int attempt = 0; attempt < LeaseApiClient.ATTEMPTS; attempt++) {
             renewals.run();
             Lease lease = leases.get(name);
             renewals.run(); // Run before the write is built, because a renewal may raise the highest token.
-            JsonNode before = lease.annotation(STATE);
+            JsonNode before = lease.readAnnotation(STATE);
             recordTokenAndLease(
                     before.path("highestToken").asLong(),
                     Duration.ofMillis(before.path("longestLeaseMillis").asLong()));
@@ -114,7 +126,7 @@ final class ClusterStateLease {
                 return result;
             }
         }
-        throw leases.tooManyConflictsException(name);
+        throw leases.createTooManyConflictsException(name);
     }
 
     private static SortedMap<Integer, Candidate> parseCandidates(JsonNode state) {

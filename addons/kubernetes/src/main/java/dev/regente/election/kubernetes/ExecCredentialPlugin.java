@@ -70,17 +70,17 @@ final class ExecCredentialPlugin implements ApiServerAccess.Tokens {
             Instant now = clock.instant();
             boolean isUsable = !wasRefused && now.isBefore(expiry);
             if (running == null && !(isUsable && now.isBefore(nextRun))) {
-                running = BackgroundTask.start("credentials", this::renew);
+                running = BackgroundTask.start("credentials", this::renewToken);
             }
             if (isUsable) {
                 return token;
             }
             awaited = running;
         }
-        return awaited.await(LIMIT_MILLIS, this::timeoutException);
+        return awaited.await(LIMIT_MILLIS, this::createTimeoutException);
     }
 
-    private String renew() throws Exception {
+    private String renewToken() throws Exception {
         JsonNode credential = null;
         try {
             JsonNode status = LeaseApiClient.parse(runPlugin()).path("status");
@@ -95,8 +95,8 @@ final class ExecCredentialPlugin implements ApiServerAccess.Tokens {
     }
 
     /**
-     * Stores the token and ends the run atomically. Otherwise a request that needs a newer token could join this run
-     * and get the same token again.
+     * Stores the new token, if there is one, and marks the plugin's run as finished. Both happen under one lock.
+     * Otherwise a request whose token was just refused could wait for this run, and get the refused token again.
      */
     private synchronized void finishRun(@Nullable JsonNode credential) {
         running = null;
@@ -129,14 +129,14 @@ final class ExecCredentialPlugin implements ApiServerAccess.Tokens {
         try {
             process.getOutputStream().close();
             return BackgroundTask.start("plugin", () -> readOutput(process))
-                    .await(LIMIT_MILLIS, this::timeoutException);
+                    .await(LIMIT_MILLIS, this::createTimeoutException);
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.toHandle().destroyForcibly();
         }
     }
 
-    private IOException timeoutException() {
+    private IOException createTimeoutException() {
         return new IOException("the exec plugin " + name + " has not exited within " + LIMIT_MILLIS / 1000 + " s");
     }
 

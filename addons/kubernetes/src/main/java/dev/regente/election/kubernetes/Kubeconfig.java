@@ -20,25 +20,35 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 
-/** Reads the current context of kubeconfig files. As in {@code kubectl}, the first file that defines a name wins. */
+/**
+ * Reads the server address and the credentials from the current context of kubeconfig files. If several files define a
+ * context, cluster or user of the same name, the first file wins, as in {@code kubectl}.
+ */
 final class Kubeconfig {
-    /** Settings that would change whom this process trusts or acts as, so they must not be ignored. */
+    /**
+     * The kubeconfig settings that Regente does not support. They are rejected instead of ignored, because they change
+     * which server this process trusts, or which user it acts as.
+     */
     private static final List<String> UNSUPPORTED =
             List.of("insecure-skip-tls-verify", "tls-server-name", "auth-provider", "username", "as");
 
     /** A section of a kubeconfig file. Relative paths in the section are resolved against {@code directory}. */
     private record Section(JsonNode values, Path directory) {
-        String text(String key) {
+        String getText(String key) {
             return values.path(key).asText("");
         }
 
-        /** Returns the content of {@code key-data}, or of the file {@code key}; null if there is neither. */
+        /**
+         * Returns the content of a setting that can be given inline or as a file. For the key {@code client-key}, for
+         * example, it decodes {@code client-key-data}, or else reads the file that {@code client-key} names. Returns
+         * null if neither is set.
+         */
         byte @Nullable [] readContent(String key) throws IOException {
-            if (text(key + "-data").isEmpty()) {
-                return text(key).isEmpty() ? null : ApiServerAccess.readFile(directory.resolve(text(key)));
+            if (getText(key + "-data").isEmpty()) {
+                return getText(key).isEmpty() ? null : ApiServerAccess.readFile(directory.resolve(getText(key)));
             }
             try {
-                return Base64.getMimeDecoder().decode(text(key + "-data"));
+                return Base64.getMimeDecoder().decode(getText(key + "-data"));
             } catch (IllegalArgumentException e) {
                 throw new IOException(key + "-data is not Base64");
             }
@@ -83,26 +93,26 @@ final class Kubeconfig {
 
     private ApiServerAccess createAccess(Map<String, String> environment) throws IOException {
         String current = files.stream()
-                .map(file -> file.text("current-context"))
+                .map(file -> file.getText("current-context"))
                 .filter(name -> !name.isEmpty())
                 .findFirst()
                 .orElseThrow(
                         () -> new IOException("it has no current-context: set one with kubectl config use-context"));
         Section context = findSection("context", current);
-        Section cluster = findSection("cluster", context.text("cluster"));
-        Section user = context.text("user").isEmpty()
+        Section cluster = findSection("cluster", context.getText("cluster"));
+        Section user = context.getText("user").isEmpty()
                 ? new Section(LeaseApiClient.JSON.createObjectNode(), context.directory())
-                : findSection("user", context.text("user"));
+                : findSection("user", context.getText("user"));
         String server = parseUrl(cluster, "server", "https?").toString().replaceFirst("/+$", "");
         return new ApiServerAccess(
                 server,
-                context.text("namespace").isEmpty() ? "default" : context.text("namespace"),
-                new ReloadingTlsSockets(
+                context.getText("namespace").isEmpty() ? "default" : context.getText("namespace"),
+                new ReloadingTlsContext(
                         () -> cluster.readContent("certificate-authority"),
                         () -> user.readContent("client-certificate"),
                         () -> user.readContent("client-key")),
-                cluster.text("proxy-url").isEmpty()
-                        ? ProxyResolver.select(URI.create(server), environment)
+                cluster.getText("proxy-url").isEmpty()
+                        ? ProxyResolver.selectProxy(URI.create(server), environment)
                         : ProxyResolver.toHttpProxy(parseUrl(cluster, "proxy-url", "http")),
                 // Never send a token over plain HTTP. "kubectl proxy", which serves HTTP, needs no token.
                 server.startsWith("https:") ? createTokenSource(user, cluster) : wasRefused -> "");
@@ -123,7 +133,7 @@ final class Kubeconfig {
     private static Section requireSupported(Section part, String what) throws IOException {
         for (String key : UNSUPPORTED) {
             boolean isSet = part.values().path(key).isObject()
-                    || !(part.text(key).isEmpty() || part.text(key).equals("false"));
+                    || !(part.getText(key).isEmpty() || part.getText(key).equals("false"));
             if (isSet) {
                 throw new IOException(what + " has " + key + ", which Regente does not support: use"
                         + " certificate-authority, with a token, a client certificate or an exec plugin");
@@ -134,7 +144,7 @@ final class Kubeconfig {
 
     private static URI parseUrl(Section cluster, String key, String schemes) throws IOException {
         try {
-            URI url = new URI(cluster.text(key));
+            URI url = new URI(cluster.getText(key));
             if (url.getHost() != null
                     && String.valueOf(url.getScheme()).matches(schemes)
                     && url.getUserInfo() == null) {
@@ -148,10 +158,10 @@ final class Kubeconfig {
     }
 
     private static ApiServerAccess.Tokens createTokenSource(Section user, Section cluster) {
-        if (!user.text("tokenFile").isEmpty()) {
-            return ApiServerAccess.Tokens.inFile(user.directory().resolve(user.text("tokenFile")));
+        if (!user.getText("tokenFile").isEmpty()) {
+            return ApiServerAccess.Tokens.inFile(user.directory().resolve(user.getText("tokenFile")));
         }
-        String token = user.text("token").strip();
+        String token = user.getText("token").strip();
         JsonNode exec = user.values().path("exec");
         return token.isEmpty() && exec.isObject()
                 ? new ExecCredentialPlugin(
@@ -159,7 +169,10 @@ final class Kubeconfig {
                 : wasRefused -> token;
     }
 
-    /** Returns the {@code spec.cluster} of an {@code ExecCredential}. */
+    /**
+     * Describes the cluster for a credential plugin, in the format of the field {@code spec.cluster} of Kubernetes'
+     * {@code ExecCredential}.
+     */
     private static JsonNode buildClusterInfo(Section cluster) throws IOException {
         ObjectNode info = cluster.values().<ObjectNode>deepCopy().retain("server", "proxy-url", "disable-compression");
         byte[] authorities = cluster.readContent("certificate-authority");

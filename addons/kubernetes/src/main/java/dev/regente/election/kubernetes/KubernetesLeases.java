@@ -147,7 +147,7 @@ public final class KubernetesLeases implements LeaseStore {
 
     @Override
     public Session open(String cluster) {
-        return new LeaseSession(new LeaseApiClient(server, namespace), new LeaseNames(cluster), hostName());
+        return new LeaseSession(new LeaseApiClient(server, namespace), new LeaseNames(cluster), readHostName());
     }
 
     @Override
@@ -160,20 +160,27 @@ public final class KubernetesLeases implements LeaseStore {
         return DEFAULT_LEASE;
     }
 
-    /** Returns 2 s for the default lease, proportionally more for a longer one, and at most a third of the lease. */
+    /**
+     * Returns how often the leader renews a lease of the given duration: every 2 s for the default lease, and
+     * proportionally less often for a longer one. The interval is never more than a third of the lease.
+     */
     @Override
     public Duration renewalInterval(Duration lease) {
         Duration scaled = lease.dividedBy(DEFAULT_LEASE.toSeconds()).multipliedBy(DEFAULT_RENEWAL.toSeconds());
         return Collections.min(List.of(lease.dividedBy(3), Collections.max(List.of(DEFAULT_RENEWAL, scaled))));
     }
 
+    /**
+     * Returns whether a node may start although the store has failed with {@code failure}. That is allowed only with
+     * {@link #startingDuringOutages}, and only for a temporary failure.
+     */
     @Override
     public boolean startsDespite(IOException failure) {
         return startsInOutage && failure instanceof OutageException;
     }
 
     /** Returns the host name, which in a pod is the name of the pod. */
-    private static String hostName() {
+    private static String readHostName() {
         String name = System.getenv("HOSTNAME");
         try {
             return name == null || name.isBlank() ? InetAddress.getLocalHost().getHostName() : name;

@@ -11,8 +11,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the slots (scheduled runs) of each job in two Leases, so that they survive the deletion of either.
- * Thread-safe.
+ * Stores the scheduled runs of jobs, which the API calls slots, in Kubernetes Leases. Each job has two Leases, so that
+ * its data survives the deletion of either. The data is a set of named <em>rows</em>, such as {@code report} for the
+ * last run of that job and {@code report/running} for its lock. Thread-safe.
  *
  * <p>Both Leases hold a copy of the same data. A change gets the next sequence number, and is written to the first copy
  * and then to the second. The second write commits the change. Each operation begins by making the copies equal. If the
@@ -25,8 +26,8 @@ record KubernetesSlotStore(LeaseApiClient leases, LeaseNames names) implements S
 
     /** The two Leases that store a job's runs, after they have been made equal. */
     private record Copies(Lease first, Lease second) {
-        JsonNode row(String name) {
-            return second.annotation(SLOTS).path("rows").path(name);
+        JsonNode getRow(String name) {
+            return second.readAnnotation(SLOTS).path("rows").path(name);
         }
     }
 
@@ -38,7 +39,7 @@ record KubernetesSlotStore(LeaseApiClient leases, LeaseNames names) implements S
 
     @Override
     public Optional<Slot> read(String job) throws IOException {
-        return Optional.ofNullable(parseSlot(synchronizeCopies(job).row(job)));
+        return Optional.ofNullable(parseSlot(synchronizeCopies(job).getRow(job)));
     }
 
     @Override
@@ -47,7 +48,7 @@ record KubernetesSlotStore(LeaseApiClient leases, LeaseNames names) implements S
         boolean isProposed = false;
         for (int attempt = 0; attempt < LeaseApiClient.ATTEMPTS; attempt++) {
             Copies copies = synchronizeCopies(job);
-            JsonNode row = copies.row(job);
+            JsonNode row = copies.getRow(job);
             if (row.path("writer").asText().equals(writer)) {
                 return true; // another node has completed this change
             }
@@ -58,7 +59,7 @@ record KubernetesSlotStore(LeaseApiClient leases, LeaseNames names) implements S
                 }
                 return false;
             }
-            JsonNode next = withSlot(copies.second().annotation(SLOTS), job, slot, writer);
+            JsonNode next = withSlot(copies.second().readAnnotation(SLOTS), job, slot, writer);
             if (leases.write(copies.first().withAnnotation(SLOTS, next)) != null) {
                 isProposed = true;
                 if (leases.write(copies.second().withAnnotation(SLOTS, next)) != null) {
@@ -66,27 +67,27 @@ record KubernetesSlotStore(LeaseApiClient leases, LeaseNames names) implements S
                 }
             }
         }
-        throw leases.tooManyConflictsException(names.slotsLeaseName(jobOf(job), 1));
+        throw leases.createTooManyConflictsException(names.slotsLeaseName(extractJobName(job), 1));
     }
 
     private Copies synchronizeCopies(String row) throws IOException {
-        String job = jobOf(row);
+        String job = extractJobName(row);
         for (int attempt = 0; attempt < LeaseApiClient.ATTEMPTS; attempt++) {
             Lease first = leases.get(names.slotsLeaseName(job, 1));
             Lease second = leases.get(names.slotsLeaseName(job, 2));
-            JsonNode inFirst = first.annotation(SLOTS);
-            JsonNode inSecond = second.annotation(SLOTS);
+            JsonNode inFirst = first.readAnnotation(SLOTS);
+            JsonNode inSecond = second.readAnnotation(SLOTS);
             if (inFirst.equals(inSecond)) {
                 return new Copies(first, second);
             }
             boolean isAhead = readSequenceNumber(inFirst) > readSequenceNumber(inSecond);
             leases.write(isAhead ? second.withAnnotation(SLOTS, inFirst) : first.withAnnotation(SLOTS, inSecond));
         }
-        throw leases.tooManyConflictsException(names.slotsLeaseName(job, 1));
+        throw leases.createTooManyConflictsException(names.slotsLeaseName(job, 1));
     }
 
     /** Returns the job of a row such as {@code report/running}. All rows of a job are stored in the same Leases. */
-    private static String jobOf(String row) {
+    private static String extractJobName(String row) {
         return row.split("/", 2)[0];
     }
 

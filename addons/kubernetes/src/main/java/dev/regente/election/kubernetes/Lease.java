@@ -23,11 +23,11 @@ record Lease(ObjectNode json) {
             .withZone(ZoneOffset.UTC);
 
     /** Returns the Lease in a response of the API server, or null if the response contains no stored Lease. */
-    static @Nullable Lease of(JsonNode answer) {
+    static @Nullable Lease fromResponse(JsonNode answer) {
         if (!(answer instanceof ObjectNode object) || !(object.path("metadata") instanceof ObjectNode metadata)) {
             return null;
         }
-        metadata.remove("managedFields"); // The server keeps them if a write omits them.
+        metadata.remove("managedFields"); // Not needed: the server keeps this field if a write omits it.
         return metadata.hasNonNull("uid") && metadata.hasNonNull("resourceVersion") ? new Lease(object) : null;
     }
 
@@ -59,7 +59,7 @@ record Lease(ObjectNode json) {
     }
 
     /** Returns the JSON in one of Regente's annotations, or a {@code MissingNode} if the annotation is absent. */
-    JsonNode annotation(String key) {
+    JsonNode readAnnotation(String key) {
         String text =
                 json.path("metadata").path("annotations").path(PREFIX + key).asText("");
         return LeaseApiClient.parse(text.getBytes(UTF_8));

@@ -48,8 +48,9 @@ final class LeaseApiClient {
     }
 
     /**
-     * Sets the request timeout to a third of the lease. That is more than the quarter of the lease within which the
-     * election expects a response, and still leaves time for another attempt to renew the lease.
+     * Sets the request timeout to a third of the lease duration, but at least one second. The election expects a
+     * response within a quarter of the lease, so the timeout must be longer than that. A third still leaves time for
+     * another attempt to renew the lease.
      */
     void fitTimeoutTo(Duration lease) {
         timeoutMillis = (int) Math.max(MIN_TIMEOUT_MILLIS, Math.min(lease.toMillis() / 3, Integer.MAX_VALUE));
@@ -83,16 +84,17 @@ final class LeaseApiClient {
     }
 
     /** Creates the exception for an operation that met a conflict in all its {@link #ATTEMPTS}. */
-    IOException tooManyConflictsException(String name) {
+    IOException createTooManyConflictsException(String name) {
         return new IOException("409 Conflict: the Lease " + namespace + "/" + name + " changed " + ATTEMPTS
                 + " times between a read and a write; does another program write it?");
     }
 
     /**
-     * Returns advice for a 403. Quotas, admission webhooks and namespaces that are being deleted answer 403 too, and
-     * only the message distinguishes them from RBAC.
+     * Returns the advice to append to the message of a 403 Forbidden response, or an empty string if there is none. The
+     * advice depends on the server's message, because a 403 does not always mean a missing RBAC permission: quotas,
+     * admission webhooks and namespaces that are being deleted cause it too.
      */
-    private String adviceFor(String refusal) {
+    private String adviseOnForbidden(String refusal) {
         if (refusal.contains("exceeded quota")) {
             return "; raise that ResourceQuota: Regente needs one Lease for the cluster, one for each election and two for each job";
         }
@@ -103,14 +105,14 @@ final class LeaseApiClient {
     }
 
     private Lease parseLeaseOrThrow(ApiServerClient.Answer answer, String verb, String name) throws IOException {
-        Lease lease = Lease.of(answer.body());
+        Lease lease = Lease.fromResponse(answer.body());
         if ((answer.status() == HTTP_OK || answer.status() == HTTP_CREATED) && lease != null) {
             return lease;
         }
         String said = answer.body().path("message").asText("the response is not from a Kubernetes API server");
         said = said.substring(0, Math.min(said.length(), MAX_MESSAGE_CHARS)).replaceAll("\\p{Cntrl}", " ");
         if (answer.status() == HTTP_FORBIDDEN) {
-            throw new IOException("403 Forbidden: " + said + adviceFor(said));
+            throw new IOException("403 Forbidden: " + said + adviseOnForbidden(said));
         }
         String what =
                 "status " + answer.status() + " for " + verb + " of the Lease " + namespace + "/" + name + ": " + said;

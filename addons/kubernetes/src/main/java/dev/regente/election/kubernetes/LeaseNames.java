@@ -18,7 +18,7 @@ record LeaseNames(String cluster) {
     private static final int MAX_PART = 63;
     private static final int HASH_BYTES = 8;
 
-    /** Returns the name of the Lease that holds the record of an election. */
+    /** Returns the name of the Lease that stores the leader and the fencing token of the given election. */
     String electionLeaseName(String name) {
         return toNamePart(cluster) + (name.equals(SINGLE_ELECTION) ? "" : "." + toNamePart(name));
     }
@@ -28,14 +28,18 @@ record LeaseNames(String cluster) {
         return toNamePart(cluster) + ".regente.state";
     }
 
-    /** Returns the name of a Lease that stores a job's scheduled runs; {@code copy} is 1 or 2. */
+    /**
+     * Returns the name of one of the two Leases that each hold a copy of a job's scheduled runs; {@code copy} is 1 or
+     * 2.
+     */
     String slotsLeaseName(String job, int copy) {
         return toNamePart(cluster) + ".slots" + copy + "." + toNamePart(job);
     }
 
     /**
-     * Returns {@code name} unchanged if Kubernetes allows it and it has no dot or double hyphen. Any other name is
-     * simplified and gets two hyphens and a hash, so it cannot collide with an unchanged one.
+     * Converts a cluster, election or job name to a part of a Lease name. The name stays unchanged if Kubernetes allows
+     * it and it has no dot or double hyphen. Any other name is simplified, and two hyphens and a hash are appended, so
+     * that the result cannot collide with an unchanged name.
      */
     private static String toNamePart(String name) {
         if (name.length() <= MAX_PART && name.matches("[a-z0-9]+(-[a-z0-9]+)*")) {

@@ -11,12 +11,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease store session on Kubernetes. It keeps the record of each election (its leader and fencing token) in an
- * annotation of that election's Lease, and the candidates in the {@link ClusterStateLease}.
+ * One node's session with the lease store on Kubernetes. It keeps the <em>record</em> of each election (its leader and
+ * fencing token) in an annotation of that election's Lease, and the candidates in the {@link ClusterStateLease}.
  *
  * <p>A record is valid only in the Lease object that it was written to, and only while the Lease's {@code
- * holderIdentity} matches the record. A Lease that is new, restored from a backup or cleared by an operator therefore
- * gets a record with an unknown holder. A Lease that another leader election client has taken is left alone.
+ * holderIdentity} matches the record. If a Lease is new, restored from a backup or cleared by an operator, the session
+ * therefore writes a record that says that the leader is unknown. The session never changes a Lease that another leader
+ * election client has taken.
  */
 final class LeaseSession implements LeaseStore.Session {
     private static final String RECORD = "record";
@@ -32,7 +33,10 @@ final class LeaseSession implements LeaseStore.Session {
     private final Map<String, Version> last = new HashMap<>();
 
     private boolean isInBatch;
-    /** Whether this batch has just renewed a candidate, so that the list of candidates need not be read again. */
+    /**
+     * Whether the current call of {@link #batch} has just renewed a candidate. The renewal has read the list of
+     * candidates, so the list need not be read again.
+     */
     private boolean hasFreshList;
 
     private record Version(Lease lease, LeaseRecord record) {}
@@ -48,45 +52,46 @@ final class LeaseSession implements LeaseStore.Session {
 
     @Override
     public LeaseRecord read(String election) throws IOException {
-        return load(election).record();
+        return readOrCreateLease(election).record();
     }
 
     @Override
     public LeaseRecord compareAndSet(String election, LeaseRecord expected, LeaseRecord next) throws IOException {
         Version present = last.get(election);
         if (present == null || !present.record().equals(expected)) {
-            present = load(election);
+            present = readOrCreateLease(election);
         }
         for (int attempt = 0; present.record().equals(expected); attempt++) {
             if (attempt == LeaseApiClient.ATTEMPTS) {
-                throw leases.tooManyConflictsException(present.lease().name());
+                throw leases.createTooManyConflictsException(present.lease().name());
             }
             state.storeTokenAndLeaseInAdvance(next);
-            Version written = write(election, present.lease(), next, next.token() != expected.token());
+            Version written = writeRecord(election, present.lease(), next, next.token() != expected.token());
             if (written != null) {
                 return next;
             }
-            // Any change of the object causes a conflict, even a new label, so the record may still be the expected
-            // one.
-            present = load(election);
+            // Any change of the Lease causes a conflict, even a new label. Read it again, and retry if the record is
+            // still the expected one.
+            present = readOrCreateLease(election);
         }
         return present.record();
     }
 
-    private Version load(String election) throws IOException {
+    private Version readOrCreateLease(String election) throws IOException {
         last.remove(election);
         String name = names.electionLeaseName(election);
         for (int attempt = 0; attempt < LeaseApiClient.ATTEMPTS; attempt++) {
             Lease lease = leases.get(name);
-            // Create the Lease empty. The cluster state must be read after the new uid was seen, because only then does
-            // it include all writes to the deleted Lease.
+            // If the Lease is missing, first create it without a record. The highest token is read from the
+            // ClusterStateLease only after the new Lease's uid is known, because only then is it certain to cover every
+            // token that was written to the deleted Lease.
             lease = lease.exists() ? lease : leases.write(lease);
             Version version = lease == null ? null : readOrResetRecord(election, lease);
             if (version != null) {
                 return version;
             }
         }
-        throw leases.tooManyConflictsException(name);
+        throw leases.createTooManyConflictsException(name);
     }
 
     /**
@@ -94,7 +99,7 @@ final class LeaseSession implements LeaseStore.Session {
      * that write conflicts.
      */
     private @Nullable Version readOrResetRecord(String election, Lease lease) throws IOException {
-        JsonNode stored = lease.annotation(RECORD);
+        JsonNode stored = lease.readAnnotation(RECORD);
         LeaseRecord record = new LeaseRecord(
                 stored.path("token").asLong(),
                 stored.path("holder").asInt(),
@@ -112,11 +117,11 @@ final class LeaseSession implements LeaseStore.Session {
                     + "', which is another kind of elector: stop that program and then"
                     + " delete the Lease, or give this cluster another name");
         }
-        return write(election, lease, state.refreshAndCreateUnknownRecord(), false);
+        return writeRecord(election, lease, state.recoverLostRecord(), false);
     }
 
     /** Writes a record into a Lease, and returns the new version; null if the Lease has changed since it was read. */
-    private @Nullable Version write(String election, Lease lease, LeaseRecord record, boolean isAcquired)
+    private @Nullable Version writeRecord(String election, Lease lease, LeaseRecord record, boolean isAcquired)
             throws IOException {
         String holder = record.holder() == 0 ? "" : host + "_n" + record.holder();
         JsonNode stored = LeaseApiClient.JSON
@@ -170,27 +175,28 @@ final class LeaseSession implements LeaseStore.Session {
     public boolean join(Candidate candidate) throws IOException {
         state.recordTokenAndLease(0, candidate.lease());
         // A candidate that has already sent heartbeats keeps its node number.
-        boolean hasJoined = (candidate.heartbeats() > 0 || !takesNumberOfHolder(candidate))
-                && state.update(listed -> listed.computeIfAbsent(candidate.number(), free -> candidate)
+        boolean hasJoined = (candidate.heartbeats() > 0 || !wouldTakeLeadersNumber(candidate))
+                && state.updateCandidates(listed -> listed.computeIfAbsent(candidate.number(), free -> candidate)
                         .isSame(candidate));
         leases.fitTimeoutTo(candidate.lease());
         return hasJoined;
     }
 
     /**
-     * Returns whether the candidate would take the leader's node number. If the cluster state was deleted, the leader
-     * is missing from the list until its next heartbeat.
+     * Returns whether the candidate would take the leader's node number, according to the election's own Lease. The
+     * list of candidates is not enough for this check: if the {@link ClusterStateLease} was deleted, the leader is
+     * missing from the list until its next heartbeat.
      */
-    private boolean takesNumberOfHolder(Candidate candidate) throws IOException {
+    private boolean wouldTakeLeadersNumber(Candidate candidate) throws IOException {
         JsonNode record =
-                leases.get(names.electionLeaseName(LeaseNames.SINGLE_ELECTION)).annotation(RECORD);
+                leases.get(names.electionLeaseName(LeaseNames.SINGLE_ELECTION)).readAnnotation(RECORD);
         return record.path("holder").asInt() == candidate.number()
                 && record.path("identity").asLong() != candidate.identity();
     }
 
     @Override
     public boolean renew(Candidate candidate) throws IOException {
-        boolean isListed = state.update(listed -> {
+        boolean isListed = state.updateCandidates(listed -> {
             Candidate stored = listed.get(candidate.number());
             return stored != null && stored.isSame(candidate) && listed.replace(candidate.number(), stored, candidate);
         });
@@ -200,7 +206,7 @@ final class LeaseSession implements LeaseStore.Session {
 
     @Override
     public void leave(Candidate candidate) throws IOException {
-        state.update(listed -> listed.values()
+        state.updateCandidates(listed -> listed.values()
                 .removeIf(each -> each.isSame(candidate) && each.heartbeats() == candidate.heartbeats()));
     }
 }

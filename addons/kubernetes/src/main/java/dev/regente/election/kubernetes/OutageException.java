@@ -13,8 +13,9 @@ final class OutageException extends IOException {
     }
 
     /**
-     * Creates the exception for a failed connection: an {@code OutageException}, unless the TLS handshake was rejected,
-     * for example because of a wrong certificate. That is no temporary failure, and gives a plain {@code IOException}.
+     * Creates the exception for a failed connection, which is usually an {@code OutageException}. If the TLS handshake
+     * was rejected, for example because of a wrong certificate, the failure is not temporary, and the result is a plain
+     * {@code IOException}.
      */
     static IOException forConnectionFailure(String message, IOException cause) {
         // If the connection merely closed during the handshake, the SSLException has an IOException as its cause.

@@ -28,7 +28,7 @@ final class ProxyResolver {
 
     private ProxyResolver() {}
 
-    static Proxy select(URI server, Map<String, String> environment) {
+    static Proxy selectProxy(URI server, Map<String, String> environment) {
         String variable = server.getScheme().toUpperCase(Locale.ROOT) + "_PROXY";
         String value = readVariable(variable, environment);
         String host = server.getHost().toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
@@ -71,7 +71,10 @@ final class ProxyResolver {
      * a network, or a domain with its subdomains. A domain with a leading dot matches only the subdomains.
      */
     private static boolean matchesNoProxyEntry(String entry, String host, int port) {
-        Matcher parts = ENTRY.matcher(ADDRESS.matcher(entry).matches() ? "[" + entry + "]" : entry); // ::1 has no port
+        Matcher parts = ENTRY.matcher(
+                ADDRESS.matcher(entry).matches()
+                        ? "[" + entry + "]"
+                        : entry); // The brackets keep the end of an IPv6 address such as ::1 from being read as a port.
         if (!parts.matches() || (parts.group(2) != null && Integer.parseInt(parts.group(2)) != port)) {
             return false;
         }

@@ -144,7 +144,7 @@ class FaultRunIT {
             }
             case RESTART_API_SERVER -> {
                 server().kill();
-                server().startAgain();
+                server().startApiServer();
             }
         }
     }
@@ -160,7 +160,7 @@ class FaultRunIT {
                 new ApiServerClient(Kubeconfig.read(List.of(server().directory().resolve("kubeconfig")), Map.of())),
                 "default");
         return leases.get(prefix + "-" + kind + ".regente.state")
-                .annotation("state")
+                .readAnnotation("state")
                 .path("highestToken")
                 .asLong();
     }

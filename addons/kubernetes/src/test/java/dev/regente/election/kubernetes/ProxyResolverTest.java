@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The choice of a proxy; no connection is made. */
 class ProxyResolverTest {
     private static String proxy(String server, Map<String, String> environment) {
-        return ProxyResolver.select(URI.create(server), environment).address() instanceof InetSocketAddress address
+        return ProxyResolver.selectProxy(URI.create(server), environment).address() instanceof InetSocketAddress address
                 ? address.getHostString() + ":" + address.getPort()
                 : "direct";
     }

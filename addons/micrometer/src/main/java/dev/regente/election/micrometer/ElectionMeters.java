@@ -38,7 +38,10 @@ public final class ElectionMeters implements ElectionMetrics {
     private final Timer slack;
     private final Timer writes;
     private final Timer pauses;
-    /** Elections by name; the name is empty for a standalone election, which has a node of its own. */
+    /**
+     * The watched elections by name. The name is empty for an election that does not share its node with other
+     * elections.
+     */
     private final Map<String, Election> watched = new ConcurrentHashMap<>();
 
     /**
@@ -65,8 +68,9 @@ public final class ElectionMeters implements ElectionMetrics {
     }
 
     /**
-     * Registers gauges of an election, and keeps a reference to it. If the node has several elections, each has its
-     * name as the tag {@code election}. An election that is opened and watched again replaces the earlier one.
+     * Registers gauges that show the state of an election, and keeps a reference to the election. If the node has
+     * several elections, each gauge has the election's name as the tag {@code election}. Watching another election of
+     * the same name, for example after it was closed and reopened, makes the gauges show the new election.
      */
     public void watch(Election election) {
         String name = election.name();
@@ -75,8 +79,11 @@ public final class ElectionMeters implements ElectionMetrics {
         }
         registerGauge("regente.is.leader", "1 if this node leads", name, each -> each.isLeader() ? 1 : 0);
         registerGauge(
-                "regente.leader.node", "The number of the known leader, 0 if none", name, ElectionMeters::leaderNumber);
-        registerGauge("regente.leader", "Deprecated: use regente.leader.node", name, ElectionMeters::leaderNumber);
+                "regente.leader.node",
+                "The number of the known leader, 0 if none",
+                name,
+                ElectionMeters::readLeaderNumber);
+        registerGauge("regente.leader", "Deprecated: use regente.leader.node", name, ElectionMeters::readLeaderNumber);
         registerGauge(
                 "regente.mute",
                 "1 if this node cannot vote, for example because its disk was lost",
@@ -95,7 +102,7 @@ public final class ElectionMeters implements ElectionMetrics {
         Gauge.builder(
                         "regente.node.certificate.expiry.seconds",
                         watched,
-                        all -> certificateExpirySeconds(all.get(name)))
+                        all -> readCertificateExpirySeconds(all.get(name)))
                 .description("The earliest expiry time in this node's TLS certificate chain, in seconds since 1970; NaN"
                         + " without TLS")
                 .tags(tags)
@@ -103,7 +110,7 @@ public final class ElectionMeters implements ElectionMetrics {
                 .register(registry);
     }
 
-    private static double certificateExpirySeconds(Election election) {
+    private static double readCertificateExpirySeconds(Election election) {
         return election.control()
                 .certificateEnd()
                 .map(end -> (double) end.getEpochSecond())
@@ -111,7 +118,7 @@ public final class ElectionMeters implements ElectionMetrics {
     }
 
     private void registerClockGauge(String name, NodeId node) {
-        Gauge.builder("regente.clock.offset.seconds", watched, all -> clockOffsetSeconds(all.get(name), node))
+        Gauge.builder("regente.clock.offset.seconds", watched, all -> readClockOffsetSeconds(all.get(name), node))
                 .description(
                         "How far the wall clock of a node is ahead of the cluster's time, or of this node's clock if"
                                 + " the cluster's time"
@@ -121,12 +128,12 @@ public final class ElectionMeters implements ElectionMetrics {
                 .register(registry);
     }
 
-    private static double clockOffsetSeconds(Election election, NodeId node) {
+    private static double readClockOffsetSeconds(Election election, NodeId node) {
         Duration offset = election.clocks().offsets().get(node);
         return offset == null ? Double.NaN : offset.toMillis() / 1e3;
     }
 
-    private static double leaderNumber(Election election) {
+    private static double readLeaderNumber(Election election) {
         return election.leadership().leader().map(id -> id.number()).orElse(0);
     }
 

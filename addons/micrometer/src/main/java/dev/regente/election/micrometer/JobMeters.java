@@ -45,17 +45,20 @@ public final class JobMeters implements JobListener {
         this.tags = tags;
     }
 
-    /** Registers all meters of a job with their first value, so that an alert sees the first failure as a change. */
+    /**
+     * Registers all meters of a newly added job with the value 0. Otherwise the failure counter would first appear with
+     * the value 1, and an alert on its increase would miss the first failure.
+     */
     @Override
     public void added(String job) {
         getOrRegisterLastRunGauge(job);
         getOrRegisterOverdueGauge(job);
-        registry.timer("regente.job.run", tagsOf(job));
-        registry.counter("regente.job.failures", tagsOf(job));
-        registry.counter("regente.job.missed", tagsOf(job));
+        registry.timer("regente.job.run", createJobTags(job));
+        registry.counter("regente.job.failures", createJobTags(job));
+        registry.counter("regente.job.missed", createJobTags(job));
     }
 
-    private Tags tagsOf(String job) {
+    private Tags createJobTags(String job) {
         return tags.and("job", job, "job_name", job);
     }
 
@@ -64,7 +67,7 @@ public final class JobMeters implements JobListener {
             AtomicLong slots = new AtomicLong();
             Gauge.builder("regente.job.overdue", slots, AtomicLong::doubleValue)
                     .description("Scheduled runs of the job that no node has started, as seen by a follower")
-                    .tags(tagsOf(job))
+                    .tags(createJobTags(job))
                     .strongReference(true)
                     .register(registry);
             return slots;
@@ -77,7 +80,7 @@ public final class JobMeters implements JobListener {
             Gauge.builder("regente.job.last.run", seconds, AtomicLong::doubleValue)
                     .description("When the job ran last on this node, in seconds since 1970; 0 if never")
                     .baseUnit("seconds")
-                    .tags(tagsOf(job))
+                    .tags(createJobTags(job))
                     .strongReference(true)
                     .register(registry);
             return seconds;
@@ -88,16 +91,16 @@ public final class JobMeters implements JobListener {
     @Override
     public void ran(String job, Instant slot, Duration time, @Nullable Throwable failure) {
         getOrRegisterLastRunGauge(job).set(Instant.now().getEpochSecond());
-        registry.timer("regente.job.run", tagsOf(job)).record(time);
+        registry.timer("regente.job.run", createJobTags(job)).record(time);
         if (failure != null) {
-            registry.counter("regente.job.failures", tagsOf(job)).increment();
+            registry.counter("regente.job.failures", createJobTags(job)).increment();
         }
     }
 
     /** Counts scheduled runs that were skipped. */
     @Override
     public void missed(String job, int count) {
-        registry.counter("regente.job.missed", tagsOf(job)).increment(count);
+        registry.counter("regente.job.missed", createJobTags(job)).increment(count);
     }
 
     /** Sets the number of scheduled runs that are due, but that no node has started. */

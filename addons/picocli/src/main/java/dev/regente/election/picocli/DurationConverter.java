@@ -20,25 +20,25 @@ public final class DurationConverter implements ITypeConverter<Duration> {
         if (!form.matches()) {
             throw new TypeConversionException("'" + text + "' is not a duration such as 500ms, 1.5s or 2m");
         }
-        BigDecimal nanos = new BigDecimal(form.group(1)).multiply(BigDecimal.valueOf(nanosOf(form.group(2))));
+        BigDecimal nanos = new BigDecimal(form.group(1)).multiply(BigDecimal.valueOf(nanosPerUnit(form.group(2))));
         if (nanos.compareTo(MOST_NANOS) > 0) {
             throw new TypeConversionException("'" + text + "' is longer than a hundred years");
         }
         return Duration.ofNanos(nanos.longValue());
     }
 
-    /** Returns the duration in the largest unit that needs no fraction. */
+    /** Formats a duration in the largest unit that needs no fraction, such as {@code 2m} or {@code 1500ms}. */
     public static String format(Duration duration) {
         long nanos = duration.toNanos();
         for (String unit : new String[] {"h", "m", "s", "ms", "us"}) {
-            if (nanos % nanosOf(unit) == 0 && nanos >= nanosOf(unit)) {
-                return nanos / nanosOf(unit) + unit;
+            if (nanos % nanosPerUnit(unit) == 0 && nanos >= nanosPerUnit(unit)) {
+                return nanos / nanosPerUnit(unit) + unit;
             }
         }
         return nanos == 0 ? "0ms" : nanos + "ns";
     }
 
-    private static long nanosOf(String unit) {
+    private static long nanosPerUnit(String unit) {
         return switch (unit) {
             case "us" -> 1_000L;
             case "ms" -> 1_000_000L;

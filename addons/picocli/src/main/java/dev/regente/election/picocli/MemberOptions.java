@@ -3,7 +3,10 @@ package dev.regente.election.picocli;
 import dev.regente.election.ElectionBuilder;
 import picocli.CommandLine.Option;
 
-/** The option {@code --members-changed-by}, as a mixin for commands that run a node. */
+/**
+ * A picocli mixin for commands that run a node. Its option {@code --members-changed-by} restricts which nodes'
+ * certificates may be used to change the members of the cluster.
+ */
 public final class MemberOptions {
     @Option(
             names = "--members-changed-by",

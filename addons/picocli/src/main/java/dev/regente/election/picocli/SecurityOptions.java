@@ -60,7 +60,11 @@ public final class SecurityOptions {
         return insecure;
     }
 
-    /** Applies the options to the builder. Throws the exceptions of {@link #security}. */
+    /**
+     * Applies the options to the builder.
+     *
+     * @throws IllegalArgumentException if a required option is missing or the options contradict each other
+     */
     public void describe(ElectionBuilder builder) {
         builder.security(security());
         if (insecure) {

@@ -21,8 +21,9 @@ import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.env.Environment;
 
 /**
- * Creates the beans that start and stop {@link LeaderOnly} beans and the listener containers of
- * {@code regente.listeners}.
+ * Creates the beans that run <em>components</em> only while this node is the leader. Components are the beans that are
+ * annotated with {@link LeaderOnly}, and the message listener containers that the property {@code regente.listeners}
+ * names.
  */
 @AutoConfiguration(after = LeaderOnlyConfiguration.class, before = LifecycleAutoConfiguration.class)
 @ConditionalOnBean(LeaderOnlyJobs.class)
@@ -39,7 +40,7 @@ public class ComponentsAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(name = "lifecycleProcessor", search = SearchStrategy.CURRENT)
         DefaultLifecycleProcessor lifecycleProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
-            DefaultLifecycleProcessor processor = new ComponentFinder.Processor(beans);
+            DefaultLifecycleProcessor processor = new ComponentFinder.SkippingLifecycleProcessor(beans);
             processor.setTimeoutPerShutdownPhase(new NodeSettings(environment)
                     .read("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
                     .orElse(Duration.ofSeconds(30))

@@ -1,6 +1,6 @@
 package dev.regente.election.spring;
 
-import dev.regente.election.spring.internal.CurrentRun;
+import dev.regente.election.spring.internal.CurrentJobContext;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -26,23 +26,23 @@ public final class CurrentSlot {
      * The call is not recorded as a scheduled run.
      */
     public static <X extends Exception> void runAs(Instant slot, Call<X> call) throws X {
-        Instant outer = CurrentRun.slot().orElse(null);
+        Instant outer = CurrentJobContext.slot().orElse(null);
         Instant outerGiven = GIVEN.get();
-        CurrentRun.setSlot(null);
+        CurrentJobContext.setSlot(null);
         GIVEN.set(slot);
         try {
             call.run();
         } finally {
-            CurrentRun.setSlot(outer);
+            CurrentJobContext.setSlot(outer);
             GIVEN.set(outerGiven);
         }
     }
 
     /**
-     * Returns the slot of the method that runs on this thread, or empty if no scheduled {@link LeaderOnly} method is
-     * running on this thread.
+     * Returns the slot of the scheduled {@link LeaderOnly} method that runs on this thread, or the slot given to {@link
+     * #runAs}. Returns empty outside both.
      */
     public static Optional<Instant> get() {
-        return CurrentRun.slot().or(() -> Optional.ofNullable(GIVEN.get()));
+        return CurrentJobContext.slot().or(() -> Optional.ofNullable(GIVEN.get()));
     }
 }

@@ -1,6 +1,6 @@
 package dev.regente.election.spring;
 
-import dev.regente.election.spring.internal.CurrentRun;
+import dev.regente.election.spring.internal.CurrentJobContext;
 import java.util.OptionalLong;
 
 /**
@@ -15,6 +15,6 @@ public final class CurrentToken {
      * such a method, and at the safety level {@code classic}, which has no tokens.
      */
     public static OptionalLong get() {
-        return CurrentRun.token();
+        return CurrentJobContext.token();
     }
 }

@@ -20,7 +20,7 @@ import dev.regente.election.spring.internal.groups.GroupNodeFactory;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.spring.internal.node.ApplicationEligibility;
 import dev.regente.election.spring.internal.node.ElectionLifecycle;
-import dev.regente.election.spring.internal.node.LeadershipEvents;
+import dev.regente.election.spring.internal.node.LeadershipEventPublisher;
 import java.nio.file.Path;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
@@ -43,7 +43,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  * unless the application has an election bean of its own, such as a fake in tests.
  */
 @AutoConfiguration
-@Conditional(ElectionAutoConfiguration.Configured.class)
+@Conditional(ElectionAutoConfiguration.ElectionConfiguredCondition.class)
 @ConditionalOnMissingBean(LeaderElection.class)
 @EnableConfigurationProperties(ElectionProperties.class)
 @Import(ApplicationDatabase.class)
@@ -53,7 +53,7 @@ public class ElectionAutoConfiguration {
             List.of("regente.open-port", "regente.reachable-at", "regente.schema", "regente.create-tables");
 
     /** Matches if the properties ask for an election. */
-    static final class Configured extends SpringBootCondition {
+    static final class ElectionConfiguredCondition extends SpringBootCondition {
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
             boolean isConfigured = new NodeSettings(context.getEnvironment()).hasElection();
@@ -69,7 +69,7 @@ public class ElectionAutoConfiguration {
     Election regenteElection(
             ElectionProperties properties,
             Environment environment,
-            LeadershipEvents events,
+            LeadershipEventPublisher events,
             ApplicationEligibility eligibility,
             ObjectProvider<ElectionMetrics> metrics,
             ObjectProvider<ElectionCustomizer> customizers,
@@ -111,7 +111,7 @@ public class ElectionAutoConfiguration {
         }
         LeaseStore store = null;
         if (properties.database()) {
-            database.require("regente.database=true");
+            database.requireDataSource("regente.database=true");
             store = new DatabaseStoreFactory(environment, database).createLeaseStore(properties);
             builder.register(store);
         }
@@ -137,12 +137,14 @@ public class ElectionAutoConfiguration {
         return election;
     }
 
+    /** Creates the bean that decides whether the application is fit to be the leader. */
     @Bean
     ApplicationEligibility regenteEligibility(
             ApplicationAvailability availability, ObjectProvider<EligibilityCheck> checks) {
         return new ApplicationEligibility(availability, checks);
     }
 
+    /** Creates the factory for the election nodes of job groups, each of which elects its own leader. */
     @Bean
     GroupNodeFactory regenteGroupNodes(
             LeaderElection election,
@@ -153,13 +155,15 @@ public class ElectionAutoConfiguration {
         return new GroupNodeFactory(election, database, properties, environment, eligibility);
     }
 
+    /** Creates the bean that publishes changes of leadership as Spring application events. */
     @Bean
-    LeadershipEvents regenteEvents(ApplicationContext context) {
-        return new LeadershipEvents(context);
+    LeadershipEventPublisher regenteEvents(ApplicationContext context) {
+        return new LeadershipEventPublisher(context);
     }
 
+    /** Creates the bean that starts and stops the election with the application context. */
     @Bean
-    ElectionLifecycle regenteLifecycle(LeaderElection election, LeadershipEvents events) {
+    ElectionLifecycle regenteLifecycle(LeaderElection election, LeadershipEventPublisher events) {
         return new ElectionLifecycle(election, events);
     }
 

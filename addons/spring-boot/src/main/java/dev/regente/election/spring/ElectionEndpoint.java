@@ -44,7 +44,10 @@ public final class ElectionEndpoint {
         this.jobs = jobs;
     }
 
-    /** Returns who leads and why, and the last and next scheduled run (slot) of each job. */
+    /**
+     * Returns the state that the endpoint shows: which node is the leader and why, and the last and the next scheduled
+     * run of each job. The keys of the result call a scheduled run a slot.
+     */
     @ReadOperation
     public Map<String, Object> state() {
         Map<String, Object> state = new LinkedHashMap<>();
@@ -121,9 +124,9 @@ public final class ElectionEndpoint {
     }
 
     /**
-     * Transfers leadership to another node. First waits until {@link LeaderOnly} beans have stopped and such methods
-     * have ended, for at most {@code regente.stop-timeout}; if any of them is still running after that time, this node
-     * stays the leader.
+     * Transfers leadership to another node. First waits, for at most {@code regente.stop-timeout}, until all {@link
+     * LeaderOnly} beans have stopped and all {@code LeaderOnly} methods have returned. If any of them is still running
+     * after that time, this node stays the leader.
      *
      * @param target the node number of the next leader; if it is absent, the election chooses the most suitable
      *     follower
@@ -131,7 +134,7 @@ public final class ElectionEndpoint {
     @WriteOperation
     public Map<String, Object> handOff(@Nullable Integer target) throws InterruptedException {
         if (!(elections.getIfUnique() instanceof Election election)) {
-            return refusalResponse(
+            return createRefusalResponse(
                     "leadership cannot be transferred, because this application has no election or only a"
                             + " FakeElection for tests");
         }
@@ -141,15 +144,16 @@ public final class ElectionEndpoint {
                     .get(HAND_OFF_SECONDS, TimeUnit.SECONDS);
             return result.done()
                     ? Map.of("done", true, "leader", result.target().number())
-                    : refusalResponse(result.reason());
+                    : createRefusalResponse(result.reason());
         } catch (ExecutionException | TimeoutException e) {
-            return refusalResponse("the election did not confirm the transfer within " + HAND_OFF_SECONDS + " s");
+            return createRefusalResponse("the election did not confirm the transfer within " + HAND_OFF_SECONDS + " s");
         }
     }
 
     /**
-     * Runs a job now, outside its schedule, if this node leads the job and is not running it already. If the
-     * application has a scheduler, returns without waiting for the run.
+     * Runs a job now, outside its schedule. The request is refused unless this node is the leader responsible for the
+     * job, and is not running the job already. If the application has a scheduler, this method returns without waiting
+     * for the run.
      */
     @WriteOperation
     @SuppressWarnings("FutureReturnValueIgnored") // the scheduler logs a failure
@@ -159,14 +163,14 @@ public final class ElectionEndpoint {
                 .findFirst()
                 .orElse(null);
         if (method == null) {
-            return refusalResponse("there is no job '" + job + "'; the jobs are "
+            return createRefusalResponse("there is no job '" + job + "'; the jobs are "
                     + jobs.jobs().stream().map(LeaderOnlyMethod::name).toList());
         }
         if (method.annotation().exactlyOnce()) {
-            return refusalResponse(job + " is an exactly-once job, and cannot be run outside its schedule");
+            return createRefusalResponse(job + " is an exactly-once job, and cannot be run outside its schedule");
         }
         if (!method.group().isLeader()) {
-            return refusalResponse(
+            return createRefusalResponse(
                     method.group() != jobs.mainGroup()
                             ? "this instance is not the job's leader: ask the instance that leads the group of " + job
                             : elections
@@ -181,10 +185,10 @@ public final class ElectionEndpoint {
                 method.runNow(scheduler == null ? Runnable::run : work -> scheduler.schedule(work, Instant.now()));
         return begins
                 ? Map.of("done", true)
-                : refusalResponse(job + " is already running on this node: wait until it has ended");
+                : createRefusalResponse(job + " is already running on this node: wait until it has ended");
     }
 
-    private static Map<String, Object> refusalResponse(String reason) {
+    private static Map<String, Object> createRefusalResponse(String reason) {
         return Map.of("done", false, "reason", reason);
     }
 }

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
- * The result of a health indicator, in a form that does not depend on the version of Spring Boot. The indicators exist
- * even without an election, or with a fake one, because a health group that names a missing indicator fails startup.
+ * The result of one of the election's health indicators, in a form that does not depend on the version of Spring Boot.
+ * The checks also work if the application has no election or a fake one. The indicators must exist even then, because
+ * Spring Boot refuses to start if a health group names a missing indicator.
  *
  * <p>A <em>component</em> is a lifecycle bean or message listener container that runs only on the leader. A <em>job
  * group</em> is a named set of scheduled methods that has its own leader.
@@ -33,7 +34,7 @@ record ElectionHealth(Optional<String> downReason, Map<String, Object> details) 
     static ElectionHealth checkLiveness(ObjectProvider<LeaderElection> elections, LeaderOnlyJobs jobs) {
         LeaderElection election = elections.getIfUnique();
         Optional<String> downReason = election instanceof Election real ? Health.whyNotLive(real) : Optional.empty();
-        return of(election, downReason.or(() -> jobs.groupElections().values().stream()
+        return createWithLeaderDetail(election, downReason.or(() -> jobs.groupElections().values().stream()
                 .findAny()
                 .flatMap(Health::whyNotLive)
                 .map(why -> "job groups: " + why)));
@@ -43,10 +44,10 @@ record ElectionHealth(Optional<String> downReason, Map<String, Object> details) 
     static ElectionHealth checkReadiness(ObjectProvider<LeaderElection> elections) {
         LeaderElection election = elections.getIfUnique();
         if (election instanceof Election real) {
-            return of(election, Health.whyNotReady(real));
+            return createWithLeaderDetail(election, Health.whyNotReady(real));
         }
         boolean known = election == null || election.leadership().leader().isPresent();
-        return of(election, known ? Optional.empty() : Optional.of("no leader is known"));
+        return createWithLeaderDetail(election, known ? Optional.empty() : Optional.of("no leader is known"));
     }
 
     /** Returns this result, or DOWN if a leader-only component has failed to stop in time. */
@@ -75,7 +76,7 @@ record ElectionHealth(Optional<String> downReason, Map<String, Object> details) 
         return waits == null ? this : new ElectionHealth(downReason.or(waits::describeLongWaits), details);
     }
 
-    private static ElectionHealth of(LeaderElection election, Optional<String> downReason) {
+    private static ElectionHealth createWithLeaderDetail(LeaderElection election, Optional<String> downReason) {
         Optional<NodeId> leader =
                 election == null ? Optional.empty() : election.leadership().leader();
         String number = leader.map(id -> Integer.toString(id.number())).orElse("none");
@@ -83,9 +84,12 @@ record ElectionHealth(Optional<String> downReason, Map<String, Object> details) 
     }
 
     /**
-     * Returns the health of the jobs, which is DOWN if this instance cannot run a job that it leads. Overdue runs
-     * appear only in the details. A new job is overdue while the old leader lacks it, and reporting DOWN then would
-     * block the deployment that replaces that leader.
+     * Returns the health of the scheduled jobs, which is DOWN if this instance is the leader for a job but cannot run
+     * it.
+     *
+     * <p>Overdue runs appear only in the details, and do not make the result DOWN. During a rolling deployment, a newly
+     * added job is overdue for as long as the leader runs the old release. Reporting DOWN then would block the very
+     * deployment that replaces that leader.
      */
     static ElectionHealth checkJobs(LeaderOnlyJobs jobs) {
         Map<String, Object> details = new LinkedHashMap<>();

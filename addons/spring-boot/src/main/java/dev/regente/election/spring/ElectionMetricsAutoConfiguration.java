@@ -44,6 +44,7 @@ public class ElectionMetricsAutoConfiguration {
         return settings.usesLeaseStore() ? cluster : cluster.and("node", settings.nodeNumber());
     }
 
+    /** Registers the gauges of the election once all singleton beans exist. */
     @Bean
     SmartInitializingSingleton regenteGauges(ElectionMeters meters, ObjectProvider<Election> election) {
         return () -> election.stream()

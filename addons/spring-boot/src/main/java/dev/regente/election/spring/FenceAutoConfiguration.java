@@ -4,7 +4,7 @@ import dev.regente.election.LeaderElection;
 import dev.regente.election.spring.internal.database.ApplicationDatabase;
 import dev.regente.election.spring.internal.database.DatabaseStoreFactory;
 import dev.regente.election.spring.internal.fence.FenceWaits;
-import dev.regente.election.spring.internal.fence.GuardedTransactions;
+import dev.regente.election.spring.internal.fence.JdbcTransactionFence;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -16,7 +16,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * Creates the {@link TransactionFence} lazily, so that applications that do not use it need neither its table nor its
+ * Creates the {@link TransactionFence} bean, which keeps a replaced leader from committing database transactions. The
+ * bean is lazy, so an application that does not use it needs neither the fencing table nor the extra database
  * connection.
  */
 @AutoConfiguration
@@ -33,8 +34,8 @@ public class FenceAutoConfiguration {
             ObjectProvider<LeaderElection> election,
             ObjectProvider<PlatformTransactionManager> managers,
             FenceWaits waits) {
-        return new GuardedTransactions(
-                database.require("a TransactionFence"),
+        return new JdbcTransactionFence(
+                database.requireDataSource("a TransactionFence"),
                 new DatabaseStoreFactory(environment, database),
                 election,
                 managers,

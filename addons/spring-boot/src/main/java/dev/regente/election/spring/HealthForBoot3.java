@@ -11,7 +11,10 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
-/** The health indicators {@code electionLive}, {@code electionReady} and {@code electionJobs} for Spring Boot 3. */
+/**
+ * Creates the health indicators {@code electionLive}, {@code electionReady} and {@code electionJobs} on Spring Boot 3.
+ * Spring Boot 4 has its health types in another package, and so needs a separate auto-configuration.
+ */
 @AutoConfiguration(after = {ElectionAutoConfiguration.class, LeaderOnlyConfiguration.class})
 @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
 public class HealthForBoot3 {

@@ -11,7 +11,10 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 
-/** The health indicators {@code electionLive}, {@code electionReady} and {@code electionJobs} for Spring Boot 4. */
+/**
+ * Creates the health indicators {@code electionLive}, {@code electionReady} and {@code electionJobs} on Spring Boot 4.
+ * Spring Boot 3 has its health types in another package, and so needs a separate auto-configuration.
+ */
 @AutoConfiguration(after = {ElectionAutoConfiguration.class, LeaderOnlyConfiguration.class})
 @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
 public class HealthForBoot4 {

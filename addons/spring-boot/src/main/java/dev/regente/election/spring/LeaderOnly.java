@@ -42,11 +42,14 @@ public @interface LeaderOnly {
     String name() default "";
 
     /**
-     * The group of a scheduled method: at most 30 characters of {@code a-z}, {@code 0-9} and {@code -}. May contain
-     * {@code ${...}}. Each group has its own leader, elected among the instances that schedule one of its jobs, and the
-     * groups are spread over the instances. The application's {@code LeaderElection} then says nothing about this job,
-     * so take its token from {@link CurrentToken}. The application's leader runs all groups if there is neither a
-     * database nor Kubernetes, or if the application supplies its own election bean.
+     * The job group of a scheduled method. By default the application's leader runs every job. Each group instead has
+     * its own leader, elected among the instances that schedule one of its jobs, and the groups are spread over the
+     * instances. The name has at most 30 characters of {@code a-z}, {@code 0-9} and {@code -}, and may contain {@code
+     * ${...}}.
+     *
+     * <p>The application's {@code LeaderElection} bean does not tell who leads a group, so take the job's fencing token
+     * from {@link CurrentToken}. If there is neither a database nor Kubernetes, or if the application supplies its own
+     * election bean, the application's leader runs all groups.
      */
     String group() default "";
 
@@ -63,17 +66,22 @@ public @interface LeaderOnly {
     boolean exactlyOnce() default false;
 
     /**
-     * The maximum number of missed slots to run. The newest ones run, and older ones are dropped. The default, -1,
-     * means 1 for an ordinary job and 10,000 for an {@link #exactlyOnce} job.
+     * The maximum number of missed slots that are run late, for example after a time without a leader. The newest
+     * missed slots run, and older ones are dropped. The default, -1, means 1 for an ordinary job and 10,000 for an
+     * {@link #exactlyOnce} job.
      */
     int catchUp() default -1;
 
-    /** Whether to repeat a run that was interrupted, or refused by a fencing guard. By default it is skipped. */
+    /**
+     * Whether to repeat a run that was interrupted, or whose write a guard refused because of an outdated fencing
+     * token. By default such a run is not repeated.
+     */
     boolean repeatInterrupted() default false;
 
     /**
-     * How long the next run waits for a run whose instance has stopped sending heartbeats, such as {@code 2m}; by
-     * default 30 s. It does not limit how long a run may take. May contain {@code ${...}}.
+     * How long the next run waits if the previous run has not finished and its instance has stopped sending heartbeats,
+     * such as {@code 2m}; by default 30 s. This does not limit how long a run may take on a healthy instance. May
+     * contain {@code ${...}}.
      *
      * @see dev.regente.election.schedule.ScheduledJob#silenceLimit
      */

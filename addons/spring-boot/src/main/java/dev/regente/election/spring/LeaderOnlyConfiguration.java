@@ -12,11 +12,11 @@ import dev.regente.election.spring.internal.database.DatabaseStoreFactory;
 import dev.regente.election.spring.internal.groups.GroupNodeFactory;
 import dev.regente.election.spring.internal.groups.JobGroup;
 import dev.regente.election.spring.internal.groups.JobGroups;
+import dev.regente.election.spring.internal.jobs.CompositeJobListener;
 import dev.regente.election.spring.internal.jobs.JobFactory;
-import dev.regente.election.spring.internal.jobs.JobListeners;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyPostProcessor;
-import dev.regente.election.spring.internal.jobs.SchedulerCalls;
+import dev.regente.election.spring.internal.jobs.SchedulerCallDetector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -55,13 +55,18 @@ public class LeaderOnlyConfiguration {
                 new JobGroup(election::getIfAvailable, stopTimeout), groupNodes::getIfAvailable, stores, stopTimeout);
         return new LeaderOnlyJobs(
                 groups,
-                new JobListeners(listeners),
+                new CompositeJobListener(listeners),
                 new JobFactory(stores, beans, settings.usesLeaseStore(), groups),
                 scheduling,
                 beans,
                 stopTimeout);
     }
 
+    /**
+     * Returns the store that records the scheduled runs (slots) of jobs. It is the first of these that is available:
+     * the application's own bean, the directory {@code regente.slots}, Kubernetes, and the application's database.
+     * Returns null if there is none.
+     */
     private static @Nullable SlotStore findSlotStore(
             ObjectProvider<SlotStore> store, ApplicationDatabase database, Environment environment) {
         SlotStore own = store.getIfAvailable();
@@ -74,7 +79,7 @@ public class LeaderOnlyConfiguration {
         } else if (settings.usesKubernetes()) {
             return new KubernetesStoreFactory(environment).createSlotStore();
         }
-        DataSource only = database.find(
+        DataSource only = database.findDataSource(
                 "recording the runs of scheduled @LeaderOnly methods needs",
                 "mark one as @Primary, set regente.slots, or give a SlotStore bean");
         return only == null ? null : new DatabaseStoreFactory(environment, database).createSlotStore();
@@ -86,9 +91,10 @@ public class LeaderOnlyConfiguration {
         return new LeaderOnlyPostProcessor(jobs, beans);
     }
 
+    /** Creates the bean that tells calls by Spring's scheduler from calls by the application. */
     @Bean
-    static SchedulerCalls regenteSchedulerCalls() {
-        return new SchedulerCalls();
+    static SchedulerCallDetector regenteSchedulerCalls() {
+        return new SchedulerCallDetector();
     }
 
     @Bean

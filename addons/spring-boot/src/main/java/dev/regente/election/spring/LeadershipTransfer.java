@@ -4,9 +4,9 @@ import dev.regente.election.HandOffResult;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A bean that transfers leadership gracefully. Use it instead of {@link dev.regente.election.Election#handOff}, which
- * does not wait for {@link LeaderOnly} work, so that the next leader may start that work while it is still running on
- * this node.
+ * A bean that transfers leadership gracefully: it first waits for this node's {@link LeaderOnly} work to end. Use it
+ * instead of {@link dev.regente.election.Election#handOff}, which does not wait, so the next leader might start the
+ * same work while it is still running on this node.
  */
 public interface LeadershipTransfer {
     /**

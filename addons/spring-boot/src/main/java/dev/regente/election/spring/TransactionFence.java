@@ -20,10 +20,10 @@ package dev.regente.election.spring;
  */
 public interface TransactionFence {
     /**
-     * Fences the transaction with the {@link CurrentToken}, or else with the token under which this instance leads now.
-     * If a newer leader has used the resource, this call or the commit throws
-     * {@link dev.regente.election.fencing.StaleTokenException}. After a refusal the transaction is rolled back, even if
-     * the exception is caught.
+     * Makes the current transaction commit only if no newer leader has used the resource. The check uses the fencing
+     * token from {@link CurrentToken}, or else the token of this instance's current leadership. If a newer leader has
+     * used the resource, this call or the commit throws {@link dev.regente.election.fencing.StaleTokenException}. After
+     * a refusal the transaction is rolled back, even if the exception is caught.
      *
      * @param resource the name of the protected data, as in {@link dev.regente.election.fencing.JdbcGuard#of}; only one
      *     election or job group may use it

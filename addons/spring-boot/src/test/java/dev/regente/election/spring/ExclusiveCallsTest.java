@@ -39,17 +39,17 @@ class ExclusiveCallsTest {
         }));
         ExclusiveCallRunner calls = new ExclusiveCallRunner("outbox", JobLock.of("outbox", store), store);
         if (history.equals("has run")) {
-            calls.run(() -> true, () -> {});
+            calls.runUnderLock(() -> true, () -> {});
         } else if (history.equals("has followed")) {
             calls.lookForTableOnce();
         }
 
         errorState = state;
-        calls.run(() -> true, () -> runs.add("during the error"));
+        calls.runUnderLock(() -> true, () -> runs.add("during the error"));
         errorState = null;
         JobLock.of("outbox", SlotStore.inDatabase(database))
-                .run(() -> true, () -> calls.run(() -> true, () -> runs.add("beside another run")));
-        calls.run(() -> true, () -> runs.add("afterwards"));
+                .run(() -> true, () -> calls.runUnderLock(() -> true, () -> runs.add("beside another run")));
+        calls.runUnderLock(() -> true, () -> runs.add("afterwards"));
 
         assertThat(runs)
                 .isEqualTo(runsDuringTheError ? List.of("during the error", "afterwards") : List.of("afterwards"));

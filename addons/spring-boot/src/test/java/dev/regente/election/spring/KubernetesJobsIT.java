@@ -113,7 +113,7 @@ class KubernetesJobsIT {
                         .groupElections());
                 if (count == 2) {
                     await(() -> groups.get(0).get("mail").explain().toString().contains("failed at the start"));
-                    server.startAgain();
+                    server.startApiServer();
                 }
                 await(() -> groups.stream()
                         .allMatch(each -> each.values().stream()

@@ -110,11 +110,11 @@ class OrdinaryDayJobsIT {
     void callDuringALateRunIsNotMadeAgain() throws Exception {
         SlotStore store = SlotStore.inDatabase(database);
         ExclusiveCallRunner calls = new ExclusiveCallRunner("outbox", JobLock.of("outbox", store), store);
-        Runnable call = () -> calls.run(() -> true, () -> RUNS.add("second"));
+        Runnable call = () -> calls.runUnderLock(() -> true, () -> RUNS.add("second"));
         JobLock.of("outbox", store).run(() -> true, call);
-        assertThat(calls.isWaiting()).isTrue();
-        calls.run(() -> true, () -> CompletableFuture.runAsync(call).join());
-        assertThat(calls.isWaiting()).isFalse();
+        assertThat(calls.needsRetry()).isTrue();
+        calls.runUnderLock(() -> true, () -> CompletableFuture.runAsync(call).join());
+        assertThat(calls.needsRetry()).isFalse();
         assertThat(RUNS).isEmpty();
     }
 

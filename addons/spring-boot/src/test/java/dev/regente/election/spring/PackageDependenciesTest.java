@@ -22,7 +22,7 @@ class PackageDependenciesTest {
 
     /** The types that all packages may use. The auto-configuration classes are not among them. */
     private static final Set<String> SHARED_TYPES = Set.of(
-            "CurrentRun",
+            "CurrentJobContext",
             "CurrentSlot",
             "CurrentToken",
             "ElectionProperties",

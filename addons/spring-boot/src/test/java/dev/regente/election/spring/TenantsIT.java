@@ -10,7 +10,7 @@ import dev.regente.election.JdbcRegister;
 import dev.regente.election.NotLeaderException;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
-import dev.regente.election.spring.internal.CurrentRun;
+import dev.regente.election.spring.internal.CurrentJobContext;
 import dev.regente.election.spring.internal.database.ApplicationDatabase;
 import dev.regente.election.testing.FakeElection;
 import java.sql.SQLException;
@@ -152,7 +152,7 @@ class TenantsIT {
             Runnable write = () -> transactions.executeWithoutResult(status -> fence.atCommit("orders"));
             assertThatThrownBy(() -> fence.atCommit("orders")).hasMessageContaining("there is no transaction");
             write.run();
-            CurrentRun.swapToken(5);
+            CurrentJobContext.swapToken(5);
             try {
                 assertThatThrownBy(write::run).isInstanceOf(StaleTokenException.class);
                 // code that catches the refusal does not commit either
@@ -162,7 +162,7 @@ class TenantsIT {
                 TENANT.set("second");
                 write.run();
             } finally {
-                CurrentRun.swapToken(0);
+                CurrentJobContext.swapToken(0);
             }
             election.follow(2);
             assertThatThrownBy(write::run).isInstanceOf(NotLeaderException.class);

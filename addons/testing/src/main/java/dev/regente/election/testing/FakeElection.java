@@ -33,13 +33,13 @@ import java.util.function.Consumer;
  * leader and with the lock of this object held. An exception from a callback propagates to that thread.
  */
 public final class FakeElection implements LeaderElection {
-    /** The token of {@link #leading()}. */
+    /** The fencing token that this node has in an election created by {@link #leading()}. */
     public static final long TOKEN = 7;
 
     private static final NodeId SELF = NodeId.of(1);
     private static final int NO_LIMIT = -1;
 
-    private Leadership leadership = initialLeadership();
+    private Leadership leadership = createInitialLeadership();
     private Lead lead;
     /** How many more leadership checks return true; negative for no limit. */
     private int checksLeft = NO_LIMIT;
@@ -89,7 +89,8 @@ public final class FakeElection implements LeaderElection {
     }
 
     /**
-     * Makes this node the leader. If it leads already, that leadership ends first, as {@link RevokeReason#RENEWED}.
+     * Makes this node the leader. If this node leads already, its current leadership is first revoked with the reason
+     * {@link RevokeReason#RENEWED}.
      *
      * @param token the fencing token, which must be larger than every earlier token, as in a real election
      */
@@ -98,7 +99,7 @@ public final class FakeElection implements LeaderElection {
             throw new IllegalArgumentException(
                     "a new token must be larger than the current term " + leadership.term() + ", but was " + token);
         }
-        endLeadership(leaderlessState(), RevokeReason.RENEWED);
+        endLeadership(createLeaderlessState(), RevokeReason.RENEWED);
         lead = Lead.of(token, () -> isLeaderWithToken(token));
         leadership = new Leadership(Optional.of(SELF), token, true, false, Instant.now());
         checksLeft = NO_LIMIT;
@@ -107,8 +108,8 @@ public final class FakeElection implements LeaderElection {
     }
 
     /**
-     * Makes another node the leader, under the next token. A leadership of this node ends as {@link
-     * RevokeReason#SUPERSEDED}.
+     * Makes the node with the given number the leader, in the next term. If this node was the leader, its leadership is
+     * revoked with the reason {@link RevokeReason#SUPERSEDED}.
      */
     public synchronized FakeElection follow(int leader) {
         if (leader == SELF.number()) {
@@ -121,18 +122,24 @@ public final class FakeElection implements LeaderElection {
         return this;
     }
 
-    /** Leaves the cluster without a leader. A leadership of this node ends as {@link RevokeReason#QUORUM_LOST}. */
+    /**
+     * Puts the election into a state without a leader. If this node was the leader, its leadership is revoked with the
+     * reason {@link RevokeReason#QUORUM_LOST}.
+     */
     public synchronized FakeElection loseLeader() {
         return loseLeader(RevokeReason.QUORUM_LOST);
     }
 
-    /** Leaves the cluster without a leader. A leadership of this node ends with the given reason. */
+    /**
+     * Puts the election into a state without a leader. If this node was the leader, its leadership is revoked with the
+     * given reason.
+     */
     public synchronized FakeElection loseLeader(RevokeReason reason) {
-        endLeadership(leaderlessState(), reason);
+        endLeadership(createLeaderlessState(), reason);
         return this;
     }
 
-    private Leadership leaderlessState() {
+    private Leadership createLeaderlessState() {
         return new Leadership(Optional.empty(), leadership.term(), false, false, Instant.now());
     }
 
@@ -146,8 +153,9 @@ public final class FakeElection implements LeaderElection {
     }
 
     /**
-     * Ends the leadership of this node after the code under test has checked {@code checks} more times whether it
-     * leads. Use it to test code that checks once and acts later. Every check counts, including {@link Lead#isValid}.
+     * Makes this node lose its leadership after a number of leadership checks: the next {@code checks} checks succeed,
+     * and the following one fails. Use this method to test code that checks once and acts later. Every call that asks
+     * whether this node leads counts as a check, including {@link Lead#isValid}.
      */
     public synchronized FakeElection loseLeadAfter(int checks) {
         checksLeft = checks;
@@ -163,7 +171,7 @@ public final class FakeElection implements LeaderElection {
         return this;
     }
 
-    private static Leadership initialLeadership() {
+    private static Leadership createInitialLeadership() {
         return new Leadership(Optional.empty(), 0, false, false, Instant.EPOCH);
     }
 
@@ -182,6 +190,10 @@ public final class FakeElection implements LeaderElection {
         return lead != null;
     }
 
+    /**
+     * Returns this node's current leadership, or empty if it does not lead. Counts as a check for {@link
+     * #loseLeadAfter}.
+     */
     @Override
     public synchronized Optional<Lead> lead() {
         return isLeader() ? Optional.of(lead) : Optional.empty();

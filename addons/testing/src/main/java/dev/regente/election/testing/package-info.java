@@ -1,4 +1,4 @@
-/** A fake election, for tests of code that asks whether it leads. */
+/** Provides a fake election, with which you can unit-test code that depends on whether its node is the leader. */
 @NullMarked
 package dev.regente.election.testing;
 

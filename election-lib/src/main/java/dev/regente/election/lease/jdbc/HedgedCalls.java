@@ -13,10 +13,10 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a series of statements on one connection, and sends a statement again on a second connection if it has no answer
- * after half a second. The first answer counts, and the series continues on its connection. So a single connection that
- * stops responding does not cost the leader its lease. The first attempt is not cancelled, because a database that is
- * only slow answers it first.
+ * Runs a series of statements on one connection, and <i>hedges</i> each of them: if a statement has no answer after
+ * half a second, it is sent again on a second connection. The first successful answer counts, and the series continues
+ * on the connection that gave it. So a single connection that stops responding does not cost the leader its lease. The
+ * first attempt is not cancelled, because if the database is merely slow, the first attempt is answered first.
  *
  * <p>Each statement must therefore be safe to run twice. Used by one thread.
  */
@@ -37,8 +37,11 @@ final class HedgedCalls implements AutoCloseable {
         worker = new Worker();
     }
 
-    /** Returns the first result; if all attempts fail, throws the failure of the first one. */
-    <T extends @Nullable Object> T call(BorrowedConnection.Work<T> work) throws SQLException {
+    /**
+     * Runs the work, and runs it again on a second connection if the first attempt is slow. Returns the result of the
+     * attempt that succeeds first. If all attempts fail, throws the failure of the first attempt.
+     */
+    <T extends @Nullable Object> T runHedged(BorrowedConnection.Work<T> work) throws SQLException {
         try {
             CompletableFuture<T> first = worker.submit(work);
             wasHedged = !awaitCompletion(first, HEDGE_MILLIS);
@@ -112,8 +115,8 @@ final class HedgedCalls implements AutoCloseable {
     }
 
     /**
-     * A connection with a thread of its own, because neither a pool nor a driver that waits for a socket can be
-     * interrupted.
+     * A connection with a thread of its own. The thread is needed so that the caller can stop waiting: neither a pool
+     * nor a driver that waits for a socket can be interrupted.
      */
     private final class Worker {
         private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
@@ -129,7 +132,7 @@ final class HedgedCalls implements AutoCloseable {
             CompletableFuture<T> result = new CompletableFuture<>();
             thread.execute(() -> {
                 try {
-                    result.complete(run(work));
+                    result.complete(runOnConnection(work));
                 } catch (Throwable e) {
                     result.completeExceptionally(e);
                 }
@@ -137,14 +140,14 @@ final class HedgedCalls implements AutoCloseable {
             return result;
         }
 
-        private <T extends @Nullable Object> T run(BorrowedConnection.Work<T> work) throws SQLException {
+        private <T extends @Nullable Object> T runOnConnection(BorrowedConnection.Work<T> work) throws SQLException {
             if (connection == null) {
                 connection = BorrowedConnection.borrowOnLibraryThread(database);
             }
             if (isAbandoned) {
                 throw new CancellationException();
             }
-            return connection.run(work);
+            return connection.runInAutoCommit(work);
         }
 
         /**

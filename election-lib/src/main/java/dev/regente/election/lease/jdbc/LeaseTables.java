@@ -2,8 +2,8 @@ package dev.regente.election.lease.jdbc;
 
 import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.jdbc.Table;
+import dev.regente.election.jdbc.TableCache;
 import dev.regente.election.jdbc.TableLocation;
-import dev.regente.election.jdbc.Tables;
 import dev.regente.election.jdbc.TimeLimitedSql;
 import dev.regente.election.lease.Candidate;
 import dev.regente.election.lease.LeaseRecord;
@@ -33,8 +33,9 @@ public final class LeaseTables implements LeaseStore.Session {
     private final Table elections;
     private final Table candidates;
     /**
-     * The elections that have an unacknowledged write, each with the row that the write expected. A read may show the
-     * result of such a write before the write is replicated. That result must not make a node the leader yet.
+     * The elections that have an unacknowledged write, each with the row that the write expected to replace. A plain
+     * read may show the result of such a write before it is replicated, which must not make a node the leader. So reads
+     * of these elections wait for the replication.
      */
     private final Map<String, LeaseRecord> inDoubt = new HashMap<>();
 
@@ -50,17 +51,19 @@ public final class LeaseTables implements LeaseStore.Session {
     }
 
     /**
-     * Finds the tables, and creates them at the first use of the database. Refuses a connection in a transaction of the
-     * caller.
+     * Finds the tables, and creates them at the first use of the database. Throws if the {@code DataSource} returns a
+     * connection that is inside a transaction of the caller.
      */
     public LeaseTables(DataSource database, TableLocation place, String cluster) throws IOException {
         this.database = database;
         this.cluster = cluster;
         try {
-            elections = Tables.find(database, place, ELECTIONS, (name, dialect) -> formatElectionsDefinition(name));
-            candidates = Tables.find(database, place, CANDIDATES, (name, dialect) -> formatCandidatesDefinition(name));
+            elections = TableCache.findOrCreate(
+                    database, place, ELECTIONS, (name, dialect) -> formatElectionsDefinition(name));
+            candidates = TableCache.findOrCreate(
+                    database, place, CANDIDATES, (name, dialect) -> formatCandidatesDefinition(name));
             String select = "SELECT cluster_name FROM %s WHERE cluster_name = ?";
-            for (String found : BorrowedConnection.call(
+            for (String found : BorrowedConnection.borrowAndRun(
                     database, it -> candidates.query(it, select, row -> row.getString(1), cluster))) {
                 checkNoNameCollision("cluster", cluster, found);
             }
@@ -94,15 +97,15 @@ public final class LeaseTables implements LeaseStore.Session {
         try (HedgedCalls calls = new HedgedCalls(database)) {
             batch.set(calls);
             // Wait for a connection first, so that requests that are queued in the meantime can join this batch.
-            call(connection -> null);
+            runOnConnection(connection -> null);
             operations.run();
         } finally {
             batch.remove();
         }
     }
 
-    private <T extends @Nullable Object> T call(BorrowedConnection.Work<T> work) throws IOException {
-        return runWithHedgedCalls(calls -> calls.call(work));
+    private <T extends @Nullable Object> T runOnConnection(BorrowedConnection.Work<T> work) throws IOException {
+        return runWithHedgedCalls(calls -> calls.runHedged(work));
     }
 
     private <T extends @Nullable Object> T runWithHedgedCalls(Statements<T> statements) throws IOException {
@@ -120,7 +123,7 @@ public final class LeaseTables implements LeaseStore.Session {
     public LeaseRecord read(String election) throws IOException {
         NamedRow found = runWithHedgedCalls(calls -> {
             NamedRow row = read(calls, election);
-            return row == null ? insert(calls, election) : row;
+            return row == null ? insertElectionRow(calls, election) : row;
         });
         checkNoNameCollision("election", election, found.election());
         return found.row();
@@ -129,19 +132,19 @@ public final class LeaseTables implements LeaseStore.Session {
     @Override
     public LeaseRecord compareAndSet(String election, LeaseRecord expected, LeaseRecord next) throws IOException {
         LeaseRecord present = replaceOrRead(election, expected, next);
-        // Try again if the row became the expected one between the update and the read. That happens when a leader's
-        // message that it has resigned arrives before that leader has freed the row.
+        // Try again if the row became the expected one between the update and the read. That happens when a resigning
+        // leader's message reaches this node before that leader has freed the row.
         return present.equals(expected) ? replaceOrRead(election, expected, next) : present;
     }
 
     private LeaseRecord replaceOrRead(String election, LeaseRecord expected, LeaseRecord next) throws IOException {
-        return runWithHedgedCalls(calls -> replace(calls, election, expected, next)) ? next : read(election);
+        return runWithHedgedCalls(calls -> replaceElectionRow(calls, election, expected, next)) ? next : read(election);
     }
 
-    private boolean replace(HedgedCalls calls, String election, LeaseRecord expected, LeaseRecord next)
+    private boolean replaceElectionRow(HedgedCalls calls, String election, LeaseRecord expected, LeaseRecord next)
             throws SQLException {
         LeaseRecord earlier = inDoubt.put(election, expected);
-        int changed = calls.call(connection -> elections.update(
+        int changed = calls.runHedged(connection -> elections.update(
                 connection,
                 "UPDATE %s SET term = ?, holder = ?, holder_identity = ?, row_version = ?" + IS_ELECTION
                         + " AND term = ? AND holder_identity = ? AND row_version = ?",
@@ -162,10 +165,10 @@ public final class LeaseTables implements LeaseStore.Session {
 
     private @Nullable NamedRow read(HedgedCalls calls, String election) throws SQLException {
         String select = "SELECT term, holder, holder_identity, row_version, election_name FROM %s" + IS_ELECTION;
-        TimeLimitedSql.Row<NamedRow> reader = row -> new NamedRow(
+        TimeLimitedSql.RowReader<NamedRow> reader = row -> new NamedRow(
                 row.getString(5), new LeaseRecord(row.getLong(1), row.getInt(2), row.getLong(3), row.getLong(4)));
         boolean isInDoubt = inDoubt.containsKey(election);
-        List<NamedRow> rows = calls.call(connection -> isInDoubt
+        List<NamedRow> rows = calls.runHedged(connection -> isInDoubt
                 ? elections.queryReplicated(connection, select, reader, cluster, election)
                 : elections.query(connection, select, reader, cluster, election));
         if (rows.isEmpty()) {
@@ -188,10 +191,12 @@ public final class LeaseTables implements LeaseStore.Session {
         }
     }
 
-    /** Adds the first row of an election, unless another node does so at this moment. */
-    private NamedRow insert(HedgedCalls calls, String election) throws SQLException {
+    /**
+     * Adds the first row of an election, unless another node is adding it at this moment, and returns the stored row.
+     */
+    private NamedRow insertElectionRow(HedgedCalls calls, String election) throws SQLException {
         try {
-            calls.call(connection -> elections.update(
+            calls.runHedged(connection -> elections.update(
                     connection,
                     "INSERT INTO %s (cluster_name, election_name, term, holder, holder_identity, row_version)"
                             + " VALUES (?, ?, 0, 0, 0, 0)",
@@ -212,9 +217,9 @@ public final class LeaseTables implements LeaseStore.Session {
     public List<Candidate> candidates() throws IOException {
         String select = "SELECT candidate, candidate_identity, address, signs, settings, secret FROM %s"
                 + " WHERE cluster_name = ? ORDER BY candidate";
-        TimeLimitedSql.Row<Candidate> reader = row -> new Candidate(
+        TimeLimitedSql.RowReader<Candidate> reader = row -> new Candidate(
                 row.getInt(1), row.getLong(2), row.getString(3), row.getLong(4), row.getString(5), row.getString(6));
-        return call(connection -> candidates.query(connection, select, reader, cluster));
+        return runOnConnection(connection -> candidates.query(connection, select, reader, cluster));
     }
 
     @Override
@@ -222,7 +227,7 @@ public final class LeaseTables implements LeaseStore.Session {
         String insert = "INSERT INTO %s (cluster_name, candidate, candidate_identity, address, signs, settings, secret)"
                 + " VALUES (?, ?, ?, ?, ?, ?, ?)";
         try {
-            update(
+            updateCandidatesTable(
                     insert,
                     cluster,
                     it.number(),
@@ -249,12 +254,12 @@ public final class LeaseTables implements LeaseStore.Session {
     @Override
     public boolean renew(Candidate it) throws IOException {
         String update = "UPDATE %s SET signs = ?, address = ?" + IS_CANDIDATE;
-        return update(update, it.heartbeats(), it.address(), cluster, it.number(), it.identity()) == 1;
+        return updateCandidatesTable(update, it.heartbeats(), it.address(), cluster, it.number(), it.identity()) == 1;
     }
 
     @Override
     public void leave(Candidate it) throws IOException {
-        update(
+        updateCandidatesTable(
                 "DELETE FROM %s" + IS_CANDIDATE + " AND signs = ?",
                 cluster,
                 it.number(),
@@ -262,7 +267,7 @@ public final class LeaseTables implements LeaseStore.Session {
                 it.heartbeats());
     }
 
-    private int update(String statement, @Nullable Object... values) throws IOException {
-        return call(connection -> candidates.update(connection, statement, values));
+    private int updateCandidatesTable(String statement, @Nullable Object... values) throws IOException {
+        return runOnConnection(connection -> candidates.update(connection, statement, values));
     }
 }

@@ -49,6 +49,10 @@ final class HeldLease {
         return token > 0 && nowNanos - endNanos < 0;
     }
 
+    /**
+     * Returns how long one successful write lets this node lead. At the safety level {@code leased} this is a little
+     * less than the configured lease, to allow for clock drift.
+     */
     private long leaseNanos() {
         boolean isShorter = node.settings().isLeased() && !removed.contains(LeaseRule.DRIFT_OFF_THE_LEASE);
         return isShorter
@@ -88,14 +92,15 @@ final class HeldLease {
         return true;
     }
 
-    void warnOfEnd() {
+    /** Warns the application that the lease is about to expire, if this node holds a token. */
+    void warnOfExpiry() {
         if (holdsToken()) {
             node.publish(new ElectionNotice.AtRisk(token, endNanos));
         }
     }
 
     /** Ends the leadership. Its token never becomes valid again. */
-    void end(Reason reason) {
+    void endLeadership(Reason reason) {
         node.stopTimer(HEARTBEAT);
         node.stopTimer(RENEWAL);
         node.stopTimer(LEAD_END);

@@ -17,7 +17,10 @@ public final class HolderIdentity {
 
     private HolderIdentity() {}
 
-    /** Returns an identity. A lease with more than three significant digits is rounded up. */
+    /**
+     * Creates an identity from a lease duration and a random number. The duration is rounded up to whole milliseconds,
+     * and then to about three significant digits.
+     */
     public static long of(Duration lease, long random) {
         long digits = (lease.toNanos() + 999_999) / 1_000_000;
         long exponent = 0;
@@ -28,16 +31,16 @@ public final class HolderIdentity {
     }
 
     /**
-     * Returns whether the process with the given identity runs release 0.3, which waits for its own lease duration
-     * instead of the holder's.
+     * Returns whether the process with the given identity runs release 0.3. Before such a process takes over from a
+     * leader, it waits for its own configured lease duration, and ignores the duration in the leader's identity.
      */
-    public static boolean ignoresLeases(long identity) {
+    public static boolean isLegacyIdentity(long identity) {
         return identity < 0;
     }
 
     /** Returns the lease duration that is encoded in an identity, or 0 if none is. */
-    public static long leaseNanos(long identity) {
-        if (ignoresLeases(identity)) {
+    public static long decodeLeaseNanos(long identity) {
+        if (isLegacyIdentity(identity)) {
             return 0;
         }
         long millis = identity & MOST_DIGITS;

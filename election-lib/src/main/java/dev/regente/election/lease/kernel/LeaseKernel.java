@@ -31,14 +31,16 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The election protocol, as a deterministic state machine (a <i>kernel</i>), of a node that uses a lease store (a
- * database or Kubernetes) instead of a majority of voters. The node that has written itself into the store's row is the
- * leader, and the term in the row is its token. So each token has one holder, whatever clocks and networks do. The
- * rules are in {@code docs/internals/protocol/register.md}.
+ * The election protocol of a node that uses a lease store (a database or Kubernetes) instead of a majority of voters.
+ * The protocol is a deterministic state machine, called a <i>kernel</i>.
+ *
+ * <p>The store keeps one record for each election, called the <i>row</i>. The node that has written its own id into the
+ * row is the leader, and the term in the row is its fencing token. So each token has one holder, even if clocks or
+ * networks misbehave. The rules are in {@code docs/internals/protocol/register.md}.
  *
  * <p>The kernel treats the store like a peer: it sends requests as messages, and answers may arrive late or never. The
- * other candidates are the nodes that have connected. Through the leader's heartbeats they detect its failure within
- * milliseconds; a node that receives no heartbeats polls the row.
+ * other candidates are the nodes that have connected to this node. They receive the leader's heartbeats, and so detect
+ * its failure within milliseconds. A node that receives no heartbeats polls the row instead.
  */
 public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
     /** The id under which a server's kernels send messages to the lease store. No candidate has it. */
@@ -52,7 +54,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
 
     /**
      * The name of the saved-state field that says whether a leadership transfer is pending. Releases before 0.6 lack
-     * it, so it is left out of that hash too.
+     * this field, so it is left out of the fingerprint (the hash) of a recorded run.
      */
     public static final String AWAITS_SUCCESSOR = "awaitsSuccessor";
 
@@ -85,7 +87,8 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
             Function<Nominator.Confirmation, Nominator> algorithm) {
         this(
                 storeName,
-                new LeaseStateMachine(settings, STORE, algorithm, HolderIdentity::leaseNanos, renewalNanos, Set.of()));
+                new LeaseStateMachine(
+                        settings, STORE, algorithm, HolderIdentity::decodeLeaseNanos, renewalNanos, Set.of()));
     }
 
     /**
@@ -221,11 +224,11 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
             node.explain(
                     "ignored-message", "type", body.type(), "from", from); // Another process uses this node's number.
         } else if (body instanceof RowAnswer answer) {
-            roles.handleAnswer(answer);
+            roles.handleStoreAnswer(answer);
         } else if (body instanceof Introduction it) {
             node.addOrUpdateMember(new Roster.Member(from, Roster.Role.VOTER, it.priority()));
             setEligible(from, it.mayLead());
-            roles.handleTerm(it.term());
+            roles.handleReportedTerm(it.term());
         } else if (body instanceof HoldsRow held) {
             roles.handleHeartbeat(from, message.boot(), held);
         } else if (body instanceof HeartbeatAck ack) {
@@ -260,7 +263,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
             case Follower.LEADER_SILENT -> roles.suspectLeader("silent");
             case HeldLease.HEARTBEAT -> roles.sendHeartbeats();
             case HeldLease.RENEWAL -> roles.writeRow();
-            case HeldLease.AT_RISK -> lead.warnOfEnd();
+            case HeldLease.AT_RISK -> lead.warnOfExpiry();
             case HeldLease.LEAD_END -> roles.endLeadership(Reason.QUORUM_LOST);
             default -> roles.nominator.onTimer(timer);
         }
@@ -283,15 +286,17 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
     @Override
     public void asked(Ask ask, Host<ElectionMessage> host) {
         if (ask instanceof ElectionAsk.HandOff handOff) {
-            handOff(handOff.target());
+            transferLeadership(handOff.target());
         } else if (ask instanceof ElectionAsk.StepDown stepDown) {
             node.startTimer(STEP_DOWN_END, stepDown.forNanos());
             roles.setSteppedDown(true);
         } else if (ask instanceof ElectionAsk.Eligible eligible) {
             roles.setEligible(eligible.eligible(), eligible.reason());
         } else if (ask instanceof ElectionAsk.TermFloor floor) {
-            // If this node leads in exactly this term, report the next one, so that it takes a new token.
-            roles.handleTerm(lead.holdsToken() && lead.token() == floor.term() ? floor.term() + 1 : floor.term());
+            // The application reports a token that has already been used elsewhere. If this node leads with exactly
+            // that token, record the next higher term, which makes the node take a new token.
+            roles.handleReportedTerm(
+                    lead.holdsToken() && lead.token() == floor.term() ? floor.term() + 1 : floor.term());
         } else if (ask instanceof ElectionAsk.ClockGap) {
             roles.resign(Reason.CLOCK_GAP, null);
         } else if (ask instanceof ElectionAsk.Expired expired) {
@@ -306,7 +311,11 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         }
     }
 
-    private void handOff(NodeId requested) {
+    /**
+     * Transfers the leadership to {@code requested}, or to the best follower if that argument is null, and publishes
+     * whether the transfer was possible.
+     */
+    private void transferLeadership(NodeId requested) {
         NodeId target = requested != null ? requested : findBestFollower();
         String why = null;
         if (!lead.holdsToken()) {

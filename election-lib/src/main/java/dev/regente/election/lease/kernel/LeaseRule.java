@@ -8,9 +8,12 @@ package dev.regente.election.lease.kernel;
  * term. A leader that gives up <i>releases</i> the row by writing it without a holder.
  */
 public enum LeaseRule {
-    /** Each row that a process writes has a version of its own, also when it only renews the leadership. */
+    /** Every write gives the row a new version number, even a write that only renews the leadership. */
     OWN_VERSION,
-    /** A term is above all terms that its candidate has seen, not only above that of the row. */
+    /**
+     * A candidate chooses a term that is higher than every term it has seen, and not merely higher than the term in the
+     * row.
+     */
     ABOVE_ALL_SEEN,
     /** A lease is measured from the moment at which the write was sent, not from the answer. */
     LEASE_FROM_SEND,
@@ -19,16 +22,23 @@ public enum LeaseRule {
      * safety margin.
      */
     DRIFT_OFF_THE_LEASE,
-    /** A candidate waits for a whole lease after it first saw the current version of the row. */
+    /**
+     * Before a candidate takes a row that another node holds, it waits for a whole lease, counted from when it first
+     * saw the current version of the row.
+     */
     WHOLE_WAIT,
-    /** A leadership is over before the row is released. */
+    /** A leader stops acting as the leader before it releases the row. */
     END_BEFORE_RELEASE,
-    /** A release ends the wait only for terms up to the one that its sender released. */
+    /**
+     * When a leader announces that it has released a term, candidates stop waiting for the lease only of that term and
+     * of earlier terms. They still wait if the same process leads again in a later term.
+     */
     EXACT_RELEASE,
     /** A token never becomes valid again after its leadership has ended. */
     ENDED_LEAD_STAYS_ENDED,
     /**
-     * A row whose holder is unknown counts as held: at the safety level {@code leased}, a candidate waits for a lease.
+     * If the row is new or was reset, an earlier leader may still be acting. So at the safety level {@code leased}, a
+     * candidate waits for a whole lease before it takes such a row.
      */
     UNKNOWN_IS_HELD
 }

@@ -32,11 +32,12 @@ import java.util.function.LongUnaryOperator;
 final class LeaseStateMachine implements Nominator.Confirmation {
     /** The timer for the store's answer. When it fires, the node reads the row, in case a message was lost. */
     static final String ANSWER = "REGISTER-ANSWER";
-    /** The timer for polling the row. The node does not read it while heartbeats show that the holder is alive. */
+    /** The timer for polling the row. The node skips the poll while heartbeats show that the leader is alive. */
     static final String POLL = "REGISTER-LOOK";
     /** The timer that fires when the lease of the row's holder has expired. */
     static final String TAKE = "REGISTER-TAKE";
 
+    /** The timer that starts a new nomination after a back-off. */
     static final String RETRY = "RETRY";
 
     final LocalNode node;
@@ -45,7 +46,10 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     final Follower follower;
     final Nominator nominator;
     private final Stagger stagger;
-    /** Maps an identity to its lease in nanoseconds; 0 means that the lease equals this node's own. */
+    /**
+     * Maps the identity of a process to that process's lease duration in nanoseconds. A result of 0 means the same
+     * duration as this node's.
+     */
     private final LongUnaryOperator holderLease;
 
     private final Set<LeaseRule> removed = EnumSet.noneOf(LeaseRule.class);
@@ -53,7 +57,8 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     /** Whether this node tries to take the row. */
     private boolean campaigning;
     /**
-     * The process whose terms up to {@link #endedTerm} have ended, so that their leases need not be awaited; 0 if none.
+     * The identity of a former leader whose terms up to {@link #endedTerm} count as ended, or 0 if there is none. A
+     * candidate need not wait for the leases of those terms to expire.
      */
     private long endedIdentity;
 
@@ -103,7 +108,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     void readRow() {
-        access.read();
+        access.readRow();
         startAnswerTimer();
     }
 
@@ -120,7 +125,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
      */
     private void releaseRow(boolean hasLed, NodeId target) {
         if (access.mayHoldRow()) {
-            RegisterRow released = access.release();
+            RegisterRow released = access.releaseRow();
             startAnswerTimer();
             if (hasLed) {
                 node.connectedPeers().forEach(peer -> node.send(peer, new ReleasesRow(released, target)));
@@ -128,7 +133,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         }
     }
 
-    void handleAnswer(RowAnswer answer) {
+    void handleStoreAnswer(RowAnswer answer) {
         if (lead.holdsToken() && !lead.isLeader(node.now())) {
             // Do not renew an expired lease: the application may have seen it expire, and LEAD_END is about to fire.
             return;
@@ -174,7 +179,10 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         sendHeartbeats();
     }
 
-    /** Follows the holder of the row, if no heartbeats arrive. */
+    /**
+     * Follows the node that the row names as the leader, unless this node already receives a leader's heartbeats. If
+     * the row names no node, starts to look for a new leader.
+     */
     private void followRowHolder() {
         RegisterRow row = access.row();
         if (row.holder() == null) {
@@ -198,7 +206,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         if (access.isRowKnown() && barred == 0) {
             suspectLeader("row-unchanged");
         }
-        if (!campaigning && !access.isWaiting()) {
+        if (!campaigning && !access.isAwaitingAnswer()) {
             readRow();
         }
     }
@@ -228,7 +236,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         if (row.identity() == endedIdentity) {
             endedIdentity = 0;
         }
-        access.observe(row);
+        access.observeRow(row);
         awaitsSuccessor = false;
         if (!follower.isFollowing(from, row.term())) {
             endCampaign();
@@ -243,12 +251,12 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     /**
-     * Records a term that was seen. If it is above this leader's own, the leader takes a new token, because the lease
-     * store may have lost that term.
+     * Records a term that a peer or the application has reported. If this node leads in a lower term, the lease store
+     * may have lost the reported term, so this node writes the row again to get a higher token.
      */
-    void handleTerm(long term) {
+    void handleReportedTerm(long term) {
         access.observeTerm(term);
-        if (lead.holdsToken() && lead.token() < term && !access.isWaiting()) {
+        if (lead.holdsToken() && lead.token() < term && !access.isAwaitingAnswer()) {
             writeRow();
         }
     }
@@ -256,7 +264,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     void handleRelease(NodeId from, long identity, ReleasesRow released) {
         endedIdentity = identity;
         endedTerm = released.row().term();
-        access.observe(released.row());
+        access.observeRow(released.row());
         if (lead.holdsToken() || !from.equals(follower.leader())) {
             return;
         }
@@ -275,8 +283,8 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     /**
-     * Looks for a new leader. At the safety level {@code tokens} nobody waits for the end of a suspected leader's
-     * lease.
+     * Stops trusting the current leader and starts to look for a new leader. At the safety level {@code tokens}, this
+     * node will not wait for the suspected leader's lease to expire.
      */
     void suspectLeader(String reason) {
         if (follower.isFollowing() && !node.settings().isLeased()) {
@@ -308,7 +316,8 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     /**
-     * Returns how long the holder's lease may still run. It lasts a whole lease from when this node first saw the row.
+     * Returns how long this node must still wait for the lease of the row's holder to expire, or 0 if it need not wait.
+     * The lease is counted from the moment when this node first saw the current version of the row.
      */
     private long remainingHolderLeaseNanos() {
         RegisterRow row = access.row();
@@ -332,18 +341,21 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     public void campaign() {
         campaigning = true;
         takeRowWhenLeaseExpires();
-        if (!access.isWaiting()) {
+        if (!access.isAwaitingAnswer()) {
             // Read the row, because the leader may have renewed it before it died.
             readRow();
         }
     }
 
-    /** Takes the row, or starts the wait for the end of its holder's lease. */
+    /**
+     * Writes this node into the row if the holder's lease has expired. Otherwise starts a timer that calls this method
+     * again at the expiry.
+     */
     void takeRowWhenLeaseExpires() {
         long barred = remainingHolderLeaseNanos();
         if (barred > 0) {
             node.startTimer(TAKE, barred);
-        } else if (!access.isWaiting()) {
+        } else if (!access.isAwaitingAnswer()) {
             writeRow();
         }
     }
@@ -356,7 +368,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     void endLeadership(Reason reason) {
-        lead.end(reason);
+        lead.endLeadership(reason);
         follower.suspectLeader(reason.name().toLowerCase(Locale.ROOT).replace('_', '-'));
         schedulePoll(node.settings().timeoutNanos());
     }
@@ -407,9 +419,11 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     /**
-     * Returns whether it is worth asking {@code peer} to campaign. The lost leader is excluded, because its connection
-     * may stay open for long, and waiting for its answer would take longer than all other nodes wait for their turn to
-     * campaign.
+     * Returns whether it is worth asking {@code peer} to campaign, which requires a connection to that peer.
+     *
+     * <p>If the nodes campaign one after another in order of rank, the leader that was just lost is not asked either.
+     * Its connection may stay open long after it has failed. While this node waited for an answer from it, the turns of
+     * all other nodes would come.
      */
     @Override
     public boolean isWorthAsking(NodeId peer) {

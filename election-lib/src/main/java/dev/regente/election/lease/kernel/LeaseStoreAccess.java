@@ -13,9 +13,10 @@ import java.util.Set;
  * Sends this node's requests to the lease store, and tracks the request in flight and the last known <i>row</i>, which
  * is the store's record of the election's leader.
  *
- * <p>A write is never repeated, because no two rows may be equal. If its answer is lost, the node reads the row to
- * learn whether the write took effect. The first answer to the write or to any of these reads counts, however late it
- * is. An answer to a request from before the write says nothing about that write, and is ignored.
+ * <p>Every write must store a row that differs from all earlier rows, so a write is never repeated. If the answer to a
+ * write is lost, the node reads the row to learn whether the write took effect. The node accepts the first answer that
+ * arrives, however late, whether it answers the write or one of these reads. An answer to a request from before the
+ * write says nothing about that write, and is ignored.
  */
 final class LeaseStoreAccess {
     /** What an answer means. */
@@ -24,7 +25,7 @@ final class LeaseStoreAccess {
         IGNORED,
         /** The row was read. */
         READ,
-        /** The row was not the expected one, so that it could not be written. */
+        /** The write was refused, because the stored row was not the row that this node expected. */
         REFUSED,
         /** The row is the one that this node wrote last. */
         WRITTEN
@@ -46,15 +47,24 @@ final class LeaseStoreAccess {
     /** The number of the last request. */
     private long request;
 
-    /** How many unanswered requests precede the last one and are repeated by it. */
+    /**
+     * How many requests just before the last request got no answer. The last request is a retry of them, so their late
+     * answers are still accepted.
+     */
     private long unanswered;
-    /** The last unanswered request that was sent before another candidate reported a newer row; 0 if none. */
+    /**
+     * The number of the request that was in flight when another candidate reported a newer row, or 0 if there was none.
+     * Answers to requests up to this number may contain an outdated row.
+     */
     private long overtaken;
 
     private boolean waiting;
     /** The row that the last request was to replace; null if it only read. */
     private RegisterRow expected;
-    /** The last row that this node tried to write, until an answer shows whether it did; or null. */
+    /**
+     * The row that this node has tried to write, as long as no answer has shown whether the write succeeded; otherwise
+     * null.
+     */
     private RegisterRow pendingWrite;
     /** When {@link #pendingWrite} was sent. */
     private long pendingWriteNanos;
@@ -87,7 +97,7 @@ final class LeaseStoreAccess {
         return row.holder() != null && row.identity() == node.identity();
     }
 
-    boolean isWaiting() {
+    boolean isAwaitingAnswer() {
         return waiting;
     }
 
@@ -113,11 +123,14 @@ final class LeaseStoreAccess {
     // ------------------------------------------------------------------ requests
 
     /** Reads the row. */
-    void read() {
+    void readRow() {
         send(row, null);
     }
 
-    /** Writes this node into the row, if the row is still the known one. */
+    /**
+     * Asks the store to record this node as the holder in {@code term}. The write succeeds only if the stored row still
+     * equals the last row that this node knows.
+     */
     void writeSelfAsHolder(long term) {
         boolean isRenewal = isHeldByThisProcess() && term == row.term();
         if (!isRenewal || !removed.contains(LeaseRule.OWN_VERSION)) {
@@ -133,10 +146,13 @@ final class LeaseStoreAccess {
     }
 
     /**
-     * Releases the row by writing one without a holder. If the result of the last write is unknown, both possible rows
-     * are replaced, because this process may exit before it could read which of them is stored.
+     * Releases the row by writing a row without a holder, and returns that new row.
+     *
+     * <p>If the result of the previous write is unknown, the store may contain either the old row or the row of that
+     * write. One request is then sent for each case in which this node is the holder, because this process may exit
+     * before it could read which row is stored.
      */
-    RegisterRow release() {
+    RegisterRow releaseRow() {
         RegisterRow undecided = pendingWrite;
         highestVersion++;
         recordPendingWrite(new RegisterRow(
@@ -172,15 +188,16 @@ final class LeaseStoreAccess {
         if (!waiting || answer.request() < request - unanswered || answer.request() > request) {
             return Result.IGNORED;
         }
-        // Ignore a row that is only outdated by delay. If a later request returns an older row, the lease store has
-        // lost data, and that answer counts.
+        // Ignore a delayed answer whose row is older than a row that another candidate has reported since. If the
+        // answer to a later request also contains an older row, then the lease store has lost data, and that answer is
+        // accepted.
         if (answer.request() < request && answer.request() <= overtaken && current != null && isNewer(row, current)) {
             return Result.IGNORED;
         }
         boolean isWritten = current != null && current.equals(pendingWrite);
         if (current == null || (!isWritten && current.equals(expected))) {
-            // Either the lease store failed, or it refused the write while showing the expected row, as a database does
-            // that reads from a replica.
+            // Either the lease store failed, or it refused the write although it returned the expected row. A database
+            // that reads from a replica can do the latter.
             node.explain("register-failed", "row", current == null ? "unknown" : current);
             return Result.IGNORED;
         }
@@ -194,7 +211,7 @@ final class LeaseStoreAccess {
     }
 
     /** Records a row that its holder has sent to this node, if it is newer than the known one. */
-    void observe(RegisterRow shown) {
+    void observeRow(RegisterRow shown) {
         if (isNewer(shown, row)) {
             overtaken = waiting ? request : 0;
             updateKnownRow(shown);

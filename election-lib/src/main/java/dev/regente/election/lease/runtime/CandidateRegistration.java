@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers this process in the list of candidates of a lease store (a database or Kubernetes), and keeps its entry
- * alive. While something prevents that, such as candidates with incompatible settings, the process is not listed and
- * only follows the leader.
+ * Registers this process in the list of candidates of a lease store (a database or Kubernetes), and renews its entry
+ * regularly. If the process cannot register, for example because other candidates have incompatible settings, it stays
+ * off the list and only follows the leader.
  *
- * <p>Methods block for as long as the store does. Used by one thread at a time.
+ * <p>Each method that uses the store blocks until the store answers. Used by one thread at a time.
  */
 public final class CandidateRegistration {
     /** The logger keeps its name from earlier releases, because operators configure loggers by name. */
@@ -36,7 +36,8 @@ public final class CandidateRegistration {
     private static final int INTERVALS_UNTIL_DEAD = 6;
     private static final int SECRET_BYTES = 32;
     /**
-     * An unlisted process reads the list this many times per interval, because there may be no leader while it waits.
+     * How many times per renewal interval a process reads the list while it cannot register. It reads so often because
+     * the cluster may have no leader until this process has registered.
      */
     private static final int READS_WHILE_WAITING = 10;
 
@@ -61,9 +62,11 @@ public final class CandidateRegistration {
     }
 
     /**
-     * Registers as a candidate under the smallest free number. Also returns normally if the list is full, other
-     * candidates have incompatible settings, or the store {@linkplain LeaseStore#startsDespite has an outage}; a later
-     * call of {@link #renew} then registers.
+     * Registers this process as a candidate, under the smallest free node number.
+     *
+     * <p>If the list is full, other candidates have incompatible settings, or the store {@linkplain
+     * LeaseStore#startsDespite has an outage}, this method returns without registering. A later call of {@link #renew}
+     * then tries again.
      *
      * @param identity a {@link HolderIdentity} of this process
      * @param sharedSettings the settings that all candidates must share, and the lease, as text
@@ -74,7 +77,7 @@ public final class CandidateRegistration {
             LeaseStore store, String cluster, long identity, String sharedSettings, boolean hasOwnKey)
             throws RegistrationException {
         try {
-            Candidate unlisted = new Candidate(pickUnlikelyNumber(), identity, null, 0, sharedSettings, "");
+            Candidate unlisted = new Candidate(pickProvisionalNumber(), identity, null, 0, sharedSettings, "");
             CandidateRegistration registration =
                     new CandidateRegistration(store.settings(), store.open(cluster), unlisted, hasOwnKey);
             try {
@@ -95,9 +98,9 @@ public final class CandidateRegistration {
     private void join() throws IOException {
         int refused = 0;
         do {
-            List<Candidate> present = removeDead(() -> {});
+            List<Candidate> present = removeDeadCandidates(() -> {});
             updateObstacle(present);
-            int first = obstacle == null ? refused % MAX_CANDIDATES + 1 : pickUnlikelyNumber();
+            int first = obstacle == null ? refused % MAX_CANDIDATES + 1 : pickProvisionalNumber();
             String secret =
                     present.isEmpty() ? generateSecret() : present.get(0).secret();
             self = new Candidate(findFreeNumber(present, first), self.identity(), null, 0, self.settings(), secret);
@@ -105,8 +108,11 @@ public final class CandidateRegistration {
         } while (obstacle == null && !session.join(self));
     }
 
-    /** Picks a number that others are unlikely to take, because an unlisted process cannot reserve one. */
-    private static int pickUnlikelyNumber() {
+    /**
+     * Picks a random high node number for a process that is not in the list. Such a process cannot reserve a number, so
+     * it uses a number that other candidates are unlikely to take.
+     */
+    private static int pickProvisionalNumber() {
         return MAX_CANDIDATES / 2 + new SecureRandom().nextInt(MAX_CANDIDATES / 2);
     }
 
@@ -132,10 +138,11 @@ public final class CandidateRegistration {
         obstacle = now;
     }
 
-    private List<Candidate> removeDead(LeaseStore.Operations renewals) throws IOException {
+    /** Removes the entries of dead candidates from the store's list, and returns the remaining candidates. */
+    private List<Candidate> removeDeadCandidates(LeaseStore.Operations renewals) throws IOException {
         renewals.run();
         List<Candidate> present = new ArrayList<>(session.candidates());
-        for (Candidate dead : rules.findDead(present, NanoClock.nanos())) {
+        for (Candidate dead : rules.recordHeartbeatsAndFindDead(present, NanoClock.nanos())) {
             present.remove(dead);
             if (!dead.isSame(self)) {
                 renewals.run();
@@ -202,16 +209,17 @@ public final class CandidateRegistration {
                 self.secret());
         List<Candidate> present = new ArrayList<>();
         session.batch(() -> {
-            List<Candidate> listed = renewAndList(renewals);
-            // The entry may have been lost between two calls, which is no reason to give up the number and the
-            // leadership.
+            List<Candidate> listed = renewEntryAndListCandidates(renewals);
+            // If the store has lost this node's entry between renewing and reading it, try once more. A lost entry is
+            // no reason to give up the node number and the leadership.
             boolean isGone = obstacle == null && listed.stream().noneMatch(self::isSame);
-            present.addAll(isGone ? renewAndList(renewals) : listed);
+            present.addAll(isGone ? renewEntryAndListCandidates(renewals) : listed);
         });
         if (obstacle != null) {
             return Map.of();
         }
-        // If two candidates have created a shared key at the same time, the key of the lowest number wins.
+        // This node must register again if its entry is missing, or if its shared key differs from that of the
+        // candidate with the lowest number. Keys differ when two candidates have created a key at the same time.
         if (present.stream().noneMatch(self::isSame) || !present.get(0).secret().equals(self.secret())) {
             throw new RegistrationException(
                     "another process has registered as candidate " + id() + " in the " + settings.name()
@@ -227,26 +235,28 @@ public final class CandidateRegistration {
         return others;
     }
 
-    private List<Candidate> renewAndList(LeaseStore.Operations renewals) throws IOException {
+    private List<Candidate> renewEntryAndListCandidates(LeaseStore.Operations renewals) throws IOException {
         if (obstacle != null || !session.renew(self)) {
-            updateObstacle(removeDead(renewals));
+            updateObstacle(removeDeadCandidates(renewals));
             if (obstacle != null) {
                 return List.of();
             }
             if (self.number() <= MAX_CANDIDATES) {
                 renewals.run();
-                // If the store holds the shared key, that key was lost with the list. The process that has taken this
-                // node's number then has a new key, so it is not displaced, and all other candidates must join again.
+                // The store has lost this node's entry, so add the entry again. If another process has taken the number
+                // meanwhile and this node still has a lease, take the number back. Do not do so if the store keeps the
+                // shared key: the key was lost with the list, the other process has created a new key, and all earlier
+                // candidates must register again.
                 if (!session.join(self) && !settings.keepsKey() && NanoClock.nanos() - leaseEndNanos < 0) {
-                    displaceNewcomer();
+                    reclaimNodeNumber();
                 }
             }
         }
-        List<Candidate> present = removeDead(renewals);
-        // Two incompatible candidates may have joined at the same moment. The higher number leaves, except that a
-        // candidate of release 0.3 never does.
+        List<Candidate> present = removeDeadCandidates(renewals);
+        // Two incompatible candidates may have joined at the same moment. The candidate with the higher number then
+        // leaves the list. A candidate of release 0.3 never leaves, so this node leaves in its place.
         List<Candidate> before = present.stream()
-                .filter(other -> other.number() < self.number() || HolderIdentity.ignoresLeases(other.identity()))
+                .filter(other -> other.number() < self.number() || HolderIdentity.isLegacyIdentity(other.identity()))
                 .toList();
         if (before.stream().anyMatch(other -> !CandidateRules.areCompatible(other, self))) {
             updateObstacle(before);
@@ -255,8 +265,11 @@ public final class CandidateRegistration {
         return present;
     }
 
-    /** Reclaims this leader's number from a process that took it while the list was lost. That process joins again. */
-    private void displaceNewcomer() throws IOException {
+    /**
+     * Takes back this leader's node number from a process that took the number after the store had lost the list. The
+     * other process will then register again.
+     */
+    private void reclaimNodeNumber() throws IOException {
         for (Candidate other : session.candidates()) {
             if (other.number() == self.number() && other.heartbeats() < self.heartbeats()) {
                 session.leave(other);

@@ -29,18 +29,22 @@ final class CandidateRules {
     }
 
     /**
-     * Returns whether two processes can take part in one election. Their leases may differ unless one runs release 0.3.
+     * Returns whether two processes can take part in the same election, which requires equal settings. Only their lease
+     * durations may differ, and only if neither process runs release 0.3.
      */
     static boolean areCompatible(Candidate one, Candidate other) {
-        if (HolderIdentity.ignoresLeases(one.identity()) || HolderIdentity.ignoresLeases(other.identity())) {
+        if (HolderIdentity.isLegacyIdentity(one.identity()) || HolderIdentity.isLegacyIdentity(other.identity())) {
             return one.settings().equals(other.settings());
         }
         String withoutLease = LEASE.matcher(one.settings()).replaceFirst("");
         return withoutLease.equals(LEASE.matcher(other.settings()).replaceFirst(""));
     }
 
-    /** Returns the candidates whose entries have not changed for too long, by the clock of this node. */
-    List<Candidate> findDead(List<Candidate> present, long nowNanos) {
+    /**
+     * Records the heartbeat count of each candidate, and returns the candidates whose count has not changed for too
+     * long, by the clock of this node.
+     */
+    List<Candidate> recordHeartbeatsAndFindDead(List<Candidate> present, long nowNanos) {
         Map<Long, Seen> now = new HashMap<>();
         List<Candidate> dead = new ArrayList<>();
         for (Candidate candidate : present) {
@@ -62,7 +66,7 @@ final class CandidateRules {
      */
     private static long parseLegacyLeaseNanos(Candidate candidate) {
         Matcher lease = LEASE.matcher(candidate.settings());
-        if (!HolderIdentity.ignoresLeases(candidate.identity()) || !lease.find()) {
+        if (!HolderIdentity.isLegacyIdentity(candidate.identity()) || !lease.find()) {
             return 0;
         }
         TimeUnit unit = lease.group(2).equals("ms") ? TimeUnit.MILLISECONDS : TimeUnit.NANOSECONDS;

@@ -23,7 +23,7 @@ public interface LeaseStoreLink {
         return network;
     }
 
-    /** Returns whether this node listens, and connects to the others. */
+    /** Returns whether this node opens a network port and connects to the other candidates. */
     default boolean hasPort() {
         return true;
     }
@@ -52,8 +52,8 @@ public interface LeaseStoreLink {
     }
 
     /**
-     * Extends the description of an election's state with what is wrong with the store, and why this node only follows.
-     * Thread-safe.
+     * Returns {@code state}, the description of an election, with details added: what is wrong with the store, and why
+     * this node cannot be a candidate, if either applies. Thread-safe.
      *
      * @param isAlone whether there are other candidates, and none of them is connected
      */
@@ -61,10 +61,13 @@ public interface LeaseStoreLink {
         return state;
     }
 
-    /** Ends the use of the store after all queued requests. */
+    /** Stops using the store once all queued requests have been executed. */
     default void stop() {}
 
-    /** Ends the use of the store after the present request, and drops the queued ones. May be called more than once. */
+    /**
+     * Stops using the store as soon as the current request has finished, and drops the queued requests. May be called
+     * more than once.
+     */
     default void abandon() {}
 
     /** Waits until the store is no longer used. Returns false if a request is still running after {@code millis}. */
@@ -72,6 +75,9 @@ public interface LeaseStoreLink {
         return true;
     }
 
-    /** Removes a node that was never started from the list of candidates. Blocks. */
-    default void leave() {}
+    /**
+     * Removes this node from the store's list of candidates, and blocks until that is done. Use it for a node that has
+     * registered but was never started.
+     */
+    default void leaveCandidateList() {}
 }

@@ -31,13 +31,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the requests of the elections' state machines (<i>kernels</i>) to the lease store (a database or Kubernetes)
- * on a dedicated thread, because the store or its connection pool may block. Requests that are queued meanwhile form a
- * batch.
+ * The thread that talks to the lease store (a database or Kubernetes). It executes the requests of the elections' state
+ * machines, called <i>kernels</i>. A dedicated thread is needed because the store or its connection pool may block. All
+ * requests that are queued while the thread is busy are executed together as the next batch.
  *
  * <p>The thread also performs a periodic <i>upkeep</i>: it renews this node's entry in the list of candidates, and
- * reads that list. The upkeep yields to queued requests, so a leader still renews its lease in time if each answer
- * takes a quarter of the lease.
+ * reads that list. A slow upkeep pauses to let queued requests through. So a leader still renews its lease in time,
+ * even if each answer of the store takes a quarter of the lease.
  */
 public final class StoreThread implements LeaseStoreLink {
     private static final Log LOG = Log.of(StoreThread.class);
@@ -48,7 +48,10 @@ public final class StoreThread implements LeaseStoreLink {
     private static final long ONE_SECOND_NANOS = 1_000_000_000L;
     /** The upkeep yields to queued requests after it has run for an eighth of the lease. */
     private static final int UPKEEP_TURNS_IN_LEASE = 8;
-    /** How long a kernel may need to send the renewal that is due as soon as it gets an answer. */
+    /**
+     * How long to wait for a kernel's next request. A kernel whose renewal was delayed sends the next renewal as soon
+     * as it gets the answer.
+     */
     private static final long NEXT_REQUEST_MILLIS = 50;
 
     private static final String POOL_ADVICE =
@@ -58,9 +61,12 @@ public final class StoreThread implements LeaseStoreLink {
     private static final ElectionCodec CODEC = new ElectionCodec();
     private static final Request END = new Request("", null, answer -> {});
 
-    /** A request of a kernel. A request without a change stops the thread. */
+    /**
+     * A kernel's request to read or change the row, which is the store's record of an election's leader. A request
+     * whose {@code change} is null tells the thread to stop.
+     */
     private record Request(String election, @Nullable ChangeRow change, Consumer<byte[]> onAnswer) {
-        boolean isEnd() {
+        boolean isStopSignal() {
             return change == null;
         }
 
@@ -69,7 +75,7 @@ public final class StoreThread implements LeaseStoreLink {
          * write the same row.
          */
         boolean isReplacedBy(Request later) {
-            return !later.isEnd()
+            return !later.isStopSignal()
                     && election.equals(later.election)
                     && (change.next() == null
                             || (change.next().equals(later.change.next())
@@ -87,7 +93,9 @@ public final class StoreThread implements LeaseStoreLink {
     private volatile boolean started;
     /** Why the store could not be used the last time; null if it could. */
     private volatile @Nullable String failure;
-    /** The store's reason for each election that it refuses. Other elections are not affected. */
+    /**
+     * The elections that the store refuses to serve, each with the store's reason. Other elections are not affected.
+     */
     private final Map<String, String> refused = new ConcurrentHashMap<>();
     /** Since when this node has been waiting for a successful answer; null if it is not waiting. */
     private volatile @Nullable Long waitingSinceNanos;
@@ -109,7 +117,7 @@ public final class StoreThread implements LeaseStoreLink {
     /** Creates a thread named {@code name}, and does not start it. */
     public StoreThread(String name, CandidateRegistration registration) {
         this.registration = registration;
-        this.thread = new SupervisedThread(name, this::runOnce, this::handleFailure);
+        this.thread = new SupervisedThread(name, this::runIteration, this::handleFailure);
         registration.session.yieldTo(this::yieldToRequests);
     }
 
@@ -134,8 +142,8 @@ public final class StoreThread implements LeaseStoreLink {
             ChangeRow change = (ChangeRow) CODEC.decode(message).body();
             Request request = new Request(election, change, onAnswer);
             Request last = unanswered.get(election);
-            // A kernel repeats a request as a read in case it was lost. This queue loses none, and the read would only
-            // delay the next renewal.
+            // When a kernel gets no answer in time, it sends a read in case its request was lost. This queue never
+            // loses an accepted request, so drop that read: it would only delay the next renewal.
             boolean isRepeated =
                     change.next() == null && last != null && last.change().request() < change.request();
             if (!isRepeated && queue.offer(request)) {
@@ -229,15 +237,15 @@ public final class StoreThread implements LeaseStoreLink {
     }
 
     @Override
-    public void leave() {
+    public void leaveCandidateList() {
         registration.leave();
     }
 
-    private boolean runOnce() throws InterruptedException, RegistrationException {
+    private boolean runIteration() throws InterruptedException, RegistrationException {
         Request first = queue.poll(Math.max(0, upkeepDueNanos - NanoClock.nanos()), TimeUnit.NANOSECONDS);
         try {
             if (first != null) {
-                execute(first, true);
+                executeBatch(first, true);
             }
         } catch (IOException | RuntimeException e) {
             handleFailure(e);
@@ -272,8 +280,8 @@ public final class StoreThread implements LeaseStoreLink {
     }
 
     /**
-     * Executes queued requests between two steps of the upkeep, on its connection. After a delayed renewal the next one
-     * is due at once, so this waits briefly for that request too.
+     * Executes queued requests between two steps of a slow upkeep, on the connection that the upkeep uses. A leader
+     * whose renewal was delayed sends the next renewal at once, so this method also waits briefly for one more request.
      */
     private void yieldToRequests() throws IOException {
         Long since = upkeepSinceNanos;
@@ -285,11 +293,11 @@ public final class StoreThread implements LeaseStoreLink {
             return;
         }
         upkeepSinceNanos = null;
-        execute(waiting, false);
+        executeBatch(waiting, false);
         try {
             Request following = queue.poll(NEXT_REQUEST_MILLIS, TimeUnit.MILLISECONDS);
             if (following != null) {
-                execute(following, false);
+                executeBatch(following, false);
             }
         } catch (InterruptedException e) {
             handleFailure(e);
@@ -302,14 +310,14 @@ public final class StoreThread implements LeaseStoreLink {
     }
 
     /** Executes a request, together with all requests that are queued by the time a connection is available. */
-    private void execute(Request first, boolean needsConnection) throws IOException {
+    private void executeBatch(Request first, boolean needsConnection) throws IOException {
         List<Request> batch = new ArrayList<>(List.of(first));
         LeaseStore.Operations all = () -> {
             queue.drainTo(batch);
-            execute(batch);
+            executeBatch(batch);
         };
         try {
-            if (!first.isEnd()) {
+            if (!first.isStopSignal()) {
                 batchSinceNanos = NanoClock.nanos();
                 markWaiting();
                 if (needsConnection) {
@@ -324,14 +332,14 @@ public final class StoreThread implements LeaseStoreLink {
             batch.forEach(request -> deliverAnswer(request, null));
             throw e;
         } finally {
-            hasEnded |= batch.stream().anyMatch(Request::isEnd);
+            hasEnded |= batch.stream().anyMatch(Request::isStopSignal);
         }
     }
 
-    private void execute(List<Request> batch) throws IOException {
+    private void executeBatch(List<Request> batch) throws IOException {
         for (int i = 0; i < batch.size() && !abandoned; i++) {
             Request request = batch.get(i);
-            boolean isNeeded = !request.isEnd()
+            boolean isNeeded = !request.isStopSignal()
                     && batch.subList(i + 1, batch.size()).stream().noneMatch(request::isReplacedBy);
             if (isNeeded) {
                 deliverAnswer(request, executeChange(request.election(), request.change()));
@@ -359,7 +367,8 @@ public final class StoreThread implements LeaseStoreLink {
             if (refused.put(election, e.getMessage()) == null) {
                 LOG.error("No node can become the leader of the election '{}': {}", election, e.getMessage());
             }
-            // Another program may be leading. Report an unknown holder, as for a deleted record, so the leader stops.
+            // Another program may have taken over the record and be leading. So report that the holder is unknown, as
+            // for a deleted record, which makes a leader on this node stop.
             RegisterRow known = change.expected();
             return known.holder() == null
                     ? null
@@ -373,7 +382,7 @@ public final class StoreThread implements LeaseStoreLink {
     }
 
     private void deliverAnswer(Request request, @Nullable RegisterRow row) {
-        if (!request.isEnd()) {
+        if (!request.isStopSignal()) {
             ElectionMessage answer =
                     new ElectionMessage(0, 0, new RowAnswer(request.change().request(), row));
             answerNanos = NanoClock.nanos() - batchSinceNanos;

@@ -31,7 +31,10 @@ public interface JobEventListener {
         onRunsMissed(count);
     }
 
-    /** Called when the previous leader had a different schedule, whose hash is {@code fingerprint}. */
+    /**
+     * Called when the previous leader had a different schedule. {@code fingerprint} is the hash of that leader's
+     * schedule.
+     */
     default void onScheduleMismatch(long fingerprint) {}
 
     /**
@@ -40,6 +43,9 @@ public interface JobEventListener {
      */
     default void onRunsLostToScheduleChange(Instant lastSlot, Instant deployed, int count) {}
 
-    /** Called when the job cannot continue until the election issues a token above {@code stored}. */
+    /**
+     * Called when the job cannot continue because the token {@code stored} of its last run is larger than this leader's
+     * token {@code own}. The election must issue a token above {@code stored}.
+     */
     default void onLargerTokenNeeded(long stored, long own) {}
 }

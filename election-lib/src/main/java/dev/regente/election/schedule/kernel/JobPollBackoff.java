@@ -6,9 +6,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how long a leader can skip reading the store: until the next scheduled run (<em>slot</em>) is due, or until a
- * failed run may be retried. Only a newer leader could change the job's row meanwhile, so a pause holds only for the
- * fencing token under which it began.
+ * Decides for how long a leader can pause its reads of a job's row in the store. A pause lasts until the next scheduled
+ * run (<em>slot</em>) is due, or until a failed run may be retried. A pause also ends when this node's fencing token
+ * changes, because another leader may have changed the row in between.
  */
 final class JobPollBackoff {
     private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(1);

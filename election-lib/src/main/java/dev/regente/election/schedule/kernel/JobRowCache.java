@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache of a scheduled job's rows in its store, as this node has last read or written them. A row may be stale, in
- * which case the next compare-and-set on it fails.
+ * A cache of the rows that a scheduled job keeps in the store, as this node has last read or written them. It does no
+ * I/O: it returns each read or write as a {@link Step} for the caller to carry out. A cached row may be stale, in which
+ * case the next compare-and-set on that row fails.
  */
 final class JobRowCache {
     private final Map<RowKey, @Nullable Row> rows = new LinkedHashMap<>();
@@ -29,7 +30,12 @@ final class JobRowCache {
         return new Step.Read(key, row -> rows.put(key, row));
     }
 
-    /** Returns a compare-and-set step. The row is cached again only if the store confirms the write. */
+    /**
+     * Removes the row from the cache, and returns a step that replaces the row by compare-and-set. If the store
+     * confirms the write, the new row is cached.
+     *
+     * @param then receives whether the row was written
+     */
     Step createReplaceStep(RowKey key, @Nullable Row expected, Row next, Consumer<Boolean> then) {
         rows.remove(key);
         return new Step.Replace(key, expected, next, isWritten -> {

@@ -1,8 +1,8 @@
 package dev.regente.election.schedule.kernel;
 
 /**
- * The safety rules of the job protocol. Tests switch off one rule at a time, to show that their checks notice. The
- * public API has no such switch.
+ * The safety rules of the protocol that runs scheduled jobs. Tests switch off one rule at a time, to show that the
+ * tests detect the resulting errors. The public API has no such switch.
  *
  * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due. A leader <em>claims</em>
  * a slot by writing it into the store before the run. The slot is then <em>open</em> until it is marked as done. A
@@ -12,14 +12,17 @@ package dev.regente.election.schedule.kernel;
 public enum JobRule {
     /** Start work only after the compare-and-set that claims its slot has succeeded. */
     CLAIM_BEFORE_WORK,
-    /** Claim no slot if the last one was claimed under a larger token. */
+    /** Claim no slot if the previous slot was claimed with a larger fencing token than this leader's. */
     TOKENS_RISE,
     /**
-     * Run an open slot only if this node has claimed it without getting a reply from the store, or if the job repeats
-     * interrupted runs.
+     * Run a slot that is found open only if it is this node's own unconfirmed claim, or if the job is configured to
+     * repeat interrupted runs.
      */
     ONLY_OWN_OPEN_SLOT,
-    /** Discard unconfirmed claims after another node has held the lock, because that node may have the same token. */
+    /**
+     * Discard unconfirmed claims after another node has held the run lock. That node may have the same token, so its
+     * claim could be mistaken for this node's.
+     */
     OWN_ONLY_UNDER_OWN_LOCK,
     /**
      * When running slots that an earlier leader skipped (see {@link SlotGaps}), stop at the end of the skipped range.

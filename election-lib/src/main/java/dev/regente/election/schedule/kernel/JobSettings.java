@@ -6,10 +6,12 @@ package dev.regente.election.schedule.kernel;
  * <p>A leader <em>claims</em> a slot by writing it into the store before the run. The <em>run lock</em> keeps runs of
  * the job on two nodes from overlapping.
  *
+ * @param repeatsInterrupted whether a run that was started but never finished is repeated instead of skipped
  * @param catchUp the maximum number of due slots to run; older ones are skipped
  * @param limitMillis how long the run lock stays valid without a heartbeat
- * @param waitsUntilLate whether this leader takes over from one with a larger fencing token only when a slot is late,
- *     because that leader may belong to another election that still runs the job
+ * @param hasFormerName whether the job was renamed, and must continue after the last run under its former name
+ * @param waitsUntilLate whether this leader waits until a slot is late before it takes the job over from a leader with
+ *     a larger fencing token. That other leader may belong to another election that still runs the job
  */
 public record JobSettings(
         Mode mode,

@@ -3,17 +3,18 @@ package dev.regente.election.schedule.kernel;
 import java.time.Instant;
 
 /**
- * A row that a job keeps in its store.
+ * One of the rows in which a scheduled job keeps its state in the store that all nodes share.
  *
  * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due. A leader <em>claims</em>
- * a slot by writing it into the store before the run.
+ * a slot by writing it into the store before the run. A {@linkplain SlotGaps gap} is a range of slots that a leader
+ * skipped because its clock was ahead.
  */
 public sealed interface Row {
     /**
-     * The last slot that was claimed, either in the job's main row or within a gap. A {@linkplain SlotGaps gap} is a
-     * range of slots that a leader skipped because its clock was ahead.
+     * The last slot that was claimed. A job has one such row for its normal runs, and one for the runs within each gap.
      *
      * @param token the fencing token of the leader that claimed the slot; 0 if the row only records the job's creation
+     * @param done whether the work of the slot has ended
      */
     record Run(Instant slot, long token, boolean done) implements Row {
         public Run asDone() {
@@ -21,7 +22,10 @@ public sealed interface Row {
         }
     }
 
-    /** The slot that ends a gap. {@code writer} identifies the node, so that the writes of two nodes differ. */
+    /**
+     * The slot that ends a gap. {@code writer} identifies the node that wrote the row, so that a compare-and-set can
+     * tell the rows of two nodes apart.
+     */
     record GapEnd(Instant slot, long writer) implements Row {}
 
     /** The hash of the last leader's schedule, and the time from which that schedule applies. */
@@ -58,10 +62,12 @@ public sealed interface Row {
         /** The number of gaps that a job keeps. */
         public static final int GAPS = 4;
 
+        /** Returns the key of the row with the last slot that was claimed within the gap of the given index. */
         public static RowKey lastInGap(int gap) {
             return new RowKey(Kind.LAST_IN_GAP, gap);
         }
 
+        /** Returns the key of the row with the end of the gap of the given index. */
         public static RowKey gapEnd(int gap) {
             return new RowKey(Kind.GAP_END, gap);
         }

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunLock {
     /**
-     * The time between two reads of the lock's row counts for at most a third of the limit, because the store may have
-     * been down between them.
+     * How many times a waiting node must read the unchanged lock before the lock expires. To enforce this, the time
+     * between two reads counts for at most a third of the limit. The store may have been down between the reads, so
+     * that the holder could not send heartbeats.
      */
     private static final int MIN_POLLS_BEFORE_EXPIRY = 3;
 
@@ -24,11 +25,14 @@ public final class RunLock {
     private final boolean isEnabled;
     private final JobEventListener notices;
     private final Set<JobRule> removed;
-    /** Usually the row still holds what this node wrote last, so the cache saves a read. */
+    /** Caches the lock's row. The row usually still holds what this node wrote last, so the cache saves a read. */
     private final JobRowCache rows = new JobRowCache();
 
     private boolean isHeld;
-    /** Whether the stored row may name this node as the holder, which is also true after a write without a reply. */
+    /**
+     * Whether the stored row may name this node as the holder. Unlike {@code isHeld}, this is also true if the store
+     * did not reply to the write that acquires the lock.
+     */
     private boolean mayHold;
 
     private boolean hasSeenOther;
@@ -44,6 +48,7 @@ public final class RunLock {
      *
      * @param holder identifies this node, and must differ from the number of every other node
      * @param isEnabled whether the store supports the lock's row; if it does not, the lock always counts as held
+     * @param removed the safety rules that a test switches off; otherwise empty
      */
     public RunLock(long holder, boolean isEnabled, JobEventListener notices, Set<JobRule> removed) {
         this.holder = holder;
@@ -71,7 +76,7 @@ public final class RunLock {
      *
      * @param millis the time of a monotonic clock
      */
-    public @Nullable Step acquire(long limitMillis, long millis) {
+    public @Nullable Step nextAcquireStep(long limitMillis, long millis) {
         if (rows.needsRead(RowKey.LOCK)) {
             return rows.createReadStep(RowKey.LOCK);
         }
@@ -143,7 +148,7 @@ public final class RunLock {
      * Returns the next step towards releasing the lock, or null when it is released. A heartbeat that is still in
      * flight can make the write fail, in which case the row is read again.
      */
-    public @Nullable Step release() {
+    public @Nullable Step nextReleaseStep() {
         isHeld = false;
         if (mayHold && rows.needsRead(RowKey.LOCK)) {
             return rows.createReadStep(RowKey.LOCK);
@@ -165,7 +170,10 @@ public final class RunLock {
         isHeld = false;
     }
 
-    /** Restarts the heartbeat timeout, because the holder may have been unable to reach the store too. */
+    /**
+     * Restarts the wait for another holder's heartbeat timeout after this node failed to reach the store. The holder
+     * may be alive, and only have been unable to reach the store too.
+     */
     public void onStoreFailure() {
         seen = null;
     }

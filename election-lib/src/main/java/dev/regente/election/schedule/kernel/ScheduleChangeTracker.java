@@ -7,9 +7,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines, once in each leadership, the time from which a job's schedule applies. A changed schedule applies only
- * from its deployment, so a job that was moved to a time that has just passed does not run at once. A renamed job
- * continues after the last run that was recorded under its former name.
+ * Determines the time from which a job's schedule applies. The time is determined anew each time this node becomes the
+ * leader. A changed schedule applies only from its deployment; otherwise, moving a job to a time that has just passed
+ * would make it run at once. A renamed job continues after the last run that was recorded under its former name.
  */
 final class ScheduleChangeTracker {
     private final JobRowCache rows;
@@ -30,8 +30,10 @@ final class ScheduleChangeTracker {
     }
 
     /**
-     * Returns the next step, or null when {@link #since} is known.
+     * Returns the next read or write of the store that is needed to determine {@link #effectiveSince}, or null once
+     * that time is known.
      *
+     * @param token this leader's fencing token
      * @param deployed when this node began to use the schedule; not after {@code now}
      * @param onChange called when the stored schedule has been replaced by a different one
      */
@@ -45,9 +47,11 @@ final class ScheduleChangeTracker {
         fingerprint = fingerprint == 0 ? slots.computeFingerprint() : fingerprint;
         ScheduleVersion stored = (ScheduleVersion) rows.get(RowKey.SCHEDULE);
         boolean differs = stored != null && stored.fingerprint() != fingerprint;
-        // A stored time in the future was written by a node whose clock was ahead.
+        // Store this node's schedule if the row is missing, holds another schedule, or has a start time in the future.
+        // Such a time was written by a node whose clock was ahead.
         if (stored == null || differs || stored.since().isAfter(now)) {
-            // Older releases wrote no such row. Assume that the schedule has not changed.
+            // A missing row may come from an older release, which wrote none. Assume then that the schedule has always
+            // applied.
             ScheduleVersion own = new ScheduleVersion(stored == null ? Instant.EPOCH : deployed, fingerprint);
             return rows.createReplaceStep(RowKey.SCHEDULE, stored, own, isWritten -> {
                 if (isWritten && differs) {

@@ -11,14 +11,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the ranges of scheduled runs (<em>slots</em>) that a leader has skipped, called <em>gaps</em>. A leader whose
- * clock is a day ahead claims (reserves in the store) one of tomorrow's slots. Without a record of the gap before that
- * slot, leaders with the correct time would run nothing for a day.
+ * Stores the ranges of scheduled runs (<em>slots</em>) that a leader has skipped, called <em>gaps</em>. For example, a
+ * leader whose clock is a day ahead claims (reserves in the store) one of tomorrow's slots. Without a record of the gap
+ * before that slot, leaders with the correct time would run nothing for a day.
  *
- * <p>A gap has two rows: the last slot that was claimed in or before it, and the slot that ends it. Only the {@value
- * RowKey#GAPS} gaps that end last are kept, and the slots of a forgotten gap never run. No slot runs twice, because a
- * gap is stored only after the claim that created it. Storing takes three writes (clear the end, write the start, write
- * the end), so that no reader combines the start of one gap with the end of another.
+ * <p>A gap has two rows. The start row holds the last slot that was claimed before the gap, and advances as slots
+ * within the gap are claimed. The end row holds the slot that ends the gap. Storing a gap takes three writes (clear the
+ * end, write the start, write the end), so that no reader combines the start of one gap with the end of another.
+ *
+ * <p>A gap is stored only after the claim that skipped its slots has succeeded, so no slot runs twice. Only the {@value
+ * RowKey#GAPS} gaps that end last are kept, and the slots of a discarded gap never run.
  */
 final class SlotGaps {
     private final JobRowCache rows;
@@ -42,11 +44,11 @@ final class SlotGaps {
     }
 
     /**
-     * Returns the next read that {@link #findGapAt} needs, or null. If a gap is replaced between the reads of its two
-     * rows, a claim in that gap fails.
+     * Returns the next read that {@link #findGapAt} needs, or null if all rows are cached. Another node may replace a
+     * gap between the reads of its two rows. That is safe, because a claim in that gap then fails.
      */
     @Nullable
-    Step nextRead() {
+    Step nextReadStep() {
         for (int gap = 0; gap < RowKey.GAPS; gap++) {
             if (rows.needsRead(lastInGap(gap))) {
                 return rows.createReadStep(lastInGap(gap));
@@ -57,7 +59,7 @@ final class SlotGaps {
         return null;
     }
 
-    /** Returns the key of the gap that contains {@code now}, or null if there is none. */
+    /** Returns the key of the start row of the gap that contains {@code now}, or null if there is no such gap. */
     @Nullable
     RowKey findGapAt(Instant now) {
         for (int gap = 0; gap < RowKey.GAPS; gap++) {
@@ -69,7 +71,10 @@ final class SlotGaps {
         return null;
     }
 
-    /** Sets the claim whose gap is to be stored. Passing null cancels the pending writes. */
+    /**
+     * Sets the claim that has skipped slots, so that {@link #nextStepToStoreGap} stores the gap before it. Passing null cancels
+     * the pending writes.
+     */
     void setPendingClaim(Step.@Nullable Work newClaim) {
         claim = newClaim;
         writes = 0;
@@ -77,7 +82,8 @@ final class SlotGaps {
     }
 
     /**
-     * Pauses the writing of the gap after a failure of the store, or resumes it from the current content of the rows.
+     * Pauses or resumes the storing of the pending gap. The caller pauses it after a failure of the store. When storing
+     * resumes, the rows are read again.
      */
     void setPaused(boolean paused) {
         isPaused = paused;
@@ -87,11 +93,11 @@ final class SlotGaps {
 
     /** Returns the next step towards storing the pending gap, which may be a read; null if there is none. */
     @Nullable
-    Step nextWrite() {
+    Step nextStepToStoreGap() {
         if (claim == null || isPaused) {
             return null;
         }
-        Step read = writes == 0 ? chooseIndex(claim.key()) : null;
+        Step read = writes == 0 ? chooseGapToOverwrite(claim.key()) : null;
         if (read != null) {
             return read;
         } else if (rows.needsRead(lastInGap(index)) || rows.needsRead(gapEnd(index))) {
@@ -118,10 +124,10 @@ final class SlotGaps {
     }
 
     /**
-     * Chooses the gap to overwrite: the one that ends first, other than the one in use. Returns the next read that the
-     * choice needs, or null when it is made.
+     * Sets {@code index} to the gap that will be overwritten: the gap that ends first, but never the gap whose start
+     * row is {@code inUse}. Returns the next read that this choice needs, or null once the choice is made.
      */
-    private @Nullable Step chooseIndex(RowKey inUse) {
+    private @Nullable Step chooseGapToOverwrite(RowKey inUse) {
         index = inUse.equals(lastInGap(0)) ? 1 : 0;
         for (int gap = 0; gap < RowKey.GAPS; gap++) {
             if (rows.needsRead(gapEnd(gap))) {

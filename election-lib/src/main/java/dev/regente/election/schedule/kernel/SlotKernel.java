@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * step, and the next poll continues from what is stored.
  */
 public final class SlotKernel {
-    /** The token of a node that does not lead, or may not run the job now. */
+    /** The value that is passed instead of a fencing token if this node does not lead, or may not run the job now. */
     public static final long NO_TOKEN = 0;
 
     private static final Duration FAR_AHEAD = Duration.ofMinutes(1);
@@ -89,7 +89,10 @@ public final class SlotKernel {
     private static final class Poll {
         final JobSettings settings;
 
-        /** Fixed for the whole poll. Otherwise the poll of a job that is due each millisecond would never end. */
+        /**
+         * The time of the poll, which is fixed when the poll begins. Otherwise the poll of a job that is due each
+         * millisecond would never end.
+         */
         final Instant now;
 
         /** The oldest slot that this poll catches up; null until it has been computed. */
@@ -156,13 +159,13 @@ public final class SlotKernel {
         if (state instanceof Idle || state instanceof MarkDeferred) {
             return null;
         }
-        Step step = gaps.nextWrite();
+        Step step = gaps.nextStepToStoreGap();
         if (step != null) {
             return step;
         } else if (state instanceof Working working) {
             return working.work();
         } else if (state instanceof MarkingDone marking) {
-            return markDone(marking.work());
+            return createMarkDoneStep(marking.work());
         }
         if (lock.checkAndClearOtherHolder() && !removed.contains(JobRule.OWN_ONLY_UNDER_OWN_LOCK)) {
             unconfirmed.clear();
@@ -174,19 +177,21 @@ public final class SlotKernel {
             state = new Releasing();
             step = releaseUnstartedClaim(millis);
         }
-        return step == null ? lock.release() : step;
+        return step == null ? lock.nextReleaseStep() : step;
     }
 
     /**
-     * Returns whether the next step depends on the token. Once a slot is claimed, it is run and marked whoever leads.
+     * Returns whether the next step depends on this node's fencing token. It does not once a slot is claimed: that slot
+     * is run and marked as done even if this node has lost the leadership.
      */
     public boolean needsToken() {
         return state instanceof Choosing;
     }
 
     /**
-     * Records that the store did not answer the last step. This ends the poll, unless a slot is claimed: then the step
-     * was only storing a range of skipped slots ({@link SlotGaps}), which can wait for the next poll.
+     * Records that the store did not answer the last step. Usually this ends the poll. The exception is a claimed slot
+     * whose work has not run yet. The failed step then only stored a range of skipped slots ({@link SlotGaps}), which
+     * can wait for the next poll, so the work still runs.
      */
     public void onStoreFailure() {
         gaps.setPaused(true);
@@ -215,7 +220,7 @@ public final class SlotKernel {
         } else {
             state = new Choosing();
             if (poll.settings.mode() == Mode.IN_TRANSACTION) {
-                storeGapOf(work);
+                beginStoringGap(work);
             }
         }
     }
@@ -252,27 +257,29 @@ public final class SlotKernel {
         Run last = (Run) rows.get(RowKey.LAST);
         if (last == null || (last.token() == 0 && last.slot().isAfter(poll.now))) {
             // The job is new, or was created by a node whose clock was ahead.
-            return write(RowKey.LAST, last, new Run(last == null ? deployedAt() : poll.now, 0, true), () -> {});
+            return createWriteStep(
+                    RowKey.LAST, last, new Run(last == null ? deployedAt() : poll.now, 0, true), () -> {});
         } else if (!last.slot().isAfter(poll.now)
                 || last.token() > token
                 || !(last.done() || poll.settings.shouldRepeatInterrupted())) {
             return claimNextSlot(RowKey.LAST, token, millis);
         }
         // The last slot is in the future: its leader's clock was ahead, or this clock is behind.
-        Step read = gaps.nextRead();
+        Step read = gaps.nextReadStep();
         RowKey gap = read == null ? gaps.findGapAt(poll.now) : null;
         poll.blockingFutureSlot =
                 read == null && gap == null && last.slot().isAfter(poll.now.plus(FAR_AHEAD)) ? last.slot() : null;
         return gap == null ? read : claimNextSlot(gap, token, millis);
     }
 
+    /** Returns when this node created the job, or the time of the poll if that is earlier. */
     private Instant deployedAt() {
         return createdAt.isAfter(poll.now) ? poll.now : createdAt;
     }
 
     /**
-     * Returns the next step towards claiming the slot after the one in the row {@code key}, or null if none can run
-     * now.
+     * Returns the next step towards claiming the slot that follows the slot stored in the row {@code key}. Returns null
+     * if no slot can run now.
      */
     private @Nullable Step claimNextSlot(RowKey key, long token, long millis) {
         Run last = (Run) rows.get(key);
@@ -297,15 +304,15 @@ public final class SlotKernel {
             backoff.pause(token, poll.now, due);
             return null;
         } else if (!holdsLock()) {
-            return lock.acquire(poll.settings.limitMillis(), millis);
+            return lock.nextAcquireStep(poll.settings.limitMillis(), millis);
         }
         reportSkippedSlots(from, due);
-        return claim(last, new Work(key, last, new Run(due, token, false)));
+        return beginClaim(last, new Work(key, last, new Run(due, token, false)));
     }
 
     /**
      * Reports the slots that an exactly-once job loses when its schedule changes. The old schedule is not stored, so
-     * they are counted by the new one.
+     * the lost slots are counted with the new schedule.
      */
     private void reportScheduleChangeLoss(Run last) {
         if (poll.settings.mode() == Mode.EXACTLY_ONCE && last.slot().isBefore(deployedAt())) {
@@ -330,7 +337,10 @@ public final class SlotKernel {
         return next.isAfter(poll.oldestDue) ? next : poll.oldestDue;
     }
 
-    /** Reports each skipped slot only once, even if the claim that follows fails and is retried. */
+    /**
+     * Reports the skipped slots between {@code from} and {@code next}. Each slot is reported only once, even if the
+     * claim of {@code next} fails and is retried.
+     */
     private void reportSkippedSlots(Instant from, Instant next) {
         boolean isRepeated = reportedUntil.isAfter(from) && !reportedUntil.isAfter(next);
         Instant after = isRepeated ? reportedUntil.minusMillis(1) : from;
@@ -341,6 +351,10 @@ public final class SlotKernel {
         }
     }
 
+    /**
+     * Handles a last run that has a larger token than this leader: either waits, or reports that this leader needs a
+     * larger token. See {@link TokenConflict}.
+     */
     private void handleLargerToken(Run last, long token) {
         backoff.clearFailure();
         Instant late = TokenConflict.computeTakeoverTime(last, slots, poll.now);
@@ -353,18 +367,21 @@ public final class SlotKernel {
         }
     }
 
-    /** Claims an open slot again, or marks it as done without running it. */
+    /**
+     * Returns the next step for a slot that was claimed but never marked as done. After acquiring the run lock, this
+     * node either claims the slot again to run it, or marks it as done without running it.
+     */
     private @Nullable Step resolveOpenSlot(RowKey key, Run open, long token, long millis) {
         Work own = unconfirmed.find(key, open);
         Run again = new Run(open.slot(), token, false);
         if (!holdsLock()) {
-            Step step = lock.acquire(poll.settings.limitMillis(), millis);
+            Step step = lock.nextAcquireStep(poll.settings.limitMillis(), millis);
             if (step instanceof Step.Replace && own == null) {
-                rows.clear(); // the earlier run may have closed its slot before it released the lock
+                rows.clear(); // read again: the earlier run may have marked its slot as done meanwhile
             }
             return step;
         } else if (own != null) {
-            return claim(open, new Work(key, own.before(), again));
+            return beginClaim(open, new Work(key, own.before(), again));
         }
         boolean isTooOld = poll.settings.mode() == Mode.EXACTLY_ONCE
                 && slots.findNewest(open.slot(), poll.now, poll.settings.catchUp())
@@ -376,11 +393,15 @@ public final class SlotKernel {
             notices.onUnfinishedRunFound(open, isRepeated);
         }
         return isRepeated
-                ? claim(open, new Work(key, open, again))
-                : write(key, open, again.asDone(), () -> notices.onRunsMissed(1));
+                ? beginClaim(open, new Work(key, open, again))
+                : createWriteStep(key, open, again.asDone(), () -> notices.onRunsMissed(1));
     }
 
-    private Step claim(Run stored, Work work) {
+    /**
+     * Returns the step that claims the slot of {@code work}. In the mode {@code IN_TRANSACTION} that step is the work
+     * itself, because its transaction writes the claim.
+     */
+    private Step beginClaim(Run stored, Work work) {
         if (poll.settings.mode() == Mode.IN_TRANSACTION) {
             state = new Working(work);
             return work;
@@ -390,7 +411,7 @@ public final class SlotKernel {
             unconfirmed.clear();
             if (isWritten || removed.contains(JobRule.CLAIM_BEFORE_WORK)) {
                 state = new Working(work);
-                storeGapOf(work);
+                beginStoringGap(work);
             } else {
                 state = new Releasing();
             }
@@ -398,14 +419,14 @@ public final class SlotKernel {
     }
 
     /** Starts to store the range of slots that this claim has skipped, if there is one. */
-    private void storeGapOf(Work work) {
+    private void beginStoringGap(Work work) {
         Instant next = slots.nextSlotAfter(work.before().slot());
         if (next != null && next.isBefore(work.run().slot())) {
             gaps.setPendingClaim(work);
         }
     }
 
-    private Step markDone(Work work) {
+    private Step createMarkDoneStep(Work work) {
         return rows.createReplaceStep(work.key(), work.run(), work.run().asDone(), isWritten -> {
             state = new Choosing();
             if (!isWritten) {
@@ -416,7 +437,7 @@ public final class SlotKernel {
 
     /** Undoes a claim whose write got no reply and whose work never started, so that the next leader runs the slot. */
     private @Nullable Step releaseUnstartedClaim(long millis) {
-        unconfirmed.discardDisproved(rows);
+        unconfirmed.discardClaimsNotInStore(rows);
         Work work = unconfirmed.oldest();
         if (work == null) {
             return null;
@@ -428,14 +449,14 @@ public final class SlotKernel {
         if (lock.isHeld()) {
             return rows.createReplaceStep(work.key(), work.run(), work.before(), isWritten -> unconfirmed.clear());
         }
-        Step step = lock.acquire(poll.settings.limitMillis(), millis);
+        Step step = lock.nextAcquireStep(poll.settings.limitMillis(), millis);
         if (step == null) {
             unconfirmed.clear(); // the current lock holder decides about the slot
         }
         return step;
     }
 
-    private Step write(RowKey key, @Nullable Run stored, Run next, Runnable onSuccess) {
+    private Step createWriteStep(RowKey key, @Nullable Run stored, Run next, Runnable onSuccess) {
         return rows.createReplaceStep(key, stored, next, isWritten -> {
             if (isWritten) {
                 onSuccess.run();

@@ -6,8 +6,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action that a scheduled job's state machine asks its caller to carry out. If a call of the store fails, the caller
- * invokes the state machine's {@code onStoreFailure} instead of the step's {@code answer}.
+ * An action that a scheduled job's state machine asks its caller to carry out. The caller passes the result of a read
+ * or write to the step's callback {@code answer}. If the store fails, the caller invokes the state machine's {@code
+ * onStoreFailure} instead.
  */
 public sealed interface Step {
     /** Reads a row. The answer is null if there is none. */

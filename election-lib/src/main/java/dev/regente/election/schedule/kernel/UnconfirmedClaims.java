@@ -8,19 +8,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks this node's attempts to claim a scheduled run (<em>slot</em>) that got no reply from the store, and whose work
- * has therefore not started. If the stored row equals one of them, the node may still run that slot without running it
- * twice.
+ * Tracks this node's claims that got no reply from the store. A <em>claim</em> is the write with which a leader
+ * reserves a scheduled run (<em>slot</em>) in the job's row. Without a reply, the node does not know whether the write
+ * took effect, and has not started the work. If it later finds its claim in the row, it can safely run that slot.
  *
- * <p>There are at most two: an earlier claim that was found in the row, and the latest one, which tried to replace it.
+ * <p>There are at most two unconfirmed claims: an earlier claim that was found in the row, and the latest claim, which
+ * tried to replace the earlier one.
  *
- * <p>A <em>claim</em> is the write with which a leader reserves a slot in the job's row. The <em>run lock</em> keeps
- * runs of the job on two nodes from overlapping.
+ * <p>The <em>run lock</em> keeps runs of the job on two nodes from overlapping.
  */
 final class UnconfirmedClaims {
     private final List<Work> claims = new ArrayList<>();
 
-    /** Adds a claim that is about to replace the stored row. Of the earlier claims, keeps only the one in that row. */
+    /**
+     * Adds a claim that is about to replace the row {@code stored}. Discards all earlier claims except the claim that
+     * equals {@code stored}.
+     */
     void add(Work claim, Run stored) {
         Work inRow = find(claim.key(), stored);
         claims.removeIf(other -> !other.equals(inRow) || other.equals(claim));
@@ -28,9 +31,11 @@ final class UnconfirmedClaims {
     }
 
     /**
-     * Returns the claim that equals the stored row, or null. Another node with the same token could have written the
-     * same value, but only while it held the run lock. So the caller must read the row first and acquire the lock
-     * afterwards, which shows whether another node has held it.
+     * Returns the unconfirmed claim that equals the stored row, or null.
+     *
+     * <p>A match does not prove that this node wrote the row: another node with the same fencing token could have
+     * written the same value while it held the run lock. So the caller must read the row first and acquire the lock
+     * afterwards, because acquiring the lock shows whether another node has held it.
      */
     @Nullable
     Work find(RowKey key, Run stored) {
@@ -40,8 +45,8 @@ final class UnconfirmedClaims {
                 .orElse(null);
     }
 
-    /** Discards each claim whose row is known to hold something else. */
-    void discardDisproved(JobRowCache rows) {
+    /** Discards each claim that differs from the cached content of its row. Claims whose row is not cached are kept. */
+    void discardClaimsNotInStore(JobRowCache rows) {
         claims.removeIf(claim -> !rows.needsRead(claim.key()) && !claim.run().equals(rows.get(claim.key())));
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HolderIdentityTest {
     private static Duration leaseOf(long identity) {
-        return Duration.ofNanos(HolderIdentity.leaseNanos(identity));
+        return Duration.ofNanos(HolderIdentity.decodeLeaseNanos(identity));
     }
 
     @ParameterizedTest

@@ -13,11 +13,11 @@ public interface ClientCallbacks {
     }
 
     /**
-     * Called when the session has ended or the user's password has changed. The pending request is held back until this
-     * method returns.
+     * Asks the user to log in again, because the session has ended or the user's password has changed. The client holds
+     * back its pending request until this method returns.
      *
      * @param login the last login request that succeeded
-     * @param refusal the server's reply
+     * @param refusal the error reply with which the server ended the session or rejected that login
      * @return the new login request, or null to continue without logging in
      */
     default Line loginAgain(Line login, Line refusal) {

@@ -88,20 +88,21 @@ public final class ClusterClient implements AutoCloseable {
         while (System.nanoTime() - deadline < 0) {
             boolean sent = false;
             try {
-                Line reply = connection == null ? connect() : null;
+                Line reply = connection == null ? connectAndLogIn() : null;
                 if (reply == null) {
                     sent = true;
                     reply = connection.call(request);
                 }
                 reached = true;
                 if (reply.isError("408")) {
-                    // The server sent this 408 before it received our request, because the session had expired.
+                    // Error 408 means that the session timed out. The server sent it before it received our request, so
+                    // the request was not executed.
                     close();
                     loginAgain(reply);
                 } else if (isRetryable(reply)) {
-                    unknownOutcome |= sent && reply.text(3, "").equals("?");
+                    unknownOutcome |= sent && reply.getText(3, "").equals("?");
                     close();
-                    namedCoordinator = reply.isError("307") ? HostPort.parse(reply.text(2)) : null;
+                    namedCoordinator = reply.isError("307") ? HostPort.parse(reply.getText(2)) : null;
                 } else {
                     return reply;
                 }
@@ -115,24 +116,25 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Returns whether the request should be repeated, because another node, or the same node a moment later, may accept
-     * it.
+     * Returns whether the request should be repeated. That is the case for a redirect to another node (307), and for a
+     * node that is temporarily unavailable (503).
      */
     private static boolean isRetryable(Line reply) {
         return reply.isError("307") || reply.isError("503");
     }
 
     /**
-     * Connects to the next node and logs in again.
+     * Connects to the next node, asks it for the addresses of the other nodes, and repeats the user's login if there
+     * was one.
      *
-     * @return null if the connection is ready for the pending request, or else the reply of a node that cannot accept
-     *     the login now. In that case the request must not be sent, because the node would reject it as not logged in
-     *     if it became active in the meantime
+     * @return null if the connection is ready for the pending request. If the node cannot accept the login at the
+     *     moment, its reply is returned instead, and the request must not be sent. The node might become active just
+     *     then, and would reject the request because the client is not logged in
      */
-    private Line connect() throws IOException {
+    private Line connectAndLogIn() throws IOException {
         currentNode = chooseNextNode();
         connection = new LineConnection(currentNode, sockets, REPLY_TIMEOUT);
-        for (String known : connection.call("NOS").textsFrom(3)) {
+        for (String known : connection.call("NOS").getTextsFrom(3)) {
             HostPort node = HostPort.parse(known);
             if (!nodes.contains(node)) {
                 nodes.add(node);
@@ -183,7 +185,10 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
-    /** Asks the user to log in again. The time that the user takes does not count as time without a reply. */
+    /**
+     * Asks the user to log in again. The deadline for finding an active node is extended by the time that the user
+     * takes.
+     */
     private void loginAgain(Line refusal) {
         long start = System.nanoTime();
         login = login == null ? null : callbacks.loginAgain(login, refusal);
@@ -200,8 +205,10 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Sends a request that changes the password of the logged-in user. If the reply is lost, the client may need the
-     * new password to log in and repeat the request.
+     * Sends a request that changes the password of the logged-in user. If the reply is lost, the password may already
+     * have changed, so the client tries both the old and the new password when it logs in again to repeat the request.
+     *
+     * @param elements the elements of the request
      */
     public Line changePassword(String newPassword, Object... elements) throws IOException {
         newLogin = login == null ? null : login.slice(0, login.size() - 1).with(newPassword);

@@ -75,7 +75,7 @@ public final class LineConnection implements AutoCloseable {
 
     /** Waits for a reply. */
     public Line receive() throws IOException {
-        byte[] reply = reader.read(MAX_REPLY_BYTES, replyTimeout, replyTimeout);
+        byte[] reply = reader.readLine(MAX_REPLY_BYTES, replyTimeout, replyTimeout);
         if (reply == null) {
             throw new EOFException("the node closed the connection");
         }

@@ -66,8 +66,8 @@ public abstract class ClientCommand implements Callable<Integer> {
     /** Runs the menus until the user leaves. */
     protected abstract void runMenus() throws IOException;
 
-    /** Runs the menus with this dialog and this client. */
-    public final void run(TerminalDialog newDialog, ClusterClient newClient) throws IOException {
+    /** Runs the menus with the given dialog and client, instead of creating them from the command-line options. */
+    public final void runMenusWith(TerminalDialog newDialog, ClusterClient newClient) throws IOException {
         dialog = newDialog;
         client = newClient;
         try {
@@ -91,7 +91,7 @@ public abstract class ClientCommand implements Callable<Integer> {
                         .toList()
                 : HostPort.parseAll(servers);
         try (ClusterClient clusterClient = createClient(nodes, terminalDialog)) {
-            run(terminalDialog, clusterClient);
+            runMenusWith(terminalDialog, clusterClient);
         } catch (TerminalDialog.EndOfInput e) {
             terminalDialog.show("");
         } catch (Refusal e) {
@@ -110,9 +110,9 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
 
     /**
-     * Creates a client of these nodes, with the options of this command.
+     * Creates a client that connects to the given nodes, using the TLS and timeout options of this command.
      *
-     * @throws Refusal if passwords would leave this machine unencrypted
+     * @throws Refusal if a node is on another machine and TLS is off, because passwords would then be sent unencrypted
      */
     protected final ClusterClient createClient(List<HostPort> nodes, TerminalDialog callbacks) {
         for (HostPort node : nodes) {

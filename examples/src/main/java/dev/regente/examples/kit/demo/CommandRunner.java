@@ -1,10 +1,13 @@
 package dev.regente.examples.kit.demo;
 
-import dev.regente.examples.kit.PlainText;
+import dev.regente.examples.kit.UserTextSanitizer;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
 
-/** Runs a command and prints each error in one line, never as a stack trace. */
+/**
+ * Parses the command-line arguments of a picocli command and runs it. An error is printed as one line, never as a stack
+ * trace.
+ */
 public final class CommandRunner {
     private CommandRunner() {}
 
@@ -29,6 +32,6 @@ public final class CommandRunner {
 
     private static String formatOnOneLine(Exception e) {
         String message = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-        return PlainText.toSingleLine(message.strip().replaceAll("[:;,]?\\s*\\R\\s*", "; "));
+        return UserTextSanitizer.toSingleLine(message.strip().replaceAll("[:;,]?\\s*\\R\\s*", "; "));
     }
 }

@@ -79,7 +79,7 @@ public final class LocalCluster implements AutoCloseable {
             out.accept(line);
         });
         for (int node : processes.ids()) {
-            start(node);
+            startNode(node);
         }
     }
 
@@ -94,8 +94,8 @@ public final class LocalCluster implements AutoCloseable {
                         "found no free ports for " + nodes + " nodes; choose the first one with --port"));
     }
 
-    /** Starts a node that is not running. */
-    public void start(int node) throws IOException {
+    /** Starts the process of a node that is not running. */
+    public void startNode(int node) throws IOException {
         processes.start(node);
         long pid = processes.process(node).pid();
         out.accept(texts.formatWithPlainNumbers("node.started", node, addresses.get(node - 1), pid));
@@ -115,13 +115,13 @@ public final class LocalCluster implements AutoCloseable {
                         return;
                     }
                     out.accept(texts.format("node.restarts", node));
-                    start(node);
+                    startNode(node);
                 }
             }
         }
     }
 
-    /** Returns the processes, to kill or pause some of them. */
+    /** Returns the processes of the nodes, so that the caller can kill or pause some of them. */
     public ProcessCluster processes() {
         return processes;
     }
@@ -144,8 +144,8 @@ public final class LocalCluster implements AutoCloseable {
     /** Waits for a coordinator (the elected leader, which is the only active node) and returns its number. */
     public int awaitCoordinator() throws IOException {
         try (ClusterClient client = createClient()) {
-            // ATIVO is not a real command. Inactive nodes redirect it, so the client ends up at the active node, which
-            // replies with an error.
+            // Send a command that does not exist (ATIVO). Inactive nodes redirect the client, so only the active node
+            // gives a final reply, which is an error. The client is then connected to that node.
             client.call("ATIVO");
             return 1 + addresses.indexOf(client.currentNode());
         }
@@ -169,7 +169,7 @@ public final class LocalCluster implements AutoCloseable {
 
     private static boolean knowsCoordinator(HostPort node) {
         try (LineConnection connection = new LineConnection(node)) {
-            return !connection.call("NOS").text(2).isEmpty();
+            return !connection.call("NOS").getText(2).isEmpty();
         } catch (IOException e) {
             // The node has not opened its port yet.
             return false;

@@ -28,8 +28,8 @@ public final class Menu {
     }
 
     /**
-     * Adds an item whose label is the message {@code menu.KEY}. The user selects it by typing the part of the key after
-     * the last dot, such as 1 for {@code staff.1}.
+     * Adds a menu item. For example, with the key {@code staff.1}, the label is the localized message {@code
+     * menu.staff.1}, and the user selects the item by typing 1, the part of the key after the last dot.
      */
     public Menu addItem(String key, Action action) {
         String typed = key.substring(key.lastIndexOf('.') + 1);
@@ -46,7 +46,7 @@ public final class Menu {
     }
 
     /** Shows the menu and runs the chosen actions until one of them leaves it. */
-    public void run(TerminalDialog dialog) throws IOException {
+    public void showUntilExit(TerminalDialog dialog) throws IOException {
         while (true) {
             dialog.show("");
             dialog.show(title);

@@ -44,10 +44,10 @@ public final class ScriptedDemo implements AutoCloseable {
         this.out = out;
         this.texts = texts;
         this.showsProtocol = showsProtocol;
-        this.cluster = new LocalCluster(command, directory, NODES, port, options, this::addLine, texts);
+        this.cluster = new LocalCluster(command, directory, NODES, port, options, this::recordNodeOutput, texts);
     }
 
-    private synchronized void addLine(String line) {
+    private synchronized void recordNodeOutput(String line) {
         lines.add(line);
         // Log lines about client connections are irrelevant to the demonstration.
         if (showsProtocol && !line.matches(".* cliente? .*")) {
@@ -81,17 +81,20 @@ public final class ScriptedDemo implements AutoCloseable {
     }
 
     /** Prints the message with this key below the current heading. */
-    public synchronized void show(String key, Object... values) {
+    public synchronized void showMessage(String key, Object... values) {
         out.println("   " + format(key, values));
     }
 
-    /** Prints the message with this key if the reply was expected; otherwise prints the raw reply. */
+    /**
+     * Prints the message with this key if {@code isExpected} is true. Otherwise reports that the reply was unexpected,
+     * and prints the raw reply.
+     */
     public synchronized void showReply(Line reply, boolean isExpected, String key, Object... values) {
         if (!isExpected) {
-            show("lesson.unexpected", reply);
+            showMessage("lesson.unexpected", reply);
             return;
         }
-        show(key, values);
+        showMessage(key, values);
         if (showsProtocol) {
             out.println("     <- " + reply);
         }
@@ -107,7 +110,7 @@ public final class ScriptedDemo implements AutoCloseable {
     synchronized boolean showConclusion() {
         showStep(allPassed ? "lesson.held" : "lesson.broken");
         if (!showsProtocol) {
-            show("lesson.protocol");
+            showMessage("lesson.protocol");
         }
         return allPassed;
     }
@@ -131,9 +134,9 @@ public final class ScriptedDemo implements AutoCloseable {
     }
 
     /** Kills a node. */
-    public void kill(int node) {
+    public void killNode(int node) {
         cluster.processes().kill(node);
-        show("lesson.killed", node);
+        showMessage("lesson.killed", node);
     }
 
     @Override

@@ -13,7 +13,7 @@ import dev.regente.examples.kit.server.ClusterNode;
 import dev.regente.examples.kit.server.DataFiles;
 import dev.regente.examples.kit.server.LineServer;
 import dev.regente.examples.kit.server.OperationLog;
-import dev.regente.examples.kit.server.Passwords;
+import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.Service;
 import dev.regente.examples.kit.server.SharedStore;
 import dev.regente.kit.ProcessCluster;
@@ -204,7 +204,7 @@ public abstract class ServerCommand implements Callable<Integer> {
     protected abstract Service createService(ClusterNode node);
 
     /** Runs the scripted demonstration for {@code --demo}. */
-    protected abstract void runLesson(ScriptedDemo lesson) throws IOException, InterruptedException;
+    protected abstract void runDemoScript(ScriptedDemo lesson) throws IOException, InterruptedException;
 
     /** Returns a clock in the time zone of the service. */
     protected final Clock clock() {
@@ -212,8 +212,8 @@ public abstract class ServerCommand implements Callable<Integer> {
     }
 
     /** Creates a password checker that uses the hashing cost from {@code --password-cost}. */
-    protected final Passwords createPasswords() {
-        return new Passwords(passwordCost, System::nanoTime);
+    protected final PasswordChecker createPasswords() {
+        return new PasswordChecker(passwordCost, System::nanoTime);
     }
 
     /** Returns whether an empty database should be filled with sample data. */
@@ -282,7 +282,7 @@ public abstract class ServerCommand implements Callable<Integer> {
                 texts,
                 showsProtocol)) {
             lesson.cluster().awaitCoordinatorKnown();
-            runLesson(lesson);
+            runDemoScript(lesson);
             return lesson.showConclusion() ? 0 : 1;
         }
     }
@@ -309,8 +309,9 @@ public abstract class ServerCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the options for a node's process. Only options that the user typed are passed on, because the defaults
-     * are the same.
+     * Returns the command-line options for the process of one node in a local cluster. Of this command's own options,
+     * only those that the user typed are passed on. The node runs the same command, so it has the same defaults for the
+     * others.
      */
     private List<String> buildNodeOptions(int node, Path shared) {
         List<String> options =
@@ -378,8 +379,8 @@ public abstract class ServerCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the exception for a failed start. A temporary failure exits with status 1, so that a supervisor restarts
-     * the node; a configuration error exits with status 2.
+     * Creates the exception for a failed start. Its type determines the exit status: 1 for a temporary failure, so that
+     * a supervisor restarts the node, and 2 for a configuration error.
      */
     private static RuntimeException createStartFailure(String message, Exception cause, boolean temporary) {
         return temporary ? new IllegalStateException(message, cause) : new IllegalArgumentException(message, cause);

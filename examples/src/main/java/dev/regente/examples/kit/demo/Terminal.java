@@ -82,12 +82,15 @@ public record Terminal(Input lines, PrintStream out) {
             }
             LineReader reader = LineReaderBuilder.builder()
                     .terminal(terminal)
-                    .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true) // passwords may contain "!"
+                    .option(
+                            LineReader.Option.DISABLE_EVENT_EXPANSION,
+                            true) // otherwise "!" in a password would recall history
                     .option(LineReader.Option.BRACKETED_PASTE, false)
                     .build();
             // Treat a tab as ordinary text, because there is nothing to complete.
             reader.getKeyMaps().get(LineReader.MAIN).bind(new Reference(LineReader.SELF_INSERT), "\t");
-            // Turn echo off between questions, because input that is typed ahead may be a password.
+            // Turn echo off between questions, because the user may already be typing a password before its question
+            // appears.
             terminal.echo(false);
             return Optional.of((question, secret) -> {
                 try {

@@ -2,8 +2,8 @@ package dev.regente.examples.kit.demo;
 
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.Messages;
-import dev.regente.examples.kit.PlainText;
 import dev.regente.examples.kit.Refusal;
+import dev.regente.examples.kit.UserTextSanitizer;
 import dev.regente.examples.kit.client.ClientCallbacks;
 import dev.regente.examples.kit.client.NoActiveNodeException;
 import java.net.ConnectException;
@@ -17,8 +17,11 @@ import java.util.function.Function;
 import javax.net.ssl.SSLException;
 
 /**
- * Asks the user questions in a terminal, in Portuguese or English. The user can cancel a question and return to the
- * menu by pressing Enter, or by typing 0 or {@code sair} if that is not a valid answer.
+ * Shows messages and asks the user questions in a terminal, in Portuguese or English. The parameter {@code name} of
+ * each method is the key of a localized message, and {@code values} are filled into that message.
+ *
+ * <p>The user can cancel a question and return to the menu by pressing Enter. Typing 0, {@code sair} or {@code exit}
+ * also cancels the question, unless that text is a valid answer.
  */
 public final class TerminalDialog implements ClientCallbacks {
     /** For each exception type, the key of the message that explains why a server or a file could not be used. */
@@ -57,19 +60,26 @@ public final class TerminalDialog implements ClientCallbacks {
     }
 
     /**
-     * Shows a text without control characters, so that text of other users cannot change colours or move the cursor.
+     * Shows a text after removing its control characters, so that text written by other users cannot change colours or
+     * move the cursor.
      */
     public void show(String text) {
-        terminal.out().println(PlainText.stripControlCharacters(text));
+        terminal.out().println(UserTextSanitizer.stripControlCharacters(text));
     }
 
-    /** Shows why a request was refused: the client's own message for this code if it has one, else the server's. */
+    /**
+     * Shows why a request was refused. If the client has its own message for the reply's error code, that message is
+     * shown; otherwise the server's message is shown.
+     */
     public void showRefusal(Line reply) {
-        String own = "reply." + (reply.verb().equals("ERRO") ? reply.text(1, "") : reply.verb());
-        show(texts.hasMessage(own) ? format(own) : reply.text(2, reply.toString()));
+        String own = "reply." + (reply.verb().equals("ERRO") ? reply.getText(1, "") : reply.verb());
+        show(texts.hasMessage(own) ? format(own) : reply.getText(2, reply.toString()));
     }
 
-    /** Shows a message if a request succeeded, else why it was refused. Returns whether it succeeded. */
+    /**
+     * Shows the message {@code name} if the reply reports success, and otherwise shows why the request was refused.
+     * Returns whether the request succeeded.
+     */
     public boolean showResult(Line reply, String name, Object... values) {
         if (reply.isOk()) {
             showMessage(name, values);
@@ -202,12 +212,13 @@ public final class TerminalDialog implements ClientCallbacks {
     }
 
     /**
-     * Asks only for the password, not for the user name, so that the pending request cannot be sent as another user.
+     * Asks the user to log in again. Only the password is asked for, and the user name stays the same, so that the
+     * pending request cannot be sent on behalf of another user.
      */
     @Override
     public Line loginAgain(Line login, Line refusal) {
         showRefusal(refusal);
-        String password = promptAndRead("login.again", true, login.text(1));
+        String password = promptAndRead("login.again", true, login.getText(1));
         return password.isEmpty() ? null : login.slice(0, login.size() - 1).with(password);
     }
 

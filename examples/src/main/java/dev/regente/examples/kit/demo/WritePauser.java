@@ -8,8 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Simulates a process pause for the fencing demonstration. On a client's request, it blocks the node's writes after the
- * leadership check and before they reach the database.
+ * Simulates a process pause, to demonstrate how fencing tokens stop a former leader from writing. When a client asks
+ * for a pause, this class blocks the node's writes at the critical moment: after the node has checked that it is the
+ * leader, but before the write reaches the database.
  */
 public final class WritePauser {
     private final ClusterNode node;
@@ -30,19 +31,19 @@ public final class WritePauser {
     }
 
     /**
-     * Handles the request {@code ["CONGELAR",millis]}, which blocks all writes for that many milliseconds. With {@code
-     * "rede"} as a third element, it also disconnects the node from its peers. A duration of 0 ends the pause. All
-     * other requests are passed to the node.
+     * Handles the request {@code ["CONGELAR",millis]} ("freeze"), which blocks all writes for that many milliseconds.
+     * With {@code "rede"} ("network") as a third element, it also disconnects the node from its peers. A duration of 0
+     * ends the pause. All other requests are passed to the node.
      */
     public Line answer(Session session, Line request) {
         if (!request.verb().equals("CONGELAR")) {
             return node.answer(session, request);
         }
-        String millis = request.text(1);
+        String millis = request.getText(1);
         Refusal.unless(millis.matches("[0-9]{1,5}"), "400", "freeze.millis");
         pauseEnd.complete(null);
         if (!millis.equals("0")) {
-            node.isolate(request.text(2, "").equals("rede"));
+            node.isolate(request.getText(2, "").equals("rede"));
             pauseEnd = new CompletableFuture<>();
             CompletableFuture<Void> unused = pauseEnd.completeOnTimeout(
                             null, Long.parseLong(millis), TimeUnit.MILLISECONDS)

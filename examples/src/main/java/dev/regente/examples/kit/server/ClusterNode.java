@@ -88,8 +88,9 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /**
-     * Commits a first transaction, whose fencing token locks out older leaders, and then starts serving requests. If
-     * the transaction fails, the node steps down.
+     * Makes this node active after it has been elected. The node first commits a transaction that stores its fencing
+     * token in the database, so that former leaders can no longer write. Only then does it serve requests. If the
+     * transaction fails, the node gives up the leadership.
      */
     private void activate(Lead lead) {
         store.write(lead.token(), db -> {
@@ -184,8 +185,9 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /**
-     * Answers a request. Every node answers {@code NOS}, which lists the nodes. Other requests are answered only if
-     * this node is active, or if the session accepts them on an inactive node.
+     * Answers a client's request. Every node answers the command {@code NOS} (Portuguese for "nodes"), which lists the
+     * nodes. Any other request is passed to the session if this node is active, or if the session can answer it on an
+     * inactive node. Otherwise the request is refused.
      */
     public Line answer(Session session, Line request) {
         if (request.verb().equals("NOS")) {
@@ -205,8 +207,8 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /**
-     * Sets a hook for demonstrations and tests. It runs between the leadership check and the write, where only fencing
-     * protects the data.
+     * Sets an action for demonstrations and tests, which runs in every write between the leadership check and the
+     * transaction. If the node loses the leadership at that point, only the fencing token prevents its write.
      */
     public void setBeforeWriteHook(Runnable action) {
         beforeWrite = action;

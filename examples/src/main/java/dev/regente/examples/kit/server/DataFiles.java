@@ -17,8 +17,8 @@ public final class DataFiles {
     private DataFiles() {}
 
     /**
-     * Creates a directory that only its owner can access. An existing directory is left unchanged, because it may hold
-     * other files.
+     * Creates a directory that only its owner can access. The permissions of an existing directory are left unchanged,
+     * because it may also hold files that do not belong to the server.
      */
     public static Path createDirectory(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
@@ -50,7 +50,8 @@ public final class DataFiles {
                 try {
                     view.setPermissions(permissions);
                 } catch (FileSystemException e) {
-                    // Another user owns the file and controls its permissions.
+                    // The file belongs to another user, so this process cannot change its permissions. Leave them as
+                    // they are.
                     return path;
                 }
             }

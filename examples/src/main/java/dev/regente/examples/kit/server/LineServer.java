@@ -26,10 +26,10 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * A server that reads requests and sends replies as lines, with one thread for each connection. A faulty client blocks
- * only its own connection: there are limits for the length of a request, and for the time to receive it and to send the
- * reply. If the maximum number of connections is reached, the server closes the longest idle connection among those
- * whose client is not logged in.
+ * A TCP server whose requests and replies are single lines of text. Each connection has its own thread, so a faulty
+ * client blocks only its own connection. The length of a request is limited, and so is the time to receive a request or
+ * send a reply. When the maximum number of connections is reached, the server makes room for a new client by closing
+ * the connection that has been idle longest. Connections whose client is logged in are never closed for this reason.
  */
 public final class LineServer implements AutoCloseable {
 
@@ -53,7 +53,7 @@ public final class LineServer implements AutoCloseable {
     private final Optional<SSLSocketFactory> tls;
     private final Limits limits;
     private final OperationLog log;
-    private final Thread acceptor = newThread(this::accept);
+    private final Thread acceptor = newThread(this::acceptClients);
     /** Closes a connection if its client does not read a reply in time. */
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, LineServer::newThread);
 
@@ -115,7 +115,7 @@ public final class LineServer implements AutoCloseable {
         return this;
     }
 
-    private void accept() {
+    private void acceptClients() {
         while (!socket.isClosed()) {
             try {
                 addConnection(socket.accept());
@@ -135,7 +135,7 @@ public final class LineServer implements AutoCloseable {
                     .filter(each -> each.idle && !each.session.isLoggedIn())
                     .min(Comparator.comparingLong(each -> each.idleSince));
             if (longestIdle.isEmpty()) {
-                refuse(client);
+                refuseClient(client);
                 return;
             }
             longestIdle.get().close();
@@ -154,7 +154,7 @@ public final class LineServer implements AutoCloseable {
      * Refuses a client because the server is full. With TLS no reply is sent, because the handshake could block this
      * thread, which accepts all clients.
      */
-    private void refuse(Socket client) throws IOException {
+    private void refuseClient(Socket client) throws IOException {
         try (client) {
             if (tls.isEmpty()) {
                 Line full = new Refusal("503", "full").toLine(new Messages("pt", LineServer.class));
@@ -222,7 +222,7 @@ public final class LineServer implements AutoCloseable {
         private void answerRequests(LineReader reader) throws IOException {
             try {
                 while (!session.isEnded()) {
-                    byte[] line = reader.read(session.maxRequestBytes(), limits.idle(), limits.line());
+                    byte[] line = reader.readLine(session.maxRequestBytes(), limits.idle(), limits.line());
                     if (line == null) {
                         return;
                     }
@@ -243,8 +243,8 @@ public final class LineServer implements AutoCloseable {
                 if (!request.verb().equals("IDIOMA")) {
                     return handler.apply(session, request);
                 }
-                Refusal.unless(request.text(1).matches("pt|en"), "400", "language");
-                texts = new Messages(request.text(1), session.getClass());
+                Refusal.unless(request.getText(1).matches("pt|en"), "400", "language");
+                texts = new Messages(request.getText(1), session.getClass());
                 return Line.ok(texts.language());
             } catch (Refusal refusal) {
                 return refusal.toLine(texts);
@@ -256,7 +256,8 @@ public final class LineServer implements AutoCloseable {
 
         private void send(Line line) throws IOException {
             idleSince = System.nanoTime();
-            // Mark the connection as idle before the client can receive the reply.
+            // Mark the connection as idle before sending, so that it already counts as idle when the client has
+            // received the reply.
             idle = true;
             Future<?> timeout = timer.schedule(this::close, limits.line().toMillis(), TimeUnit.MILLISECONDS);
             out.write(line.toBytes());

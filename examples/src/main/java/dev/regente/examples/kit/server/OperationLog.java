@@ -1,7 +1,7 @@
 package dev.regente.examples.kit.server;
 
 import dev.regente.examples.kit.Messages;
-import dev.regente.examples.kit.PlainText;
+import dev.regente.examples.kit.UserTextSanitizer;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -14,8 +14,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * Logs a node's operations on the screen and in a file, one line each with its time. Callers must leave out passwords,
- * texts of mails and names of patients. Thread-safe.
+ * Logs a node's operations on the screen and in a file. Each operation is one line with a timestamp. Callers must not
+ * log passwords, the texts of mails or the names of patients. Thread-safe.
  */
 public final class OperationLog implements AutoCloseable {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
@@ -65,7 +65,7 @@ public final class OperationLog implements AutoCloseable {
         if (closed) {
             return;
         }
-        String shown = PlainText.toSingleLine(text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)));
+        String shown = UserTextSanitizer.toSingleLine(text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)));
         String line = TIME.format(LocalDateTime.now(ZoneId.systemDefault())) + " " + node + " " + shown;
         screen.println(line);
         try {
@@ -79,12 +79,16 @@ public final class OperationLog implements AutoCloseable {
         }
     }
 
-    /** Logs the result of a user's operation. The user's id is masked except for its first three characters. */
+    /**
+     * Logs the result of a user's operation.
+     *
+     * @param number the number that identifies the user; only its first three characters are logged
+     */
     public void write(String operation, String number, String result) {
         write(operation + " " + (number.length() <= 3 ? "" : number.substring(0, 3)) + "*** " + result);
     }
 
-    /** Closes the log. Later lines, from threads that still serve clients, are dropped. */
+    /** Closes the log. Threads that still serve clients may try to log afterwards; their lines are dropped. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -3,8 +3,9 @@ package dev.regente.examples.kit.server;
 import dev.regente.examples.kit.Line;
 
 /**
- * The state of one client connection. It tracks who is logged in and answers the client's requests. Only one thread
- * calls its methods.
+ * The state of one client connection. It tracks who is logged in and answers the client's requests. Only the
+ * connection's own thread calls these methods, except that the server may call {@link #isLoggedIn} from another thread
+ * while the connection is idle.
  */
 public interface Session {
     /** The usual maximum length of a request, in bytes. */
@@ -13,7 +14,10 @@ public interface Session {
     /** Answers a request. A {@link dev.regente.examples.kit.Refusal} that it throws is sent as the reply. */
     Line answer(Line request);
 
-    /** Returns whether the client is logged in. Such a connection is never closed to make room for another. */
+    /**
+     * Returns whether the client is logged in. A server that has reached its maximum number of connections closes only
+     * connections whose client is not logged in.
+     */
     boolean isLoggedIn();
 
     /** Returns whether the server should close the connection after sending the current reply. */

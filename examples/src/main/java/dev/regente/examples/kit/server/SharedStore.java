@@ -29,8 +29,8 @@ public final class SharedStore implements AutoCloseable {
     private final DataSource database;
     private final JdbcGuard guard;
     /**
-     * A connection that stays open so that SQLite keeps its journal files. Otherwise every write would create them
-     * again.
+     * An unused connection that stays open so that SQLite keeps its journal files. SQLite deletes them when the last
+     * connection closes, so every write would otherwise have to create them again.
      */
     private final Connection openConnection;
 
@@ -79,7 +79,8 @@ public final class SharedStore implements AutoCloseable {
      */
     public static boolean isTemporary(SQLException failure) {
         String state = String.valueOf(failure.getSQLState());
-        // SQL state 08004 is permanent: the server's configuration rejects the connection.
+        // The SQL state classes 08 (connection error), 53 (insufficient resources) and 57 (operator intervention) are
+        // temporary. The exception is 08004, which means that the server's configuration rejects the connection.
         return TEMPORARY_SQLITE_CODES.contains(failure.getErrorCode() & 0xFF)
                 || (state.matches("(08|53|57).*") && !state.equals("08004"));
     }

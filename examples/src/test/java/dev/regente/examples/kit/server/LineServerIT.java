@@ -102,7 +102,7 @@ class LineServerIT {
                 for (int i = 0; i < 100; i++) {
                     flood.send(piece);
                 }
-                end = flood.receive().text(1);
+                end = flood.receive().getText(1);
             } catch (IOException e) {
                 end = "cut off"; // on a slow machine the server does not wait for the end
             }

@@ -32,6 +32,7 @@ public final class AccountCommands {
         /**
          * Reads one password.
          *
+         * @param promptKey the message key of the prompt, which is not shown if the password comes from standard input
          * @throws CommandLine.ParameterException if the input is empty
          */
         String read(SalesOptions options, String promptKey) {
@@ -52,7 +53,7 @@ public final class AccountCommands {
                 names = "--cpf",
                 required = true,
                 paramLabel = "CPF",
-                converter = OptionConverters.Cpf.class,
+                converter = OptionConverters.CpfConverter.class,
                 description = "The user's CPF (11 digits).")
         String cpf;
     }
@@ -68,7 +69,8 @@ public final class AccountCommands {
         private String formatCreatedMessage(SalesAction action, JsonNode answer) {
             return action.texts()
                     .formatMessage(
-                            "user.done", TextSanitizer.of(answer.path("name").asText(name)));
+                            "user.done",
+                            TextSanitizer.sanitize(answer.path("name").asText(name)));
         }
     }
 
@@ -111,7 +113,7 @@ public final class AccountCommands {
             header = "Change your password.",
             description =
                     "Change your password. The old and the new password are read from a prompt or standard input, one line each.")
-    public static final class Password extends SalesAction.Change {
+    public static final class Password extends SalesAction.WriteAction {
         @Mixin
         private PasswordOption password;
 
@@ -130,7 +132,7 @@ public final class AccountCommands {
             name = "register",
             header = "Open your own account as a seller.",
             description = "Open your own account as a seller. The password is read from a prompt or standard input.")
-    public static final class Register extends SalesAction.Change {
+    public static final class SignUp extends SalesAction.WriteAction {
         @Mixin
         private AccountOptions account;
 
@@ -150,7 +152,7 @@ public final class AccountCommands {
             name = "add-user",
             header = "Open an account (managers only).",
             description = "Open an account (managers only). The password is read from a prompt or standard input.")
-    public static final class AddUser extends SalesAction.Change {
+    public static final class AddUser extends SalesAction.WriteAction {
         @Mixin
         private AccountOptions account;
 
@@ -178,7 +180,7 @@ public final class AccountCommands {
             name = "close-user",
             header = "Close an account (managers only).",
             description = "Close an account (managers only): its logins end at once, its sales stay.")
-    public static final class CloseUser extends SalesAction.Change {
+    public static final class CloseUser extends SalesAction.WriteAction {
         @Mixin
         private CpfOption user;
 
@@ -189,7 +191,7 @@ public final class AccountCommands {
                     answer,
                     texts().formatMessage(
                                     "close.done",
-                                    TextSanitizer.of(answer.path("name").asText(user.cpf))));
+                                    TextSanitizer.sanitize(answer.path("name").asText(user.cpf))));
         }
     }
 
@@ -201,7 +203,7 @@ public final class AccountCommands {
                 "Set somebody else's password (managers only). The password is read from a prompt or standard input.",
                 "This also unlocks the account, or opens a closed one."
             })
-    public static final class ResetPassword extends SalesAction.Change {
+    public static final class ResetPassword extends SalesAction.WriteAction {
         @Mixin
         private CpfOption user;
 

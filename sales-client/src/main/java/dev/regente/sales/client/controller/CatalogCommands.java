@@ -12,12 +12,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The commands that list retail chains, stores and sellers with their ids, and that create chains and stores. */
+/**
+ * The commands that list and create the entries of the catalog. The catalog consists of the retail chains, the stores
+ * and the sellers. Sellers are only listed here.
+ */
 public final class CatalogCommands {
     private CatalogCommands() {}
 
     /** A command that prints chains, stores or sellers with their ids. */
     private abstract static class ListCommand extends SalesAction {
+        /**
+         * Prints the id and name of each entry. If there are no entries, the text output is the message with the key
+         * {@code emptyKey}.
+         */
         final void print(List<CatalogEntry> places, String emptyKey) {
             ArrayNode result = JsonNodeFactory.instance.arrayNode();
             places.forEach(place -> result.addObject().put("id", place.id()).put("name", place.name()));
@@ -29,7 +36,7 @@ public final class CatalogCommands {
     }
 
     @Command(name = "stores", description = "List the stores.")
-    public static final class Stores extends ListCommand {
+    public static final class ListStores extends ListCommand {
         @Override
         protected void run() throws SalesException {
             print(options().createLoggedInClient().fetchStores(), "menu.none.store");
@@ -37,7 +44,7 @@ public final class CatalogCommands {
     }
 
     @Command(name = "chains", description = "List the chains.")
-    public static final class Chains extends ListCommand {
+    public static final class ListChains extends ListCommand {
         @Override
         protected void run() throws SalesException {
             print(options().createLoggedInClient().fetchChains(), "menu.none.chain");
@@ -45,7 +52,7 @@ public final class CatalogCommands {
     }
 
     @Command(name = "sellers", description = "List the sellers (managers only).")
-    public static final class Sellers extends ListCommand {
+    public static final class ListSellers extends ListCommand {
         @Override
         protected void run() throws SalesException {
             print(options().createLoggedInClient().fetchSellers(), "menu.none.seller");
@@ -66,12 +73,13 @@ public final class CatalogCommands {
 
         private String formatCreatedMessage(SalesAction action, String key, JsonNode answer) {
             return action.texts()
-                    .formatMessage(key, TextSanitizer.of(answer.path("name").asText(name)), id);
+                    .formatMessage(
+                            key, TextSanitizer.sanitize(answer.path("name").asText(name)), id);
         }
     }
 
     @Command(name = "add-chain", description = "Create a chain (managers only).")
-    public static final class AddChain extends SalesAction.Change {
+    public static final class AddChain extends SalesAction.WriteAction {
         @Mixin
         private EntryOptions chain;
 
@@ -83,7 +91,7 @@ public final class CatalogCommands {
     }
 
     @Command(name = "add-store", description = "Create a store (managers only).")
-    public static final class AddStore extends SalesAction.Change {
+    public static final class AddStore extends SalesAction.WriteAction {
         @Mixin
         private EntryOptions store;
 
@@ -91,7 +99,7 @@ public final class CatalogCommands {
                 names = "--cnpj",
                 required = true,
                 paramLabel = "CNPJ",
-                converter = OptionConverters.Cnpj.class,
+                converter = OptionConverters.CnpjConverter.class,
                 description = "The store's CNPJ (14 characters).")
         private String cnpj;
 

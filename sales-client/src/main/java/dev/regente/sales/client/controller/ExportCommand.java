@@ -17,8 +17,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Exports sales to a file that {@code import} can read. Sales are fetched page by page, so a failover only delays the
- * export.
+ * The command {@code regente sales export}, which writes sales to a file that {@code regente sales import} can read.
+ * Sales are fetched page by page, so a failover only delays the export.
  */
 @Command(
         name = "export",
@@ -28,7 +28,7 @@ public final class ExportCommand extends SalesAction {
     private static final int PAGE = 500;
 
     @Mixin
-    private QueryCommands.Filter filter;
+    private QueryCommands.ListFilterOptions filter;
 
     /** The kind of program that will read the file. */
     enum Audience {
@@ -56,7 +56,7 @@ public final class ExportCommand extends SalesAction {
         SalesClient client = options().createLoggedInClient();
         long written;
         try {
-            written = write(client);
+            written = writeSales(client);
         } catch (IOException e) {
             throw SalesException.unusableFile(file, e);
         }
@@ -66,15 +66,15 @@ public final class ExportCommand extends SalesAction {
     }
 
     /**
-     * Writes to a temporary file first, so that a failure neither destroys an earlier file nor leaves an incomplete
-     * one.
+     * Exports the sales to the file that the user named, and returns their number. The sales are written to a temporary
+     * file first, so that a failure neither destroys an earlier file nor leaves an incomplete one.
      */
-    private long write(SalesClient client) throws IOException, SalesException {
+    private long writeSales(SalesClient client) throws IOException, SalesException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             // The target is a pipe or a terminal, which cannot be replaced by a file.
             Path whole = Files.createTempFile("sales", "");
             try {
-                long written = write(client, whole);
+                long written = writeSales(client, whole);
                 try (OutputStream out = Files.newOutputStream(file)) {
                     Files.copy(whole, out);
                 }
@@ -86,7 +86,7 @@ public final class ExportCommand extends SalesAction {
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path part = target.resolveSibling(target.getFileName() + ".part");
         try {
-            long written = write(client, part);
+            long written = writeSales(client, part);
             Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
             return written;
         } finally {
@@ -94,18 +94,22 @@ public final class ExportCommand extends SalesAction {
         }
     }
 
-    private long write(SalesClient client, Path to) throws IOException, SalesException {
-        long written = write(client, to, false);
+    /**
+     * Writes the sales to the file {@code to}, with the optional columns only if a sale needs them. Returns the number
+     * of sales.
+     */
+    private long writeSales(SalesClient client, Path to) throws IOException, SalesException {
+        long written = writeSales(client, to, false);
         // The first attempt omits the optional columns (payment, customer and original sale). If a sale needs them, the
         // file is written again with them.
-        return written < 0 ? write(client, to, true) : written;
+        return written < 0 ? writeSales(client, to, true) : written;
     }
 
     /**
      * Writes the sales and returns their number, or -1 if a sale needs the optional columns and {@code withOptional} is
      * false.
      */
-    private long write(SalesClient client, Path to, boolean withOptional) throws IOException, SalesException {
+    private long writeSales(SalesClient client, Path to, boolean withOptional) throws IOException, SalesException {
         long written = 0;
         try (SalesExportWriter out = SalesExportWriter.open(to, chooseFormat(), withOptional, texts())) {
             SalesQuery query = filter.toQuery(PAGE, null);

@@ -36,15 +36,16 @@ final class ImportByIdAction {
     /**
      * Validates the file, then records its missing sales and prints the result.
      *
+     * @param dryRun whether to only count the missing sales, without recording them
      * @param skipBad whether to succeed even if some lines conflict with recorded sales or are rejected
      */
-    void run(boolean dryRun, boolean skipBad) throws SalesException {
-        String name = TextSanitizer.of(String.valueOf(file.getFileName()));
-        merge = new ExportMerger(command.options().createLoggedInClient(), name, dryRun, this::reportDifference);
+    void importMissingSales(boolean dryRun, boolean skipBad) throws SalesException {
+        String name = TextSanitizer.sanitize(String.valueOf(file.getFileName()));
+        merge = new ExportMerger(command.options().createLoggedInClient(), name, dryRun, this::reportConflictingLine);
         try {
             checkFormat();
-            mergeAll();
-        } catch (SalesExportReader.NotAnExport e) {
+            recordMissingSales();
+        } catch (SalesExportReader.NotAnExportException e) {
             throw SalesException.notDone(
                     SalesException.Kind.FILE,
                     file.toString(),
@@ -67,21 +68,26 @@ final class ImportByIdAction {
         command.print(result, counts);
     }
 
-    /** Validates the whole file first, so that nothing is recorded from a damaged file. */
+    /**
+     * Checks that the whole file is in the export format. This is done before any sale is sent, so that nothing is
+     * recorded from a damaged file.
+     */
     private void checkFormat() throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IOException(command.texts().formatMessage("merge.no-file"));
         }
         try (SalesExportReader sales = new SalesExportReader(file)) {
-            while (sales.next().isPresent()) {
+            while (sales.readNextSale().isPresent()) {
                 // next() throws for a line that is not in the export format.
             }
         }
     }
 
-    private void mergeAll() throws IOException, SalesException {
+    private void recordMissingSales() throws IOException, SalesException {
         try (SalesExportReader sales = new SalesExportReader(file)) {
-            for (Optional<SalesExportReader.Entry> each = sales.next(); each.isPresent(); each = sales.next()) {
+            for (Optional<SalesExportReader.Entry> each = sales.readNextSale();
+                    each.isPresent();
+                    each = sales.readNextSale()) {
                 merge.add(each.get());
             }
             merge.flush();
@@ -95,12 +101,16 @@ final class ImportByIdAction {
         }
     }
 
-    private void reportDifference(BadLine line) {
+    /**
+     * Prints a line that conflicts with a recorded sale or that the server rejected, and keeps the line for the JSON
+     * result.
+     */
+    private void reportConflictingLine(BadLine line) {
         if (differenceCount++ < MAX_IN_JSON) {
             differences.add(line);
         }
-        String why =
-                line.value() + ": " + TextSanitizer.of(command.texts().translateProblem(line.reason(), line.detail()));
+        String why = line.value() + ": "
+                + TextSanitizer.sanitize(command.texts().translateProblem(line.reason(), line.detail()));
         SalesAction.printLine(command.err(), command.texts().formatMessage("import.line", line.line(), why));
     }
 

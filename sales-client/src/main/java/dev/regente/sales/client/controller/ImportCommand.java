@@ -36,7 +36,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Records the sales of a file. Repeating the command does not record any sale twice. */
+/**
+ * The command {@code regente sales import}, which records the sales of a CSV file or an Excel workbook. It checks the
+ * whole file and compares it with the recorded sales before it sends any sale. Repeating the command does not record
+ * any sale twice.
+ */
 @Command(
         name = "import",
         header = "Record the sales of a CSV file or an Excel workbook.",
@@ -46,7 +50,7 @@ import picocli.CommandLine.Parameters;
             "If the file is ambiguous, nothing is recorded, and the message lists the options that resolve the ambiguity.",
             "Invalid lines are reported before anything is sent. Importing the same file again records nothing twice."
         })
-public final class ImportCommand extends SalesAction.Change {
+public final class ImportCommand extends SalesAction.WriteAction {
     private static final int MAX_SHOWN = 20;
 
     @Parameters(paramLabel = "FILE", description = "The CSV or .xlsx file to import.")
@@ -118,7 +122,7 @@ public final class ImportCommand extends SalesAction.Change {
     @Option(
             names = "--seller",
             paramLabel = "CPF",
-            converter = OptionConverters.Cpf.class,
+            converter = OptionConverters.CpfConverter.class,
             description = "The seller for lines that do not name one (managers only).")
     private String seller;
 
@@ -132,7 +136,7 @@ public final class ImportCommand extends SalesAction.Change {
     private String expectedTotal;
 
     @Mixin
-    private AnswerOptions answerOptions = new AnswerOptions();
+    private ImportAnswerOptions answerOptions = new ImportAnswerOptions();
 
     private List<ImportQuestion> questions = List.of();
     private final List<BadLine> bad = new ArrayList<>();
@@ -158,7 +162,7 @@ public final class ImportCommand extends SalesAction.Change {
                 throw usageError("--by-id can only be combined with --dry-run and --skip-bad");
             }
             byId = new ImportByIdAction(this, file);
-            byId.run(dryRun, skipBad);
+            byId.importMissingSales(dryRun, skipBad);
             return;
         }
         SalesClient client = options().createLoggedInClient();
@@ -184,8 +188,8 @@ public final class ImportCommand extends SalesAction.Change {
         if (dryRun) {
             return;
         }
-        confirmDuplicates(client, sales);
-        send(client, sales);
+        stopIfDuplicatesUnconfirmed(client, sales);
+        sendSales(client, sales);
         showBadLines(importer.rejectedLines(), importer.rejectedCount());
         if (importer.wereDetailsOmitted()) {
             printLine(err(), texts().formatMessage("import.plain"));
@@ -216,25 +220,29 @@ public final class ImportCommand extends SalesAction.Change {
         return summary.badLineCount() > 0 && !skipBad;
     }
 
-    /** Checks the file and compares it with the recorded sales. Asks the user about anything that remains ambiguous. */
+    /**
+     * Checks the file, stores its totals in {@link #summary}, and compares it with the recorded sales. If the file is
+     * ambiguous, the user may be asked a question, after which the file is read again. With {@code --save-layout}, this
+     * method also saves the import options.
+     */
     private SalesFile checkFile(SalesClient client, StoreAndSellerCatalog catalog, ImportOptions given)
             throws SalesException {
         BigDecimal expected = expectedTotal == null
                 ? null
                 : AmountParser.parse(expectedTotal, AmountParser.Decimals.UNKNOWN)
                         .orElseThrow(() -> usageError("--expect-total must be an amount like 1234.50, not "
-                                + TextSanitizer.of(expectedTotal)));
+                                + TextSanitizer.sanitize(expectedTotal)));
         ImportOptions options = given;
         while (true) {
             ProgressBar bar = createProgressBar(0);
             try {
                 SalesFile sales = SalesFile.open(file, options, catalog);
                 LocalDate today = LocalDate.now(ZoneId.systemDefault());
-                summary = sales.check(
+                summary = sales.checkAndDetectFormat(
                         () -> new FileSummary(today, client.session().isManager(), bar::advance));
                 sales.requireAnswers();
                 for (String answer : sales.findAnswersWithoutEffect(parseAnswerOptions())) {
-                    summary.onNote("no-effect", TextSanitizer.of(QuestionView.formatAsOption(answer)));
+                    summary.onNote("no-effect", TextSanitizer.sanitize(QuestionView.formatAsOption(answer)));
                 }
                 sales.requireTotal(expected);
                 if (answerOptions.savesLayout) {
@@ -290,7 +298,7 @@ public final class ImportCommand extends SalesAction.Change {
             }
             case SalesFile.NEEDS_ANSWERS -> {
                 showBadLines(summary.badLines(), summary.badLineCount());
-                summary = null; // its totals are unreliable until the questions are answered
+                summary = null; // the summary's totals are unreliable until the questions are answered
             }
             case SalesFile.TOTAL_MISMATCH -> {
                 showBadLines(summary.badLines(), summary.badLineCount());
@@ -302,12 +310,12 @@ public final class ImportCommand extends SalesAction.Change {
         }
         showQuestions(e.questions());
         String reason = new ImportView(texts()).formatUnusableFile(e);
-        throw SalesException.notDone(SalesException.Kind.FILE, file.toString(), TextSanitizer.of(reason));
+        throw SalesException.notDone(SalesException.Kind.FILE, file.toString(), TextSanitizer.sanitize(reason));
     }
 
     /** Returns the file name to show to users. */
     private String fileName() {
-        return TextSanitizer.of(file.getFileName().toString());
+        return TextSanitizer.sanitize(file.getFileName().toString());
     }
 
     private void showSummary(StoreAndSellerCatalog catalog, SalesFile sales) {
@@ -320,7 +328,11 @@ public final class ImportCommand extends SalesAction.Change {
         }
     }
 
-    private void confirmDuplicates(SalesClient client, SalesFile sales) throws SalesException {
+    /**
+     * Stops the import if the file has sales that look like recorded or voided sales. The import continues if the user
+     * gave {@code --again} or {@code --all}, or agrees to record only the other sales.
+     */
+    private void stopIfDuplicatesUnconfirmed(SalesClient client, SalesFile sales) throws SalesException {
         int similar = summary.duplicateFinder().similarCount();
         int voided = summary.duplicateFinder().voidedCount();
         if (repeated.again || repeated.all || similar + voided == 0) {
@@ -345,6 +357,8 @@ public final class ImportCommand extends SalesAction.Change {
     /**
      * Searches for a voided import of the same file and stores its id in {@link #restorableImport}, so that the error
      * message can suggest restoring it.
+     *
+     * @param own the import id of the file that is now being imported
      */
     private void rememberRestorableImport(SalesClient client, String own) throws SalesException {
         if (summary.duplicateFinder().voidedCount() == 0 || !client.session().isManager()) {
@@ -375,9 +389,9 @@ public final class ImportCommand extends SalesAction.Change {
         return known && restorableImport != null ? "; " + texts().formatMessage("hint.restore", restorableImport) : "";
     }
 
-    private void send(SalesClient client, SalesFile sales) throws SalesException {
+    private void sendSales(SalesClient client, SalesFile sales) throws SalesException {
         ProgressBar bar = createProgressBar(summary.overallTotals().count());
-        try (RejectsFile left = new RejectsFile(rejects, sales.table())) {
+        try (RejectedLinesWriter left = new RejectedLinesWriter(rejects, sales.table())) {
             importer = new BatchImporter(
                     client,
                     summary.duplicateFinder().chooseImportId(sales),
@@ -387,7 +401,7 @@ public final class ImportCommand extends SalesAction.Change {
                     repeated.all,
                     left::add,
                     bar::advance);
-            sales.read(importer);
+            sales.readSales(importer);
             importer.flush();
         } catch (SalesException e) {
             showBadLines(importer.rejectedLines(), importer.rejectedCount());

@@ -22,7 +22,7 @@ final class ImportLayoutManager {
 
     ImportLayoutManager(SalesAction command) {
         this.command = command;
-        layouts = command.options().openSessionFile().layouts();
+        layouts = command.options().openSessionFile().savedLayouts();
     }
 
     /**

@@ -49,7 +49,7 @@ final class LoginScreen {
             }
             dialog.showMessage("login.nobody");
             if (dialog.confirm("prompt.register")) {
-                register(typed);
+                createAccountAndLogIn(typed);
             }
         }
     }
@@ -59,8 +59,11 @@ final class LoginScreen {
         cpf = typed;
     }
 
-    /** Creates an account and logs in. There is no session afterwards if the user cancelled or the server refused. */
-    private void register(String newcomer) throws UserPrompter.EndOfInput {
+    /**
+     * Creates an account for the CPF {@code newcomer} and logs in with it. There is no session afterwards if the user
+     * cancelled or the server refused.
+     */
+    private void createAccountAndLogIn(String newcomer) throws UserPrompter.EndOfInput {
         dialog.showMessage("register.title");
         String name = dialog.askText("prompt.name");
         int birthYear = dialog.askBirthYear();
@@ -71,7 +74,7 @@ final class LoginScreen {
         String password = dialog.askNewPassword();
         try {
             if (role.get().id().equals("manager")) {
-                registerManager(newcomer, name, birthYear, password);
+                createManagerAccount(newcomer, name, birthYear, password);
             } else {
                 client.signUp(newcomer, name, birthYear, password);
             }
@@ -83,7 +86,7 @@ final class LoginScreen {
     }
 
     /** Creates a manager's account. An existing manager must log in to approve it. */
-    private void registerManager(String newcomer, String name, int birthYear, String password)
+    private void createManagerAccount(String newcomer, String name, int birthYear, String password)
             throws SalesException, UserPrompter.EndOfInput {
         dialog.showMessage("register.by-manager");
         client.login(dialog.askCpf("prompt.manager.cpf"), dialog.askPassword("prompt.password"));

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The manager's menu for showing reports, voiding sales and managing accounts. */
-record ManagerScreen(SalesClient client, UserPrompter dialog) implements Menu.Screen {
+record ManagerScreen(SalesClient client, UserPrompter dialog) implements InteractiveMenu.Screen {
 
     @Override
     public boolean show() throws SalesException, UserPrompter.EndOfInput {
@@ -20,7 +20,7 @@ record ManagerScreen(SalesClient client, UserPrompter dialog) implements Menu.Sc
                         "seller", "best-store", "best-seller", "chain", "store", "network", "void", "user", "close")
                 .map(id -> new CatalogEntry(id, dialog.texts().formatMessage("menu.manager." + id)))
                 .toList();
-        Optional<CatalogEntry> chosen = dialog.choose("menu.manager.title", entries);
+        Optional<CatalogEntry> chosen = dialog.chooseFromMenu("menu.manager.title", entries);
         if (chosen.isEmpty()) {
             return false;
         }
@@ -38,9 +38,9 @@ record ManagerScreen(SalesClient client, UserPrompter dialog) implements Menu.Sc
     private boolean showReport(String id) throws SalesException, UserPrompter.EndOfInput {
         ReportQuery query =
                 switch (id) {
-                    case "seller" -> askForQuery(Kind.SELLER, choose("seller", client.fetchSellers()));
-                    case "store" -> askForQuery(Kind.STORE, choose("store", client.fetchStores()));
-                    case "chain" -> askForQuery(Kind.CHAIN, choose("chain", client.fetchChains()));
+                    case "seller" -> askForQuery(Kind.SELLER, chooseCatalogEntry("seller", client.fetchSellers()));
+                    case "store" -> askForQuery(Kind.STORE, chooseCatalogEntry("store", client.fetchStores()));
+                    case "chain" -> askForQuery(Kind.CHAIN, chooseCatalogEntry("chain", client.fetchChains()));
                     case "network" -> askForPeriodQuery(Kind.NETWORK, null);
                     case "best-store" -> ReportQuery.of(Kind.BEST_STORE);
                     default -> ReportQuery.of(Kind.BEST_SELLER);
@@ -51,13 +51,18 @@ record ManagerScreen(SalesClient client, UserPrompter dialog) implements Menu.Sc
         return query != null;
     }
 
-    /** Asks for a seller, store or chain, as named by {@code subject}. Returns empty if there is none to choose. */
-    private Optional<CatalogEntry> choose(String subject, List<CatalogEntry> places) throws UserPrompter.EndOfInput {
+    /**
+     * Lets the user choose one of {@code places}. Returns empty if the list is empty or the user cancels.
+     *
+     * @param subject what the list contains: {@code "seller"}, {@code "store"} or {@code "chain"}
+     */
+    private Optional<CatalogEntry> chooseCatalogEntry(String subject, List<CatalogEntry> places)
+            throws UserPrompter.EndOfInput {
         if (places.isEmpty()) {
             dialog.showMessage("menu.none." + subject);
             return Optional.empty();
         }
-        return dialog.choose("menu.choose." + subject, places);
+        return dialog.chooseFromMenu("menu.choose." + subject, places);
     }
 
     /**
@@ -104,7 +109,7 @@ record ManagerScreen(SalesClient client, UserPrompter dialog) implements Menu.Sc
     }
 
     private boolean closeUser() throws SalesException, UserPrompter.EndOfInput {
-        Optional<CatalogEntry> seller = choose("seller", client.fetchSellers());
+        Optional<CatalogEntry> seller = chooseCatalogEntry("seller", client.fetchSellers());
         if (seller.isEmpty() || !dialog.confirm("prompt.close", seller.get().name())) {
             return false;
         }

@@ -11,14 +11,14 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Converts the values of options. An invalid date or tax number (CPF or CNPJ) is passed on unchanged, so that the
- * server can reject it with a specific message.
+ * The picocli converters for the values of command-line options. An invalid date or tax number (CPF or CNPJ) is passed
+ * on unchanged, so that the server can reject it with a specific message.
  */
 final class OptionConverters {
     private OptionConverters() {}
 
     /** Converts a date such as 31/01/2023, 31012023 or 2023-01-31 to ISO format. */
-    static final class Day implements ITypeConverter<String> {
+    static final class DateConverter implements ITypeConverter<String> {
         @Override
         public String convert(String text) {
             return LocalizedMessages.parseDate(text).map(LocalDate::toString).orElse(text);
@@ -26,7 +26,7 @@ final class OptionConverters {
     }
 
     /** Removes the punctuation from a CPF, the Brazilian taxpayer number that identifies a user. */
-    static final class Cpf implements ITypeConverter<String> {
+    static final class CpfConverter implements ITypeConverter<String> {
         @Override
         public String convert(String text) {
             String digits = text.replaceAll("[\\s.-]", "");
@@ -35,10 +35,10 @@ final class OptionConverters {
     }
 
     /**
-     * Removes the punctuation from a CNPJ, the Brazilian company number of a store. Its first twelve characters may be
-     * letters.
+     * Removes the punctuation from a CNPJ, the Brazilian company number of a store. A CNPJ has 14 characters, of which
+     * the first twelve may be letters.
      */
-    static final class Cnpj implements ITypeConverter<String> {
+    static final class CnpjConverter implements ITypeConverter<String> {
         @Override
         public String convert(String text) {
             String plain = text.replaceAll("[\\s./-]", "").toUpperCase(Locale.ROOT);
@@ -47,7 +47,7 @@ final class OptionConverters {
     }
 
     /** Parses a server address such as {@code http://host:port}. */
-    static final class Server implements ITypeConverter<NodeAddress> {
+    static final class ServerAddressConverter implements ITypeConverter<NodeAddress> {
         @Override
         public NodeAddress convert(String text) {
             try {
@@ -59,7 +59,7 @@ final class OptionConverters {
     }
 
     /** Loads a PEM file with trusted CA certificates. */
-    static final class Authority implements ITypeConverter<TrustedAuthorities> {
+    static final class CaFileConverter implements ITypeConverter<TrustedAuthorities> {
         @Override
         public TrustedAuthorities convert(String text) {
             try {
@@ -71,7 +71,7 @@ final class OptionConverters {
     }
 
     /** Parses a language: {@code pt} or {@code en}. */
-    static final class Language implements ITypeConverter<Locale> {
+    static final class LanguageConverter implements ITypeConverter<Locale> {
         @Override
         public Locale convert(String text) {
             if (!text.matches("pt|en")) {

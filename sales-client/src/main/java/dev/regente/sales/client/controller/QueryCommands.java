@@ -22,12 +22,12 @@ import picocli.CommandLine.Parameters;
 public final class QueryCommands {
     private QueryCommands() {}
 
-    /** The options that select sales. */
-    static class Selection {
+    /** The options that select sales by seller, store, chain and period. */
+    static class SelectionOptions {
         @Option(
                 names = "--cpf",
                 paramLabel = "CPF",
-                converter = OptionConverters.Cpf.class,
+                converter = OptionConverters.CpfConverter.class,
                 description = "The seller.")
         private String cpf;
 
@@ -40,22 +40,22 @@ public final class QueryCommands {
         @Option(
                 names = "--from",
                 paramLabel = "DAY",
-                converter = OptionConverters.Day.class,
+                converter = OptionConverters.DateConverter.class,
                 description = "First day of the period, like 31/01/2023 or 2023-01-31.")
         private String from;
 
         @Option(
                 names = "--to",
                 paramLabel = "DAY",
-                converter = OptionConverters.Day.class,
+                converter = OptionConverters.DateConverter.class,
                 description = "Last day of the period, inclusive.")
         private String to;
     }
 
-    /** The options that select sales for a list. */
-    static final class Filter {
+    /** The options that select sales for a list or an export: those of {@link SelectionOptions}, and also {@code --voided}. */
+    static final class ListFilterOptions {
         @Mixin
-        private Selection selection;
+        private SelectionOptions selection;
 
         @Option(
                 names = "--voided",
@@ -86,11 +86,11 @@ public final class QueryCommands {
         private ReportQuery.Kind kind;
 
         @Mixin
-        private Selection selection;
+        private SelectionOptions selection;
 
         @Override
         protected void run() throws SalesException {
-            rejectIgnoredFilters();
+            validateFilters();
             JsonNode answer = options()
                     .createLoggedInClient()
                     .fetchReport(new ReportQuery(
@@ -100,9 +100,9 @@ public final class QueryCommands {
 
         /**
          * Rejects filters that the chosen report would ignore, because users would wrongly assume that the totals are
-         * filtered.
+         * filtered. Also rejects a report on one seller, store or chain if the option that names it is missing.
          */
-        private void rejectIgnoredFilters() {
+        private void validateFilters() {
             List<String> given = new ArrayList<>();
             given.add(selection.cpf == null ? "" : "--cpf");
             given.add(selection.store == null ? "" : "--store");
@@ -129,9 +129,9 @@ public final class QueryCommands {
 
     /** Lists sales page by page: all sales for managers, and only their own for sellers. */
     @Command(name = "list", description = "List sales, the latest first.")
-    public static final class Sales extends SalesAction {
+    public static final class ListSales extends SalesAction {
         @Mixin
-        private Filter filter;
+        private ListFilterOptions filter;
 
         @Option(names = "--limit", paramLabel = "N", description = "How many entries to show, 1 to 500 (default: 50).")
         private int limit = 50;

@@ -22,14 +22,20 @@ import picocli.CommandLine.Spec;
  */
 @Command(mixinStandardHelpOptions = true)
 public abstract class SalesAction implements Callable<Integer> {
-    /** The name of the {@link SalesOptions} mixin of the parent command, which all commands share. */
+    /**
+     * The name of the picocli mixin that holds the {@link SalesOptions}. The parent command declares this mixin, and
+     * all subcommands share it.
+     */
     public static final String OPTIONS = "options";
 
     @Spec
     private CommandSpec spec;
 
-    /** A command that changes data, so that a failure must say whether it may have been carried out. */
-    abstract static class Change extends SalesAction {}
+    /**
+     * The base class of commands that change data. When such a command fails, its message says whether the change may
+     * have been carried out.
+     */
+    abstract static class WriteAction extends SalesAction {}
 
     /** Runs the command and prints the result. */
     protected abstract void run() throws SalesException;
@@ -63,7 +69,7 @@ public abstract class SalesAction implements Callable<Integer> {
 
     /** Returns the human-readable message for a failure. */
     String describeFailure(SalesException e) {
-        return this instanceof Change ? texts().formatFailure(determineOutcome(e), e) : texts().formatReason(e);
+        return this instanceof WriteAction ? texts().formatFailure(determineOutcome(e), e) : texts().formatReason(e);
     }
 
     /** Creates the error for invalid or contradictory options, which leads to exit status 2. */
@@ -72,8 +78,8 @@ public abstract class SalesAction implements Callable<Integer> {
     }
 
     /**
-     * Returns whether a failed command may have been carried out. A command overrides this method if it knows more than
-     * the exception does.
+     * Returns whether a failed command may have been carried out. By default this is the outcome that the exception
+     * reports; a command that knows more overrides this method.
      */
     FailureOutcome determineOutcome(SalesException e) {
         return e.outcome();
@@ -90,7 +96,7 @@ public abstract class SalesAction implements Callable<Integer> {
     /** Lets a command add its own fields to the JSON output for a failure. */
     void addJsonFields(ObjectNode problem) {}
 
-    /** Prints a result, as JSON with {@code --json} and else as text. */
+    /** Prints a result: {@code forPrograms} if {@code --json} was given, and otherwise {@code forPeople}. */
     final void print(JsonNode forPrograms, String forPeople) {
         printLine(out(), options().isJsonOutput() ? forPrograms.toString() : forPeople);
     }
@@ -120,7 +126,9 @@ public abstract class SalesAction implements Callable<Integer> {
         return options().getOrOpenTerminal(out());
     }
 
-    /** Asks a yes-or-no question; returns empty if there is no user to answer. */
+    /**
+     * Asks the yes-or-no question with the message key {@code question}. Returns empty if there is no user to answer.
+     */
     final Optional<Boolean> askYesOrNo(String question, Object... arguments) {
         if (!options().isInteractive()) {
             return Optional.empty();

@@ -1,12 +1,12 @@
 package dev.regente.sales.client.controller;
 
 import dev.regente.sales.client.model.NodeAddress;
-import dev.regente.sales.client.model.NodeList;
 import dev.regente.sales.client.model.RetryPolicy;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.SessionFile;
 import dev.regente.sales.client.model.TrustedAuthorities;
+import dev.regente.sales.client.model.TrustedNodes;
 import dev.regente.sales.client.view.LocalizedMessages;
 import dev.regente.sales.client.view.SystemTerminal;
 import dev.regente.sales.client.view.Terminal;
@@ -31,7 +31,7 @@ public final class SalesOptions {
             split = ",",
             scope = ScopeType.INHERIT,
             paramLabel = "URL",
-            converter = OptionConverters.Server.class,
+            converter = OptionConverters.ServerAddressConverter.class,
             defaultValue = "${env:REGENTE_SERVERS}",
             description =
                     "One or more nodes of the cluster, separated by commas; the others are discovered. Default: $REGENTE_SERVERS, else those"
@@ -42,7 +42,7 @@ public final class SalesOptions {
             names = "--lang",
             scope = ScopeType.INHERIT,
             paramLabel = "pt|en",
-            converter = OptionConverters.Language.class,
+            converter = OptionConverters.LanguageConverter.class,
             description = "The language of messages (default: the system's language).")
     private Locale language;
 
@@ -80,7 +80,7 @@ public final class SalesOptions {
             names = "--ca",
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            converter = OptionConverters.Authority.class,
+            converter = OptionConverters.CaFileConverter.class,
             defaultValue = "${env:REGENTE_CA}",
             description = "A PEM file with the CA certificates to trust for"
                     + " https://. Default: $REGENTE_CA, else those that Java trusts.")
@@ -117,6 +117,8 @@ public final class SalesOptions {
     /**
      * Returns the terminal for reading passwords. If the input is piped, prompts are suppressed so that they do not mix
      * with the result.
+     *
+     * @param fromInput whether the user gave {@code --password-stdin}
      */
     Terminal openPasswordTerminal(PrintWriter out, boolean fromInput) {
         boolean piped = fromInput || SystemTerminal.findConsole() == null;
@@ -137,18 +139,20 @@ public final class SalesOptions {
     }
 
     /**
-     * Creates a client without a session, for the servers given in {@code --servers}, or by default for those of the
-     * last login.
+     * Creates a client without a session. It connects to the servers given in {@code --servers}, or by default to the
+     * servers of the last login.
      */
     public SalesClient newClient() {
         List<NodeAddress> nodes = configuredServers();
         if (nodes.isEmpty()) {
-            nodes = readSavedSession().map(SessionFile.Saved::nodes).orElse(List.of(NodeAddress.parse(DEFAULT_SERVER)));
+            nodes = readSavedSession()
+                    .map(SessionFile.SavedSession::nodes)
+                    .orElse(List.of(NodeAddress.parse(DEFAULT_SERVER)));
         }
         return createClient(nodes);
     }
 
-    private Optional<SessionFile.Saved> readSavedSession() {
+    private Optional<SessionFile.SavedSession> readSavedSession() {
         try {
             return openSessionFile().read();
         } catch (SalesException e) {
@@ -159,11 +163,11 @@ public final class SalesOptions {
     }
 
     /**
-     * Creates a client with the saved session. The session token is sent only to the nodes saved at login and to those
-     * in {@code --servers}.
+     * Creates a client with the saved session. The session token is sent only to the nodes saved at login and to the
+     * nodes given in {@code --servers}.
      */
     SalesClient createLoggedInClient() throws SalesException {
-        SessionFile.Saved saved =
+        SessionFile.SavedSession saved =
                 openSessionFile().read().orElseThrow(() -> SalesException.notDone(SalesException.Kind.NO_SESSION));
         Set<NodeAddress> nodes = new LinkedHashSet<>(configuredServers());
         if (!nodes.isEmpty() && nodes.stream().noneMatch(saved.nodes()::contains)) {
@@ -196,7 +200,7 @@ public final class SalesOptions {
 
     private SalesClient createClient(List<NodeAddress> nodes) {
         return new SalesClient(
-                new NodeList(nodes),
+                new TrustedNodes(nodes),
                 RetryPolicy.withDeadline(deadline),
                 texts().locale(),
                 insecure,

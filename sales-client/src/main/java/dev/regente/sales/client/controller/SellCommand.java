@@ -12,9 +12,12 @@ import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Records a sale exactly once, even if servers fail meanwhile. */
+/**
+ * The command {@code regente sales sell}, which records one sale. Every retry carries the same sale id, so the sale is
+ * not recorded twice even if servers fail during the command.
+ */
 @Command(name = "sell", description = "Record a sale.")
-public final class SellCommand extends SalesAction.Change {
+public final class SellCommand extends SalesAction.WriteAction {
     @Option(names = "--store", required = true, paramLabel = "ID", description = "The store, as listed by 'stores'.")
     private String store;
 
@@ -28,7 +31,7 @@ public final class SellCommand extends SalesAction.Change {
     @Option(
             names = "--date",
             paramLabel = "DAY",
-            converter = OptionConverters.Day.class,
+            converter = OptionConverters.DateConverter.class,
             description = "The date of the sale (default: today).")
     private String date;
 

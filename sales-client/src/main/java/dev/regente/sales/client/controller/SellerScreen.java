@@ -14,10 +14,11 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The seller's menu, which records a sale once the seller has confirmed it. The sale then stays pending until its
- * outcome is known, even if the seller has to log in again.
+ * The seller's menu, which asks for a store and an amount, and records the sale after the seller has confirmed it. A
+ * confirmed sale is <em>pending</em> until its outcome is known or the seller gives up. It stays pending even if the
+ * seller has to log in again.
  */
-final class SellerScreen implements Menu.Screen {
+final class SellerScreen implements InteractiveMenu.Screen {
     /** Failures caused by the servers and not by the sale, so that sending the sale again may succeed. */
     private static final Set<SalesException.Kind> RETRIED =
             EnumSet.of(SalesException.Kind.NO_NODE, SalesException.Kind.DEADLINE, SalesException.Kind.BAD_REPLY);
@@ -29,7 +30,10 @@ final class SellerScreen implements Menu.Screen {
     private String seller;
     private Sale pending;
 
-    /** Whether the response to an attempt was lost: the pending sale may be recorded, even if later attempts failed. */
+    /**
+     * Whether the response to an attempt to send the pending sale was lost. If so, the sale may have been recorded even
+     * if all later attempts fail.
+     */
     private boolean mayBeRecorded;
 
     SellerScreen(SalesClient client, UserPrompter dialog) {
@@ -41,7 +45,7 @@ final class SellerScreen implements Menu.Screen {
      * Sets the logged-in seller. If a sale of a different seller is still pending, that sale is discarded and the user
      * is told.
      */
-    void setSeller(String cpf) {
+    void switchToSeller(String cpf) {
         if (pending != null && !Objects.equals(seller, cpf)) {
             dialog.showMessage(mayBeRecorded ? "menu.seller.doubted" : "menu.seller.dropped", pending.id());
             pending = null;
@@ -59,7 +63,7 @@ final class SellerScreen implements Menu.Screen {
                 dialog.showMessage("menu.none.store");
                 return false;
             }
-            Optional<CatalogEntry> store = dialog.choose("menu.stores", stores);
+            Optional<CatalogEntry> store = dialog.chooseFromMenu("menu.stores", stores);
             if (store.isEmpty()) {
                 return false;
             }

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Shows messages to the user, and repeats each question until the answer is valid. */
+/**
+ * Shows messages to the user and asks questions, repeating each question until the answer is valid. Parameters whose
+ * names end in "key" are keys of localized messages.
+ */
 final class UserPrompter {
     private final Terminal terminal;
     private final LocalizedMessages texts;
@@ -51,7 +54,7 @@ final class UserPrompter {
         show(texts.formatFailure(e));
     }
 
-    /** Asks for a text. */
+    /** Asks for a non-empty text and returns it without leading and trailing spaces. */
     String askText(String promptKey) throws EndOfInput {
         return requireText(terminal.ask(texts.formatMessage(promptKey))).strip();
     }
@@ -74,14 +77,14 @@ final class UserPrompter {
 
     /** Asks for a CPF (Brazilian taxpayer number) and returns its eleven digits. */
     String askCpf(String promptKey) throws EndOfInput {
-        return ask(
+        return askUntilValid(
                 typed -> Optional.of(typed.replaceAll("[\\s.-]", "")).filter(digits -> digits.matches("\\d{11}")),
                 promptKey,
                 "retry.cpf");
     }
 
     int askBirthYear() throws EndOfInput {
-        return ask(
+        return askUntilValid(
                 typed -> Optional.of(typed)
                         .filter(text -> text.matches("\\d{4}"))
                         .map(Integer::parseInt)
@@ -94,14 +97,19 @@ final class UserPrompter {
 
     /** Asks for an amount above zero, such as 199,90 or 199.90. The server checks all other rules. */
     String askAmount(String promptKey) throws EndOfInput {
-        return ask(AmountParser::normalizeUserInput, promptKey, "retry.amount");
+        return askUntilValid(AmountParser::normalizeUserInput, promptKey, "retry.amount");
     }
 
     LocalDate askDate(String promptKey) throws EndOfInput {
-        return ask(LocalizedMessages::parseDate, promptKey, "retry.date");
+        return askUntilValid(LocalizedMessages::parseDate, promptKey, "retry.date");
     }
 
-    private <T> T ask(Function<String, Optional<T>> rule, String promptKey, String retryKey, Object... arguments)
+    /**
+     * Repeats a question until {@code rule} can parse the answer. After an invalid answer, it shows the message {@code
+     * retryKey} with the given arguments.
+     */
+    private <T> T askUntilValid(
+            Function<String, Optional<T>> rule, String promptKey, String retryKey, Object... arguments)
             throws EndOfInput {
         while (true) {
             Optional<T> understood = rule.apply(askText(promptKey));
@@ -130,6 +138,10 @@ final class UserPrompter {
         return typed.equalsIgnoreCase(texts.formatMessage("answer.yes"));
     }
 
+    /**
+     * Repeats a question until the user answers yes or no, or types a text that matches the regular expression {@code
+     * other}.
+     */
     private String readConfirmation(String other, String promptKey, Object... arguments) throws EndOfInput {
         while (true) {
             String typed = readLine(texts.formatMessage(promptKey, arguments));
@@ -143,7 +155,7 @@ final class UserPrompter {
     }
 
     /** Shows a numbered menu and returns the chosen entry, or empty if the user types 0. */
-    Optional<CatalogEntry> choose(String titleKey, List<CatalogEntry> places) throws EndOfInput {
+    Optional<CatalogEntry> chooseFromMenu(String titleKey, List<CatalogEntry> places) throws EndOfInput {
         showMessage(titleKey);
         for (int i = 0; i < places.size(); i++) {
             show(String.format("%4d) %s", i + 1, places.get(i).name()));
@@ -162,7 +174,7 @@ final class UserPrompter {
 
     /** Asks for the role of a new account. Returns empty if the user types 0 to cancel. */
     Optional<CatalogEntry> chooseRole() throws EndOfInput {
-        return choose(
+        return chooseFromMenu(
                 "prompt.role",
                 List.of(
                         new CatalogEntry("seller", texts.formatMessage("register.seller")),

@@ -9,7 +9,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that void sales or imports, and restore voided imports. Each change is recorded in the audit trail. */
+/**
+ * The commands that void (cancel) sales or whole imports of files, list the imports, and restore voided imports. Each
+ * change is recorded in the audit trail.
+ */
 public final class VoidCommands {
     private VoidCommands() {}
 
@@ -19,11 +22,11 @@ public final class VoidCommands {
             header = "Void a sale or a whole import (managers only).",
             description =
                     "Void a sale, or a whole import (managers only). In a terminal, shows the sale and asks for confirmation.")
-    public static final class VoidSales extends SalesAction.Change {
+    public static final class VoidSales extends SalesAction.WriteAction {
         @ArgGroup(multiplicity = "1")
         private Target target;
 
-        /** Either a sale or an import. */
+        /** The arguments that say what to void: either one sale or one import. */
         static final class Target {
             @Parameters(paramLabel = "ID", description = "The id of the sale.")
             private String id;
@@ -72,7 +75,7 @@ public final class VoidCommands {
             name = "imports",
             header = "List the latest imports (managers only).",
             description = "List the latest imports (managers only); 'void --import' voids one.")
-    public static final class Imports extends SalesAction {
+    public static final class ListImports extends SalesAction {
         @Override
         protected void run() throws SalesException {
             JsonNode answer = options().createLoggedInClient().fetchImports();
@@ -82,7 +85,7 @@ public final class VoidCommands {
 
     /** Restores a voided import. */
     @Command(name = "restore", description = "Restore a voided import (managers only).")
-    public static final class Restore extends SalesAction.Change {
+    public static final class Restore extends SalesAction.WriteAction {
         @Option(
                 names = "--import",
                 required = true,

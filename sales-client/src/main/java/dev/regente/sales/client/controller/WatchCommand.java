@@ -16,8 +16,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Shows elections as they happen, and also sales if the user is a manager. The events come from one node; if that node
- * fails, the command connects to another.
+ * The command {@code regente sales watch}, which shows elections as they happen, and also sales if the user is a
+ * manager. The events come from one node; if that node fails, the command connects to another.
  */
 @Command(
         name = "watch",
@@ -80,8 +80,9 @@ public final class WatchCommand extends SalesAction {
         }
 
         /**
-         * Remembers and formats the cluster's state. Returns an empty string if nothing has changed in who leads, in
-         * which term, and whether the leader serves requests.
+         * Remembers the cluster's state and formats it as one line. The state consists of the leader, the term, and
+         * whether the leader serves requests. Returns an empty string if the state is the same as in the previous
+         * event.
          */
         private String trackAndFormatCluster(JsonNode data) {
             String now = data.path("leader") + "/" + data.path("term") + "/" + data.path("serving");
@@ -98,11 +99,11 @@ public final class WatchCommand extends SalesAction {
         }
 
         private String formatElectionEvent(JsonNode data) {
-            String kind = TextSanitizer.of(data.path("kind").asText(""));
+            String kind = TextSanitizer.sanitize(data.path("kind").asText(""));
             if (kind.equals("explain") && !explain) {
                 return "";
             }
-            String text = TextSanitizer.of(data.path("text").asText(""));
+            String text = TextSanitizer.sanitize(data.path("text").asText(""));
             boolean leaderless = kind.equals("leader") && !data.hasNonNull("node");
             String told = texts().formatElectionEvent(
                             leaderless ? "leaderless" : kind,
@@ -115,9 +116,9 @@ public final class WatchCommand extends SalesAction {
             return texts().formatMessage(
                             data.path("voided").asBoolean() ? "watch.void" : "watch.sale",
                             texts().formatMoney(data.path("amount").asText()),
-                            TextSanitizer.of(data.path("store").asText("")),
-                            TextSanitizer.of(data.path("seller").asText("")),
-                            TextSanitizer.of(data.path("id").asText("")));
+                            TextSanitizer.sanitize(data.path("store").asText("")),
+                            TextSanitizer.sanitize(data.path("seller").asText("")),
+                            TextSanitizer.sanitize(data.path("id").asText("")));
         }
 
         @Override
@@ -145,7 +146,7 @@ public final class WatchCommand extends SalesAction {
         try {
             return MOMENT.format(Instant.parse(iso).atZone(ZoneId.systemDefault()));
         } catch (DateTimeParseException e) {
-            return TextSanitizer.of(iso);
+            return TextSanitizer.sanitize(iso);
         }
     }
 }

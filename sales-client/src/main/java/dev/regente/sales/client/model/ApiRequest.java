@@ -3,15 +3,16 @@ package dev.regente.sales.client.model;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * An HTTP request, which is repeated unchanged on every attempt.
+ * An HTTP request to the sales API. Every retry sends the request unchanged.
  *
  * @param method GET, POST or DELETE
  * @param path the path and query, already encoded
  * @param body the body, or null
  * @param token the session's token, or null if none is needed
  * @param changes whether the request changes data, so that a lost response leaves its outcome unknown
- * @param conflictIsFinal whether status 409 proves that no attempt was carried out, not even an attempt whose response
- *     was lost. This holds for sales, because a retry of a recorded sale gets status 200
+ * @param conflictIsFinal whether status 409 (Conflict) proves that the request was never carried out, not even by an
+ *     earlier attempt whose response was lost. This is true for requests that record sales: if an earlier attempt had
+ *     recorded the sale, the retry would get status 200
  */
 record ApiRequest(String method, String path, JsonNode body, String token, boolean changes, boolean conflictIsFinal) {
     static ApiRequest forRead(String path, String token) {
@@ -26,6 +27,7 @@ record ApiRequest(String method, String path, JsonNode body, String token, boole
         return new ApiRequest("POST", path, body, token, true, true);
     }
 
+    /** Returns whether the request has a session token, or a body, which may contain a password. */
     boolean carriesSecret() {
         return token != null || body != null;
     }

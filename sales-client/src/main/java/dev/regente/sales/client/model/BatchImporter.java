@@ -42,7 +42,7 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
     /**
      * Creates an importer for one file.
      *
-     * @param importId the id with which the whole import can be voided later
+     * @param importId the id with which the whole import can be voided (cancelled) later
      * @param file the file name to show to users
      * @param skipBad true to skip lines that the server rejects, false to stop at the first rejected batch
      * @param duplicates the finder that tells which sales the servers have already recorded
@@ -107,14 +107,14 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
         List<SaleRow> rows = List.copyOf(batch);
         batch.clear();
         try {
-            send(rows);
+            sendBatch(rows);
         } finally {
             reportBadLines();
         }
         progress.accept(rows.size());
     }
 
-    private void send(List<SaleRow> rows) throws SalesException {
+    private void sendBatch(List<SaleRow> rows) throws SalesException {
         List<SaleRow> remaining = rows;
         while (!remaining.isEmpty()) {
             try {
@@ -125,27 +125,28 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
                 recorded += remaining.size() - already;
                 return;
             } catch (SalesException e) {
-                remaining = handleRejectedBatch(remaining, e);
+                remaining = recoverFromRejectedBatch(remaining, e);
             }
         }
     }
 
     /**
-     * Handles a rejected batch and returns the rows to send again, in an older format if a server needs that. A batch
-     * that is too large is split and sent here.
+     * Reacts to the server's rejection of a batch, and returns the rows to send again. Usually these are the rows to
+     * which the server did not object. If a server of an older release does not know some fields, all rows are sent
+     * again without those fields. If the batch is too large, this method sends it in two halves and returns no rows.
      *
      * @throws SalesException if the import must stop
      */
-    private List<SaleRow> handleRejectedBatch(List<SaleRow> rows, SalesException e) throws SalesException {
+    private List<SaleRow> recoverFromRejectedBatch(List<SaleRow> rows, SalesException e) throws SalesException {
         boolean unknownField = e.reason().equals("unknown-field");
         if (unknownField && importId != null) {
             // Servers of the first release do not know import ids, so retry without one.
             importId = null;
             return rows;
         }
-        if ((unknownField || e.reason().equals("old-node")) && rows.stream().anyMatch(SaleRow::hasDetails)) {
+        if ((unknownField || e.reason().equals("old-node")) && rows.stream().anyMatch(SaleRow::hasPaymentOrCustomer)) {
             detailsOmitted = true;
-            return rows.stream().map(SaleRow::withoutDetails).toList();
+            return rows.stream().map(SaleRow::withoutPaymentAndCustomer).toList();
         }
         if (unknownField) {
             String why = "a server is too old to record returns: upgrade every node";
@@ -153,8 +154,8 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
         }
         if (e.reason().equals("too-large") && rows.size() > 1) {
             // The server limits the size of a request in bytes, so send the batch in two halves.
-            send(rows.subList(0, rows.size() / 2));
-            send(rows.subList(rows.size() / 2, rows.size()));
+            sendBatch(rows.subList(0, rows.size() / 2));
+            sendBatch(rows.subList(rows.size() / 2, rows.size()));
             return List.of();
         }
         return removeRejectedRows(rows, e);
@@ -199,11 +200,15 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
         return detailsOmitted;
     }
 
+    /** Returns the number of sales that this import has recorded. */
     public int recordedCount() {
         return recorded;
     }
 
-    /** Returns the number of sales that were recorded before, including similar ones that were left out. */
+    /**
+     * Returns the number of sales that were not recorded again because the servers already had them. This includes
+     * sales that were left out because a recorded sale has the same date, store, seller and amount.
+     */
     public int alreadyRecordedCount() {
         return repeated;
     }
@@ -215,6 +220,7 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
         return List.copyOf(rejected);
     }
 
+    /** Returns the number of lines that the server rejected, which may exceed the size of {@link #rejectedLines}. */
     public int rejectedCount() {
         return rejectedCount;
     }

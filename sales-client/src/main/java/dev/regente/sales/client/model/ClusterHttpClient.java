@@ -29,7 +29,7 @@ import java.util.concurrent.TimeoutException;
  * first attempt, so a sale is never recorded twice.
  *
  * <p>Thread-safe; calls block. This class follows redirects itself, instead of leaving that to the JDK, because the
- * session token may be sent only to the trusted nodes in the {@link NodeList}.
+ * session token may be sent only to the trusted nodes in the {@link TrustedNodes}.
  */
 final class ClusterHttpClient {
     private static final int MAX_REPLY_BYTES = 8 << 20;
@@ -43,7 +43,7 @@ final class ClusterHttpClient {
     private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(2);
 
     private final ObjectMapper json = new ObjectMapper();
-    private final NodeList nodes;
+    private final TrustedNodes nodes;
     private final RetryPolicy retries;
     private final Locale language;
     private final boolean plainHttpAllowed;
@@ -51,7 +51,11 @@ final class ClusterHttpClient {
     private volatile FailoverListener listener = FailoverListener.NONE;
 
     ClusterHttpClient(
-            NodeList nodes, RetryPolicy retries, Locale language, boolean plainHttpAllowed, TrustedAuthorities trust) {
+            TrustedNodes nodes,
+            RetryPolicy retries,
+            Locale language,
+            boolean plainHttpAllowed,
+            TrustedAuthorities trust) {
         this.nodes = nodes;
         this.retries = retries;
         this.language = language;
@@ -79,7 +83,7 @@ final class ClusterHttpClient {
         RetryState attempts =
                 new RetryState(request, System.nanoTime() + retries.deadline().toNanos());
         while (true) {
-            Reply reply = attempts.attempt();
+            Reply reply = attempts.attemptOnce();
             if (reply != null) {
                 return reply;
             }
@@ -91,7 +95,7 @@ final class ClusterHttpClient {
      *
      * @throws FileNotFoundException if the node responds with 404
      */
-    JsonNode get(NodeAddress node, String path, String token, Duration timeout)
+    JsonNode getFromNode(NodeAddress node, String path, String token, Duration timeout)
             throws IOException, InterruptedException {
         if (token != null && !maySendSecrets(node)) {
             throw new IOException("refusing to send the session token over unencrypted HTTP");
@@ -108,13 +112,13 @@ final class ClusterHttpClient {
 
     /**
      * Asks the known nodes, starting with the coordinator, for the cluster's member list, and adds the listed nodes to
-     * the known ones. Unreachable nodes are skipped. A node that knows no coordinator may have been removed from the
-     * cluster, and its list may be outdated. In that case the next node is asked too.
+     * the known ones. It stops at the first node that knows a coordinator, and skips unreachable nodes. A node that
+     * knows no coordinator is not enough, because it may have been removed from the cluster and have an outdated list.
      */
     void discoverNodes() throws InterruptedException {
-        for (NodeAddress node : nodes.inPreferredOrder()) {
+        for (NodeAddress node : nodes.listInPreferredOrder()) {
             try {
-                JsonNode cluster = get(node, "/api/cluster", null, DISCOVERY_TIMEOUT);
+                JsonNode cluster = getFromNode(node, "/api/cluster", null, DISCOVERY_TIMEOUT);
                 nodes.addMembers(parseMembers(cluster, node));
                 if (cluster.path("leader").isNumber()) {
                     return;
@@ -132,8 +136,8 @@ final class ClusterHttpClient {
     private static List<NodeAddress> parseMembers(JsonNode cluster, NodeAddress reporter) {
         List<NodeAddress> found = new ArrayList<>();
         for (JsonNode node : cluster.path("nodes")) {
-            // Use the field "http", because "address" is only for election traffic. The field "http" is null until the
-            // node has announced its address for requests.
+            // The field "http" holds a node's address for client requests, while "address" is only for election
+            // traffic. "http" is null until the node has announced that address.
             String text = node.path("http").asText("");
             try {
                 found.add(NodeAddress.parse(text.contains("://") ? text : reporter.scheme() + "://" + text));
@@ -199,18 +203,18 @@ final class ClusterHttpClient {
         RetryState(ApiRequest request, long endNanos) {
             this.request = request;
             this.endNanos = endNanos;
-            this.target = nodes.first();
+            this.target = nodes.firstToTry();
         }
 
         /** Makes one attempt. Returns the successful response, or null if the request should be retried. */
-        Reply attempt() throws SalesException {
+        Reply attemptOnce() throws SalesException {
             if (request.carriesSecret() && !maySendSecrets(target)) {
                 throw createError(SalesException.Kind.READABLE, 0, target.toString());
             }
             long left = endNanos - System.nanoTime();
             // Do not start an attempt that the deadline might cut short, because its outcome would be unknown.
             if (left < (tried ? retries.minAttemptTime().toNanos() : 1)) {
-                throw deadlineError();
+                throw createDeadlineError();
             }
             tried = true;
             Duration timeout = Duration.ofNanos(Math.min(left, retries.attempt().toNanos()));
@@ -223,7 +227,7 @@ final class ClusterHttpClient {
             } catch (IOException e) {
                 Optional<SalesException.Kind> tlsFailure = TrustedAuthorities.classifyTlsFailure(e);
                 if (tlsFailure.isPresent()) {
-                    handleTlsFailure(tlsFailure.get());
+                    tryNextNodeAfterTlsFailure(tlsFailure.get());
                     return null;
                 }
                 tlsFailuresInARow = 0;
@@ -239,24 +243,28 @@ final class ClusterHttpClient {
             }
             failedConnectsInARow = 0;
             tlsFailuresInARow = 0;
-            return handleResponse(response);
+            return interpretResponse(response);
         }
 
         /**
          * Tries the next node after a failed TLS handshake, in which case the request was not sent. Throws once the
          * handshake has failed with every node, because waiting would not help.
          */
-        private void handleTlsFailure(SalesException.Kind why) throws SalesException {
+        private void tryNextNodeAfterTlsFailure(SalesException.Kind why) throws SalesException {
             failedConnectsInARow = 0;
             tlsFailuresInARow++;
-            if (tlsFailuresInARow >= nodes.inPreferredOrder().size()) {
+            if (tlsFailuresInARow >= nodes.listInPreferredOrder().size()) {
                 throw createError(why, 0, target.toString());
             }
             lastFailure = new AttemptFailure(target.toString(), "not-trusted", "its certificate is not accepted");
             switchToNextNode();
         }
 
-        private Reply handleResponse(HttpResponse<byte[]> response) throws SalesException {
+        /**
+         * Returns the reply for a successful response, or null if the request should be retried, as after a redirect or
+         * a server error. Throws if the server has refused the request.
+         */
+        private Reply interpretResponse(HttpResponse<byte[]> response) throws SalesException {
             int status = response.statusCode();
             if (status == 307 || status == 308) {
                 followRedirect(response);
@@ -274,7 +282,7 @@ final class ClusterHttpClient {
             JsonNode problem = parseProblem(response);
             boolean unknown = problem.path("outcome").asText().equals(FailureOutcome.UNKNOWN.code());
             String message = extractMessage(problem, status);
-            String reason = TextSanitizer.of(problem.path("reason").asText(""));
+            String reason = TextSanitizer.sanitize(problem.path("reason").asText(""));
             long wait = status == 429 ? parseRetryAfterNanos(response, reason) : 0;
             if (wait > 0 && wait < endNanos - System.nanoTime()) {
                 lastFailure = new AttemptFailure(target.toString(), reason, message);
@@ -308,8 +316,9 @@ final class ClusterHttpClient {
         }
 
         /**
-         * Returns how long a busy server asks the client to wait. Returns 0, which means not to wait, if the delay is
-         * too long, as for an account that is locked for minutes.
+         * Returns how long a busy server asks the client to wait, or 0 if the client should not wait. The result is 0
+         * without a {@code Retry-After} header. It is also 0 for a long delay that is not caused by the rate limit, as
+         * for an account that is locked for minutes.
          */
         private long parseRetryAfterNanos(HttpResponse<byte[]> response, String reason) {
             long seconds = response.headers()
@@ -366,7 +375,7 @@ final class ClusterHttpClient {
             reportSearchStarted();
             target = nodes.nextAfter(target);
             failures++;
-            int size = nodes.inPreferredOrder().size();
+            int size = nodes.listInPreferredOrder().size();
             if (failures % size == 0) {
                 backOff(failures / size - 1);
             }
@@ -377,7 +386,7 @@ final class ClusterHttpClient {
             long drawn = longest / 2 + ThreadLocalRandom.current().nextLong(longest / 2 + 1);
             long left = endNanos - System.nanoTime();
             if (drawn >= left) {
-                throw deadlineError();
+                throw createDeadlineError();
             }
             sleep(drawn);
         }
@@ -390,9 +399,9 @@ final class ClusterHttpClient {
             }
         }
 
-        private SalesException deadlineError() {
+        private SalesException createDeadlineError() {
             String waited = retries.deadline().toMillis() + " ms";
-            if (failedConnectsInARow < nodes.inPreferredOrder().size()) {
+            if (failedConnectsInARow < nodes.listInPreferredOrder().size()) {
                 return new SalesException(
                         SalesException.Kind.DEADLINE,
                         mayBeDone ? FailureOutcome.UNKNOWN : FailureOutcome.NOT_DONE,
@@ -401,8 +410,9 @@ final class ClusterHttpClient {
                         List.of(waited, lastFailure.node(), lastFailure.message()),
                         List.of());
             }
-            List<String> addresses =
-                    nodes.inPreferredOrder().stream().map(NodeAddress::toString).toList();
+            List<String> addresses = nodes.listInPreferredOrder().stream()
+                    .map(NodeAddress::toString)
+                    .toList();
             return createError(SalesException.Kind.NO_NODE, 0, String.join(", ", addresses), waited);
         }
 
@@ -438,8 +448,8 @@ final class ClusterHttpClient {
             for (JsonNode fault : problem.path("faults")) {
                 faults.add(new RejectedSale(
                         fault.path("place").asInt(-1),
-                        TextSanitizer.of(fault.path("reason").asText("")),
-                        TextSanitizer.of(fault.path("detail").asText(""))));
+                        TextSanitizer.sanitize(fault.path("reason").asText("")),
+                        TextSanitizer.sanitize(fault.path("detail").asText(""))));
             }
             return faults;
         }
@@ -448,7 +458,7 @@ final class ClusterHttpClient {
             for (String field : List.of("detail", "title")) {
                 String text = problem.path(field).asText("");
                 if (!text.isBlank()) {
-                    return TextSanitizer.of(text);
+                    return TextSanitizer.sanitize(text);
                 }
             }
             return "HTTP " + status;

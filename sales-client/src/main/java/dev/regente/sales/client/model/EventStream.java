@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 /**
  * Receives the events of the cluster from one node, as server-sent events. If that node fails, freezes or refuses the
  * connection, the stream reconnects to the next node and resumes after the last sale received. {@link #listen} blocks
- * until {@link #close} is called from another thread.
+ * until the listener asks to stop, or until {@link #close} is called from another thread.
  */
 public final class EventStream implements AutoCloseable {
     /** A node counts as failed if it sends nothing for this long. A healthy node sends its state every second. */
@@ -35,7 +35,7 @@ public final class EventStream implements AutoCloseable {
     private static final int MAX_ROUNDS = 3;
 
     private final ObjectMapper json = new ObjectMapper();
-    private final NodeList nodes;
+    private final TrustedNodes nodes;
     private final Predicate<NodeAddress> maySendSecrets;
     private final HttpClient http;
     private final ScheduledExecutorService watchdog = Executors.newSingleThreadScheduledExecutor(work -> {
@@ -51,7 +51,7 @@ public final class EventStream implements AutoCloseable {
     private volatile boolean closed;
     private volatile InputStream openStream;
 
-    EventStream(NodeList nodes, String token, Predicate<NodeAddress> maySendSecrets, TrustedAuthorities trust) {
+    EventStream(TrustedNodes nodes, String token, Predicate<NodeAddress> maySendSecrets, TrustedAuthorities trust) {
         this.http = trust.createHttpClient();
         this.nodes = nodes;
         this.token = token;
@@ -63,7 +63,9 @@ public final class EventStream implements AutoCloseable {
         /**
          * Called for each event.
          *
-         * @param name the event type: {@code cluster}, {@code election}, {@code sale} or {@code skipped}
+         * @param from the node that sent the event
+         * @param name the event type: {@code cluster} (the node's view of the cluster), {@code election}, {@code sale},
+         *     or {@code skipped} (the number of sales that the stream has left out)
          * @return false to stop listening
          */
         boolean onEvent(NodeAddress from, String name, JsonNode data);
@@ -82,11 +84,11 @@ public final class EventStream implements AutoCloseable {
     }
 
     /**
-     * Blocks until the listener returns false or {@link #close} is called. Election events that a node replays after a
-     * reconnection are not reported again.
+     * Passes the events to {@code listener}, and blocks until the listener returns false or {@link #close} is called.
+     * Election events that a node replays after a reconnection are not reported again.
      */
     public void listen(Listener listener) throws InterruptedException {
-        NodeAddress node = nodes.first();
+        NodeAddress node = nodes.firstToTry();
         while (!closed) {
             boolean stopped = false;
             boolean connected = false;
@@ -136,7 +138,7 @@ public final class EventStream implements AutoCloseable {
         unauthorizedInARow = unknown ? unauthorizedInARow + 1 : 0;
         // A follower may not have replicated a new session yet, so status 401 counts as permanent only if it persists.
         boolean isPermanent =
-                unauthorizedInARow >= MAX_ROUNDS * nodes.inPreferredOrder().size();
+                unauthorizedInARow >= MAX_ROUNDS * nodes.listInPreferredOrder().size();
         if (token != null && (response.statusCode() == 403 || isPermanent)) {
             token = null;
             listener.onSalesRefused();
@@ -144,6 +146,10 @@ public final class EventStream implements AutoCloseable {
         return null;
     }
 
+    /**
+     * Passes the events of one connection to the listener. Returns true if the listener asked to stop, and false if the
+     * connection ended.
+     */
     private boolean readEvents(NodeAddress node, InputStream body, Listener listener) throws IOException {
         ScheduledFuture<?> timeout = startTimeout(body);
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
@@ -197,8 +203,8 @@ public final class EventStream implements AutoCloseable {
     }
 
     /**
-     * Remembers an event and returns whether it is new. A node replays its latest election events on every new
-     * connection.
+     * Remembers an election event and returns whether it is new. This check is needed because a node replays its latest
+     * election events on every new connection. Events of all other types always count as new.
      */
     private boolean recordIfNew(String name, int self, JsonNode event) {
         if (!name.equals("election")) {

@@ -16,11 +16,12 @@ import java.util.stream.Stream;
 
 /**
  * Merges a file of exported sales into the sales recorded on the servers: each exported sale whose id is missing on the
- * servers is recorded under that id. Recorded sales are never changed, so a merge can be interrupted and repeated.
- * All calls block until the servers respond.
+ * servers is recorded under that id. Recorded sales are never changed, so a merge can be interrupted and repeated. All
+ * calls block until the servers respond.
  *
- * <p>An export is sorted by date, so the recorded sales are fetched one day at a time. This only saves requests: the
- * servers still check the id of every sale that is sent.
+ * <p>To find the missing sales, this class fetches the recorded sales one day at a time, which is efficient because an
+ * export is sorted by date. The comparison only avoids sending sales that are already recorded: the servers still check
+ * the id of every sale that is sent.
  */
 public final class ExportMerger {
     private static final int PAGE = 500;
@@ -73,7 +74,7 @@ public final class ExportMerger {
     private int voided;
 
     /**
-     * Creates a merge, which the servers list as one import.
+     * Creates a merger for one file. The servers list the sales that it records as one import.
      *
      * @param file the file name to show to users
      * @param dryRun true to count the missing sales without sending them
@@ -100,8 +101,8 @@ public final class ExportMerger {
         } else if (!sale.hasContentOf(row)) {
             reportDifference(row, "other-content", "another sale has this id; record this one under a new id");
         } else if (entry.voided() && !sale.voided()) {
-            // The servers may have lost the voiding of the sale, or a manager may have restored the sale. Only a
-            // manager can decide which state is right.
+            // The sale is voided (cancelled) in the file but not on the servers. Either the servers have lost that
+            // change, or a manager has restored the sale. Only a manager can decide which state is right.
             reportDifference(
                     row,
                     "voided-in-file",

@@ -11,8 +11,10 @@ public interface FailoverListener {
     FailoverListener NONE = new FailoverListener() {};
 
     /**
-     * Called at most once per request, when the client starts to retry. {@code failed} is the node that did not serve
-     * the request.
+     * Called when the client starts to retry a request while it searches for the coordinator. This happens at most once
+     * per request.
+     *
+     * @param failed the node that did not serve the request
      */
     default void onSearchStarted(NodeAddress failed) {}
 

@@ -5,8 +5,9 @@ import java.net.URISyntaxException;
 import java.util.Locale;
 
 /**
- * The HTTP address of a node. Different spellings of one address (upper case, default port, trailing slash) are equal,
- * because comparing addresses decides whether a session token may be sent to a node.
+ * The HTTP address of a node. The factory methods normalize different spellings of one address (upper case, default
+ * port, trailing slash), so that they are equal. This matters because the client sends a session token only to
+ * addresses that equal a trusted one.
  *
  * @param scheme {@code http} or {@code https}
  * @param host the host name in lower case; an IPv6 literal keeps its brackets

@@ -10,8 +10,8 @@ import com.fasterxml.jackson.databind.JsonNode;
  */
 public record Receipt(boolean repeated, JsonNode sale) {
     /**
-     * Returns how many sales of a batch were already recorded. If the whole batch is a retry, the result is
-     * {@code batchSize}.
+     * Returns how many sales of a batch were already recorded. If an earlier attempt had recorded the whole batch, the
+     * result is {@code batchSize}.
      */
     int countAlreadyRecorded(int batchSize) {
         return repeated ? batchSize : sale.path("repeated").asInt();

@@ -12,7 +12,8 @@ import java.util.function.IntConsumer;
 /**
  * Reads the recorded sales from the servers, so that an import can find duplicates.
  *
- * @param progress receives the number of sales in each page of results
+ * @param client a logged-in client, which sends the requests
+ * @param progress is called after each page of results with the number of sales on that page
  */
 public record RemoteRecordedSales(SalesClient client, IntConsumer progress) implements RecordedSales<SalesException> {
     private static final int PAGE = 500;
@@ -25,11 +26,11 @@ public record RemoteRecordedSales(SalesClient client, IntConsumer progress) impl
     @Override
     public Optional<String> findImportedFileName(UUID id) throws SalesException {
         return client.findResource("/api/imports/" + id)
-                .map(found -> TextSanitizer.of(found.path("file").asText("")));
+                .map(found -> TextSanitizer.sanitize(found.path("file").asText("")));
     }
 
     @Override
-    public void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws SalesException {
+    public void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws SalesException {
         SalesQuery query = new SalesQuery(from.toString(), to.toString(), null, store, null, null, PAGE, null);
         while (query != null) {
             JsonNode page = client.fetchSales(query);

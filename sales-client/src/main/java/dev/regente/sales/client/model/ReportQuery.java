@@ -5,6 +5,10 @@ import java.util.Locale;
 /**
  * A request for a report on recorded sales. A null filter matches all sales.
  *
+ * @param kind the report to compute
+ * @param cpf the CPF (taxpayer number) of the seller
+ * @param store the id of the store
+ * @param chain the id of the retail chain
  * @param from the first day, in ISO format
  * @param to the last day, included, in ISO format
  */
@@ -14,6 +18,7 @@ public record ReportQuery(Kind kind, String cpf, String store, String chain, Str
         SELLER,
         STORE,
         CHAIN,
+        /** The total of the whole sales network, that is, of all chains and stores. */
         NETWORK,
         BEST_SELLER,
         BEST_STORE,

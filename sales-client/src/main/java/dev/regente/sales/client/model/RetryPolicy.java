@@ -3,14 +3,14 @@ package dev.regente.sales.client.model;
 import java.time.Duration;
 
 /**
- * The deadline, timeout and backoff with which a client retries a request.
+ * The deadline, timeout and back-off with which a client retries a request. The client tries the nodes one after
+ * another. When every node has failed once, a <em>round</em> is over, and the client pauses before the next round.
  *
  * @param deadline the time from the first attempt until the request fails
  * @param attempt how long one node may take to respond before the next node is tried; a frozen node delays a request by
  *     this time
- * @param firstPause the maximum pause after every node has failed once, which is called a round; the maximum doubles
- *     with each further round
- * @param longestPause the upper limit of the pause
+ * @param firstPause the maximum pause after the first round; the maximum doubles with each further round
+ * @param longestPause the limit at which the maximum pause stops growing
  */
 public record RetryPolicy(Duration deadline, Duration attempt, Duration firstPause, Duration longestPause) {
     /**

@@ -20,22 +20,23 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A client of the sales service for one user. Every method blocks until its request gets a definite answer or the
- * deadline passes. Requests are retried across failovers with the same session and ids, so a sale is recorded at most
- * once. The coordinator is the cluster's leader, which serves the requests. Users are identified by their CPF
- * (Brazilian taxpayer number). This class is thread-safe after the login.
+ * A client of the sales service for one user. Requests are served by the coordinator, which is the cluster's leader.
+ * Every method blocks until its request gets a definite answer or the deadline passes. Requests are retried across
+ * failovers with the same session and ids, so a sale is recorded at most once.
+ *
+ * <p>Users are identified by their CPF (Brazilian taxpayer number). This class is thread-safe after the login.
  */
 public final class SalesClient {
     private static final Duration STATUS_TIMEOUT = Duration.ofMillis(1500);
     private static final Duration LONG_STATUS_TIMEOUT = Duration.ofSeconds(5);
 
-    private final NodeList nodes;
+    private final TrustedNodes nodes;
     private final TrustedAuthorities trust;
     private final ClusterHttpClient http;
     private volatile Session session;
 
     /** Creates a client that uses the JVM's default trust store. */
-    public SalesClient(NodeList nodes, RetryPolicy retries, Locale language, boolean plainHttpAllowed) {
+    public SalesClient(TrustedNodes nodes, RetryPolicy retries, Locale language, boolean plainHttpAllowed) {
         this(nodes, retries, language, plainHttpAllowed, TrustedAuthorities.ofDefaultTrustStore());
     }
 
@@ -47,7 +48,11 @@ public final class SalesClient {
      * @param trust the accepted certificate authorities
      */
     public SalesClient(
-            NodeList nodes, RetryPolicy retries, Locale language, boolean plainHttpAllowed, TrustedAuthorities trust) {
+            TrustedNodes nodes,
+            RetryPolicy retries,
+            Locale language,
+            boolean plainHttpAllowed,
+            TrustedAuthorities trust) {
         this.nodes = nodes;
         this.trust = trust;
         this.http = new ClusterHttpClient(nodes, retries, language, plainHttpAllowed, trust);
@@ -72,7 +77,7 @@ public final class SalesClient {
 
     /** Returns the known nodes. */
     public List<NodeAddress> nodes() {
-        return nodes.inPreferredOrder();
+        return nodes.listInPreferredOrder();
     }
 
     /**
@@ -82,16 +87,17 @@ public final class SalesClient {
      */
     public Session login(String cpf, String password) throws SalesException {
         ObjectNode body = newJsonObject().put("cpf", cpf).put("password", password);
-        // If a lost response leads to a second session, the unused one expires.
+        // The login is sent as a request that changes no data, because repeating it is harmless: if a lost response
+        // leads to a second session, the unused session expires.
         JsonNode answer = http.send(new ApiRequest("POST", "/api/session", body, null, false, false))
                 .body();
         String token = answer.path("token").asText("");
         String role = answer.path("role").asText("");
         if (token.isEmpty() || role.isEmpty()) {
             throw SalesException.notDone(
-                    SalesException.Kind.BAD_REPLY, nodes.first().toString(), "token, role");
+                    SalesException.Kind.BAD_REPLY, nodes.firstToTry().toString(), "token, role");
         }
-        session = new Session(token, TextSanitizer.of(answer.path("name").asText("")), role);
+        session = new Session(token, TextSanitizer.sanitize(answer.path("name").asText("")), role);
         discoverNodes();
         return session;
     }
@@ -114,19 +120,20 @@ public final class SalesClient {
 
     /** Fetches all stores from the server. */
     public List<CatalogEntry> fetchStores() throws SalesException {
-        return fetchPlaces("/api/stores", "stores");
+        return fetchCatalogEntries("/api/stores", "stores");
     }
 
+    /** Fetches all retail chains from the server. */
     public List<CatalogEntry> fetchChains() throws SalesException {
-        return fetchPlaces("/api/chains", "chains");
+        return fetchCatalogEntries("/api/chains", "chains");
     }
 
     /** Fetches all sellers. Their ids are their CPFs. Managers only. */
     public List<CatalogEntry> fetchSellers() throws SalesException {
-        return fetchPlaces("/api/users?role=seller", "users");
+        return fetchCatalogEntries("/api/users?role=seller", "users");
     }
 
-    private List<CatalogEntry> fetchPlaces(String path, String field) throws SalesException {
+    private List<CatalogEntry> fetchCatalogEntries(String path, String field) throws SalesException {
         JsonNode answer = get(path);
         JsonNode list = answer.isArray() ? answer : answer.path(field);
         List<CatalogEntry> found = new ArrayList<>();
@@ -134,7 +141,8 @@ public final class SalesClient {
             String id = field.equals("users")
                     ? item.path("cpf").asText()
                     : item.path("id").asText();
-            found.add(new CatalogEntry(id, TextSanitizer.of(item.path("name").asText(id))));
+            found.add(new CatalogEntry(
+                    id, TextSanitizer.sanitize(item.path("name").asText(id))));
         }
         return found;
     }
@@ -158,10 +166,10 @@ public final class SalesClient {
 
     /**
      * Records a batch of sales, all or none. Repeating a batch with the same id records nothing twice. If the server
-     * rejects the batch, the exception lists the error of each rejected sale. A batch counts as repeated only if it was
-     * recorded before this call.
+     * rejects the batch, the exception lists the error of each rejected sale. The receipt says {@code repeated} only if
+     * the batch was recorded before this call, and not if one of this call's own retries found it recorded.
      *
-     * @param importId the id of the import that the sales belong to, which can later be voided as a whole, or null
+     * @param importId the id of the import that the sales belong to, or null; an import can later be voided as a whole
      * @param file the file name to show to users, or null
      */
     public Receipt recordBatch(SaleBatch batch, UUID importId, String file) throws SalesException {
@@ -228,8 +236,9 @@ public final class SalesClient {
     }
 
     /**
-     * Looks up a resource. Returns an empty {@code Optional} if the resource does not exist. Returns an empty JSON
-     * object if the resource belongs to another user, or if the servers are too old to have this route.
+     * Fetches the resource at {@code path}, or returns an empty {@code Optional} if it does not exist. If the resource
+     * belongs to another user, or if the servers are too old to have this route, it is assumed to exist, and the result
+     * is a JSON object without fields.
      */
     Optional<JsonNode> findResource(String path) throws SalesException {
         try {
@@ -245,7 +254,7 @@ public final class SalesClient {
         }
     }
 
-    /** Voids a sale; managers only. */
+    /** Voids (cancels) a sale; managers only. */
     public JsonNode voidSale(String id, String reason) throws SalesException {
         return post("/api/sales/" + urlEncode(id) + "/void", newJsonObject().put("reason", reason));
     }
@@ -316,7 +325,7 @@ public final class SalesClient {
 
     /**
      * Asks every known node for its view of the cluster, without a session. If none responds, all are asked again with
-     * a longer timeout, because on a busy machine the first TLS handshake alone can take longer than the usual one.
+     * a longer timeout, because on a busy machine the first TLS handshake alone can exceed the normal timeout.
      *
      * @throws SalesException only if interrupted; a node that does not respond is part of the result
      */
@@ -328,12 +337,14 @@ public final class SalesClient {
 
     private List<NodeStatus> fetchStatus(Duration timeout) throws SalesException {
         List<NodeStatus> views = new ArrayList<>();
-        for (NodeAddress node : nodes.inPreferredOrder()) {
+        for (NodeAddress node : nodes.listInPreferredOrder()) {
             try {
                 views.add(new NodeStatus(node, fetchClusterViewFrom(node, timeout), null));
             } catch (IOException e) {
                 views.add(new NodeStatus(
-                        node, null, TextSanitizer.of(Objects.requireNonNullElse(e.getMessage(), "no connection"))));
+                        node,
+                        null,
+                        TextSanitizer.sanitize(Objects.requireNonNullElse(e.getMessage(), "no connection"))));
             } catch (InterruptedException e) {
                 throw SalesException.interrupted();
             }
@@ -356,7 +367,7 @@ public final class SalesClient {
      * @throws IOException if the node does not respond within {@code timeout}
      */
     public JsonNode fetchClusterViewFrom(NodeAddress node, Duration timeout) throws IOException, InterruptedException {
-        return http.get(node, "/api/cluster", null, timeout);
+        return http.getFromNode(node, "/api/cluster", null, timeout);
     }
 
     /**
@@ -373,7 +384,7 @@ public final class SalesClient {
             throw new IllegalArgumentException(node + " is not a known node of this client's cluster");
         }
         try {
-            return Optional.of(http.get(node, path, requireToken(), timeout));
+            return Optional.of(http.getFromNode(node, path, requireToken(), timeout));
         } catch (FileNotFoundException e) {
             return Optional.empty();
         }

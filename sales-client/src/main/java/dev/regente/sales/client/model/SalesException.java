@@ -44,9 +44,12 @@ public final class SalesException extends Exception {
         FOREIGN_REDIRECT,
         /** A response that violates the protocol. Arguments: the node, the invalid part of the response. */
         BAD_REPLY,
-        /** The command needs a session, and there is none. */
+        /** The command needs a session, but the user is not logged in. */
         NO_SESSION,
-        /** The session belongs to other servers. Arguments: these servers. */
+        /**
+         * The saved session belongs to other servers than those that the user named. Arguments: the servers of the
+         * session.
+         */
         OTHER_SERVERS,
         /** A password or session would be sent unencrypted to another machine. Arguments: the node. */
         READABLE,
@@ -99,9 +102,10 @@ public final class SalesException extends Exception {
     private final transient List<RejectedSale> faults;
 
     /**
-     * Creates a failure without a message key from the server.
+     * Creates an exception that has no error code from the server.
      *
-     * @param status the HTTP status, or 0 if the failure is not a response
+     * @param status the HTTP status, or 0 if the failure was not caused by an HTTP response
+     * @param arguments the arguments for the message of {@code kind}
      */
     public SalesException(Kind kind, FailureOutcome outcome, int status, String... arguments) {
         this(kind, outcome, status, "", List.of(arguments), List.of());
@@ -134,8 +138,8 @@ public final class SalesException extends Exception {
     }
 
     /**
-     * Creates a failure because the calling thread was interrupted before anything was sent, and sets its interrupt
-     * flag again.
+     * Creates the exception for a thread that was interrupted before anything was sent. This method also restores the
+     * interrupt flag of the calling thread.
      */
     public static SalesException interrupted() {
         Thread.currentThread().interrupt();
@@ -144,7 +148,7 @@ public final class SalesException extends Exception {
 
     /** Creates the exception for a file that cannot be read or written. */
     public static SalesException unusableFile(Path file, IOException why) {
-        return notDone(Kind.FILE, file.toString(), TextSanitizer.of(String.valueOf(why.getMessage())));
+        return notDone(Kind.FILE, file.toString(), TextSanitizer.sanitize(String.valueOf(why.getMessage())));
     }
 
     /** Returns a copy with a different kind and different arguments, but the same outcome and status. */
@@ -164,6 +168,7 @@ public final class SalesException extends Exception {
         return outcome;
     }
 
+    /** Returns the HTTP status, or 0 if the failure was not caused by an HTTP response. */
     public int status() {
         return status;
     }
@@ -178,6 +183,7 @@ public final class SalesException extends Exception {
         return faults;
     }
 
+    /** Returns the arguments for the message of this exception's {@link Kind}. */
     public List<String> arguments() {
         return arguments;
     }

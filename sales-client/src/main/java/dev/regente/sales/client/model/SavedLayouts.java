@@ -17,15 +17,16 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Stores import layouts: the import options ({@link ImportAnswers}) that a user saved for all files with the same headings.
- * Each layout is one JSON file, which is replaced atomically.
+ * Stores import layouts in a directory. A layout is a set of import options ({@link ImportAnswers}) that say what the
+ * columns and values of a sales file mean. The user saves it once for all files with the same column headings. Each
+ * layout is one JSON file, which is replaced atomically.
  */
 public record SavedLayouts(Path directory) {
     private static final int MAX_BYTES = 1 << 20;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Returns whether no layout was ever saved. */
+    /** Returns true if no layout has ever been saved, that is, if the directory does not exist. */
     public boolean isEmpty() {
         return !Files.isDirectory(directory);
     }
@@ -36,7 +37,7 @@ public record SavedLayouts(Path directory) {
      */
     public Path pathFor(List<String> headings) {
         String key = headings.stream()
-                .map(ImportAnswers::comparisonKey)
+                .map(ImportAnswers::toComparisonKey)
                 .collect(Collectors.joining("\n"))
                 .stripTrailing();
         return directory.resolve(UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)) + ".json");

@@ -31,7 +31,7 @@ public final class SessionFile {
     private static final int LIMIT_BYTES = 64 << 10;
 
     /** A session, and the nodes to which it may be sent. */
-    public record Saved(Session session, List<NodeAddress> nodes) {}
+    public record SavedSession(Session session, List<NodeAddress> nodes) {}
 
     private final ObjectMapper json = new ObjectMapper();
     private final Path file;
@@ -59,10 +59,10 @@ public final class SessionFile {
     }
 
     /**
-     * Returns the import options that the user saved for each kind of file. They are stored next to the session file
-     * and are kept after a logout.
+     * Returns the store of import layouts, which are the import options that the user saved for files with the same
+     * column headings. The layouts are stored next to the session file and are kept after a logout.
      */
-    public SavedLayouts layouts() {
+    public SavedLayouts savedLayouts() {
         return new SavedLayouts(file.resolveSibling("sales-layouts"));
     }
 
@@ -71,7 +71,7 @@ public final class SessionFile {
     }
 
     /** Returns the saved session, if there is one. */
-    public Optional<Saved> read() throws SalesException {
+    public Optional<SavedSession> read() throws SalesException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -93,7 +93,7 @@ public final class SessionFile {
             }
             Session session = new Session(
                     token, saved.path("name").asText(""), saved.path("role").asText(""));
-            return Optional.of(new Saved(session, nodes));
+            return Optional.of(new SavedSession(session, nodes));
         } catch (IOException | IllegalArgumentException e) {
             throw createSessionFileError(e);
         }
@@ -163,7 +163,7 @@ public final class SessionFile {
     private SalesException createSessionFileError(Exception e) {
         String message = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         boolean damaged = e instanceof JsonProcessingException;
-        String reason = damaged ? "the file is damaged: delete it and log in again" : TextSanitizer.of(message);
+        String reason = damaged ? "the file is damaged: delete it and log in again" : TextSanitizer.sanitize(message);
         return SalesException.notDone(SalesException.Kind.SESSION_FILE, file.toString(), reason);
     }
 }

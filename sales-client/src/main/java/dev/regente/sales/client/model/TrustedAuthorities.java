@@ -47,8 +47,8 @@ public record TrustedAuthorities(SSLContext context) {
      */
     public static TrustedAuthorities ofFile(Path file) {
         try {
-            Collection<? extends Certificate> all =
-                    CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(read(file)));
+            Collection<? extends Certificate> all = CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(readCertificateFile(file)));
             if (all.isEmpty()) {
                 throw new IllegalArgumentException(file + " holds no certificate in PEM format");
             }
@@ -81,7 +81,7 @@ public record TrustedAuthorities(SSLContext context) {
                 .build();
     }
 
-    private static byte[] read(Path file) throws IOException {
+    private static byte[] readCertificateFile(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {

@@ -42,9 +42,9 @@ public record ImportView(LocalizedMessages texts) {
             String file, FileSummary summary, StoreAndSellerCatalog catalog, List<ColumnBreakdown> breakdowns) {
         List<String> lines = new ArrayList<>();
         if (summary.overallTotals().count() == 0) {
-            lines.add(texts.formatMessage("import.none", TextSanitizer.of(file)));
+            lines.add(texts.formatMessage("import.none", TextSanitizer.sanitize(file)));
         } else {
-            lines.add(formatSum(TextSanitizer.of(file), summary.overallTotals()));
+            lines.add(formatTotals(TextSanitizer.sanitize(file), summary.overallTotals()));
             for (Map.Entry<String, Sum> store : summary.totalsByStore().entrySet()) {
                 if (lines.size() > MAX_STORES) {
                     lines.add("  "
@@ -52,7 +52,7 @@ public record ImportView(LocalizedMessages texts) {
                                     "import.more", summary.totalsByStore().size() - MAX_STORES));
                     break;
                 }
-                lines.add("  " + formatSum(catalog.storeName(store.getKey()), store.getValue()));
+                lines.add("  " + formatTotals(catalog.storeName(store.getKey()), store.getValue()));
             }
         }
         Sum returns = summary.returnTotals();
@@ -70,16 +70,16 @@ public record ImportView(LocalizedMessages texts) {
                     .toArray();
             lines.add(texts.formatMessage("import.note." + note.word(), shown));
         }
-        addCount("import.voided", summary.voidedCount(), lines);
-        addCount("import.skipped", summary.skippedCount(), lines);
-        addCount("import.same", summary.duplicateFinder().sameCount(), lines);
-        addCount("import.changed", summary.duplicateFinder().changedCount(), lines);
-        addCount("import.alike", summary.duplicateFinder().similarCount(), lines);
-        addCount("import.taken-back", summary.duplicateFinder().voidedCount(), lines);
+        addCountLineIfNonZero("import.voided", summary.voidedCount(), lines);
+        addCountLineIfNonZero("import.skipped", summary.skippedCount(), lines);
+        addCountLineIfNonZero("import.same", summary.duplicateFinder().sameCount(), lines);
+        addCountLineIfNonZero("import.changed", summary.duplicateFinder().changedCount(), lines);
+        addCountLineIfNonZero("import.alike", summary.duplicateFinder().similarCount(), lines);
+        addCountLineIfNonZero("import.taken-back", summary.duplicateFinder().voidedCount(), lines);
         return String.join(System.lineSeparator(), lines);
     }
 
-    private void addCount(String key, int count, List<String> lines) {
+    private void addCountLineIfNonZero(String key, int count, List<String> lines) {
         if (count > 0) {
             lines.add(texts.formatMessage(key, count));
         }
@@ -89,7 +89,7 @@ public record ImportView(LocalizedMessages texts) {
      * Formats the number, period and total of some sales. Months are written as words, so that users notice if day and
      * month were swapped.
      */
-    private String formatSum(String name, Sum sum) {
+    private String formatTotals(String name, Sum sum) {
         DateTimeFormatter day =
                 DateTimeFormatter.ofLocalizedDate(FormatStyle.MEDIUM).withLocale(texts.locale());
         String period = sum.from().equals(sum.to())

@@ -57,8 +57,9 @@ public final class LocalizedMessages {
     }
 
     /**
-     * Formats only the reason for a failure, which is enough for operations that change no data. The server's English
-     * message is used if there is no translation for the reason.
+     * Formats the reason for a failure, without saying whether the operation may have been carried out. This is enough
+     * for operations that change no data. The server's English message is used if there is no translation for the
+     * reason.
      */
     public String formatReason(SalesException e) {
         Object[] arguments = e.arguments().toArray();
@@ -69,7 +70,10 @@ public final class LocalizedMessages {
         return formatMessage("error." + e.kind().name(), arguments);
     }
 
-    /** Returns what is wrong with a line of a file, translated if a translation exists. */
+    /**
+     * Formats the number of an invalid line of an imported file and what is wrong with that line, translated if a
+     * translation exists.
+     */
     public String formatBadLine(BadLine bad) {
         boolean translated = !bad.value().isEmpty() && bundle.containsKey("problem." + bad.reason());
         String words = translateProblem(bad.reason(), bad.detail());

@@ -25,7 +25,7 @@ public final class ProgressBar {
         this.shown = shown;
     }
 
-    /** Adds completed steps. */
+    /** Adds {@code more} to the number of completed steps, and redraws the bar if necessary. */
     public void advance(int more) {
         done += more;
         int step = total == 0 ? done / COUNT_STEP : (int) ((long) done * WIDTH / total);

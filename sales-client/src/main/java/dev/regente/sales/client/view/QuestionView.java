@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Formats the questions that the user must answer about an ambiguous file before it is imported. Each choice is shown
- * with its number of lines, its total and the command-line options that select the choice.
+ * Formats the questions that the user must answer before an ambiguous sales file can be imported, such as which of two
+ * columns holds the amount. Each possible answer is shown with the number of lines and the total amount that it
+ * concerns, and with the command-line options that select it.
  */
 public record QuestionView(LocalizedMessages texts) {
     private static final Pattern PLAIN_WORD = Pattern.compile("[\\w=./-]+");

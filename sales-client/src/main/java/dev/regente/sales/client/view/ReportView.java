@@ -10,10 +10,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats responses of the server as text for people. */
+/**
+ * Formats the server's JSON responses as text for people: reports, lists of sales and imports, the audit trail, and the
+ * status of the cluster.
+ */
 public record ReportView(LocalizedMessages texts) {
 
-    /** Formats a report: a count and total, or the winners (all of them in a tie) and the ranking. */
+    /**
+     * Formats a report. A ranking shows the winner (several in a tie), followed by the ranked list. A report by period,
+     * payment method or customer shows one line for each. Any other report shows the number of sales and their total.
+     */
     public String formatReport(ReportQuery.Kind kind, JsonNode answer) {
         if (kind.isRanking()) {
             return formatRanking(answer);
@@ -70,7 +76,7 @@ public record ReportView(LocalizedMessages texts) {
     }
 
     private static String readSafeText(JsonNode object, String field) {
-        return TextSanitizer.of(object.path(field).asText(""));
+        return TextSanitizer.sanitize(object.path(field).asText(""));
     }
 
     private String formatMoney(JsonNode object, String field) {
@@ -88,7 +94,7 @@ public record ReportView(LocalizedMessages texts) {
         return lines.collect(Collectors.joining(System.lineSeparator())).stripTrailing();
     }
 
-    /** Returns one line for each import. */
+    /** Formats the list of imports, with one line for each import. */
     public String formatImports(JsonNode answer) {
         return joinLines(answer.path("imports"), this::formatImportLine, "imports.none");
     }
@@ -104,7 +110,7 @@ public record ReportView(LocalizedMessages texts) {
                 one.path("voided").asBoolean() ? " " + texts.formatMessage("list.void") : "");
     }
 
-    /** Returns one sale with all its details. */
+    /** Formats one sale with all its details. */
     public String formatSale(JsonNode sale) {
         return Stream.of("product", "customer", "payment", "note")
                 .filter(sale::hasNonNull)
@@ -112,7 +118,7 @@ public record ReportView(LocalizedMessages texts) {
                 .collect(Collectors.joining("", formatSaleLine(sale), ""));
     }
 
-    /** Returns one line for each sale of a page. */
+    /** Formats a page of sales, with one line for each sale. */
     public String formatSales(JsonNode page) {
         String sales = joinLines(page.path("sales"), this::formatSaleLine, "report.empty");
         return page.hasNonNull("next")
@@ -131,7 +137,7 @@ public record ReportView(LocalizedMessages texts) {
                 sale.path("voided").asBoolean() ? "  " + texts.formatMessage("list.void") : "");
     }
 
-    /** Returns one line for each entry of the audit trail. */
+    /** Formats the audit trail, with one line for each entry. */
     public String formatAuditTrail(JsonNode page) {
         return joinLines(page.path("audit").valueStream().map(ReportView::formatAuditLine));
     }
@@ -156,8 +162,8 @@ public record ReportView(LocalizedMessages texts) {
 
     private String formatNode(NodeStatus view) {
         JsonNode cluster = view.cluster();
-        String self = TextSanitizer.of(cluster.path("self").asText("?"));
-        String leader = TextSanitizer.of(cluster.path("leader").asText("null"));
+        String self = TextSanitizer.sanitize(cluster.path("self").asText("?"));
+        String leader = TextSanitizer.sanitize(cluster.path("leader").asText("null"));
         boolean leads = self.equals(leader);
         String role = leader.equals("null")
                 ? texts.formatMessage("status.leaderless")
@@ -193,7 +199,7 @@ public record ReportView(LocalizedMessages texts) {
         JsonNode end = cluster.path("certificateEnd");
         if (end.isTextual()) {
             text.append(texts.formatMessage(
-                    "status.certificate", TextSanitizer.of(end.asText().split("T", 2)[0])));
+                    "status.certificate", TextSanitizer.sanitize(end.asText().split("T", 2)[0])));
         }
         for (String problem : List.of("noVote", "trouble")) {
             if (cluster.path(problem).isTextual()) {

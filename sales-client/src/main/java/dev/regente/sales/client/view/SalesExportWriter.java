@@ -18,8 +18,8 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
 /**
- * Writes exported sales in a format that {@code import} can read. In every format, user input is written in a form that
- * a spreadsheet does not run as a formula.
+ * Writes exported sales to a CSV file or an Excel workbook that the command {@code regente sales import} can read. In
+ * every format, text that users entered is written so that a spreadsheet does not run it as a formula.
  */
 public abstract class SalesExportWriter implements Closeable {
     private static final List<String> FIELDS =
@@ -47,9 +47,10 @@ public abstract class SalesExportWriter implements Closeable {
     }
 
     /**
-     * Opens a file for writing and deletes its content.
+     * Opens a file for writing. If the file exists, its content is replaced.
      *
-     * @param optional whether to write the optional columns, see {@link #hasOptionalField}
+     * @param optional whether to write the optional columns (payment, customer and original sale); see {@link
+     *     #hasOptionalField}
      */
     public static SalesExportWriter open(Path file, Form form, boolean optional, LocalizedMessages texts)
             throws IOException {
@@ -74,14 +75,15 @@ public abstract class SalesExportWriter implements Closeable {
     public final void add(JsonNode sale) throws IOException {
         List<String> cells = new ArrayList<>();
         for (String field : fields) {
-            // A later import compares the text, so replace only control characters, which could break the line.
+            // Only control characters are replaced, because they could break the line. All other text must stay
+            // unchanged, because a later import compares it with the recorded sale.
             String text = sale.path(field).asText("").replaceAll("\\p{Cntrl}", " ");
             cells.add(field.equals("voided") ? sale.path(field).asBoolean() ? "yes" : "no" : text);
         }
         add(cells);
     }
 
-    /** Adds a line with one cell for each field. */
+    /** Writes one row, which has one cell for each column. */
     abstract void add(List<String> cells) throws IOException;
 
     private static final class CsvFile extends SalesExportWriter {
@@ -96,7 +98,7 @@ public abstract class SalesExportWriter implements Closeable {
             this.out = out;
             this.spreadsheet = spreadsheet;
             out.write(spreadsheet ? "\uFEFF" : "");
-            write(names);
+            writeRow(names);
         }
 
         @Override
@@ -113,13 +115,16 @@ public abstract class SalesExportWriter implements Closeable {
                     written.add(
                             spreadsheet ? text.replaceFirst("(\\d{3})(\\d{3})(\\d{3})(\\d{2})", "$1.$2.$3-$4") : text);
                 } else {
-                    written.add(spreadsheet ? CsvEscaper.formatSpreadsheetField(text) : CsvEscaper.formatField(text));
+                    written.add(
+                            spreadsheet
+                                    ? CsvEscaper.formatSemicolonSeparatedField(text)
+                                    : CsvEscaper.formatCommaSeparatedField(text));
                 }
             }
-            write(written);
+            writeRow(written);
         }
 
-        private void write(List<String> cells) throws IOException {
+        private void writeRow(List<String> cells) throws IOException {
             out.write(String.join(spreadsheet ? ";" : ",", cells) + (spreadsheet ? "\r\n" : "\n"));
         }
 

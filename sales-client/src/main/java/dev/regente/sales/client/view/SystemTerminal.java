@@ -50,8 +50,9 @@ public final class SystemTerminal implements Terminal {
     }
 
     /**
-     * Returns whether the console is a terminal. Since Java 22 a console may also be a file or pipe. Only
-     * {@code isTerminal()} detects that, and it is called by reflection because older versions lack it.
+     * Returns whether the console is a terminal. Since Java 22 a console may also be a file or pipe, and only {@code
+     * Console.isTerminal()} can tell the difference. That method is called by reflection because older Java versions
+     * lack it.
      */
     private static boolean isInteractive(Console console) {
         try {

@@ -24,13 +24,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Generates ids for the sales that have none, from the content of the whole file and the position of the line, so that
- * the same file always gives the same ids.
+ * Generates ids for the sales in a file that have no id of their own. An id is derived from a digest (hash) of the
+ * whole file and from the position of the sale's line, so the same file always gives the same ids.
  *
- * <p>The rules must never change, even if the parser accepts more formats: the servers keep earlier imports under these
- * ids. Lines in the strict format, which every release can read, are "regular" and hashed by their values; all others
- * are "irregular" and hashed as plain text. The position of a line is its index among the regular lines, or a plus sign
- * and its index among the irregular lines.
+ * <p>The rules in this class must never change, even if the parser learns more formats, because the servers store
+ * earlier imports under these ids. The class therefore has its own fixed, strict format for amounts, dates and other
+ * fields. A line in that format is called regular, and its normalized values are hashed. Any other line is called
+ * irregular, and is hashed as plain text.
+ *
+ * <p>The two kinds of lines are numbered separately. The position of the first regular line is {@code 0}, and the
+ * position of the first irregular line is {@code +0}.
  */
 public final class SaleIdGenerator {
     private static final int MAX_IRREGULAR_BYTES = 1 << 20;
@@ -70,8 +73,8 @@ public final class SaleIdGenerator {
         this.columns = columns;
     }
 
-    /** Adds the next line that is not blank. */
-    public void add(Table.Line line) {
+    /** Adds the next line of the file to the digests. The caller must leave out blank lines. */
+    public void addLine(Table.Line line) {
         content.setLength(0);
         if (line.fault() == null && line.cells().size() == columns.header().size() && appendIfRegular(line.cells())) {
             regular.update(content.toString().getBytes(StandardCharsets.UTF_8));
@@ -139,11 +142,11 @@ public final class SaleIdGenerator {
     }
 
     /**
-     * Appends a cell in a form that survives being saved again by a spreadsheet: without punctuation and without
-     * leading or trailing zeros.
+     * Appends a cell to {@code text} in a normalized form that stays the same if a spreadsheet saves the file again: in
+     * lower case, without punctuation, and without leading or trailing zeros.
      *
-     * @param start the index in {@code text} of the prefix that the caller has appended to identify the cell; the
-     *     prefix is removed if the normalized cell is empty
+     * @param start the length of {@code text} before the caller appended a label for this cell. If the normalized cell
+     *     is empty, {@code text} is cut back to this length, which removes the label.
      */
     private static void appendDetail(StringBuilder text, int start, String cell) {
         int empty = text.append(':').length();
@@ -179,7 +182,7 @@ public final class SaleIdGenerator {
      */
     private boolean appendIfRegular(List<String> cells) {
         for (SaleField field : SaleField.ID_FIELDS) {
-            String cell = columns.textForId(field, cells);
+            String cell = columns.getTextForGeneratedId(field, cells);
             String text = cell.indexOf('\'') < 0 ? cell : cell.replaceAll("(^|;)'('*[=+@-])", "$1$2");
             if (text.length() > MAX_LENGTHS.getOrDefault(field, Integer.MAX_VALUE)) {
                 return false;
@@ -198,7 +201,7 @@ public final class SaleIdGenerator {
             }
             content.append(plain).append('\0');
         }
-        return !columns.textForId(SaleField.VOIDED, cells).equals("yes");
+        return !columns.getTextForGeneratedId(SaleField.VOIDED, cells).equals("yes");
     }
 
     private static String normalizeAmount(String text) {
@@ -220,7 +223,7 @@ public final class SaleIdGenerator {
 
     private static String normalizeDate(String text) {
         if (text.indexOf(':') >= 0) {
-            return null; // no format has a time; this avoids a slow exception for each line
+            return null; // none of the strict formats has a time; returning early avoids a slow exception
         }
         for (DateTimeFormatter format : DAYS) {
             try {

@@ -8,11 +8,14 @@ import java.util.List;
 /**
  * Tracks the sale ids that a file supplies in its id column, to detect ids that are not unique.
  *
- * <p>Such an id is often a receipt number. Each till has its own sequence, which may restart every day. Two different
- * sales can then share an id, and the servers would treat the second as a retry of the first.
+ * <p>Such an id is often a receipt number. Each till (cash register) has its own sequence of numbers, which may restart
+ * every day. Two different sales can then share an id, and the servers would mistake the second sale for a retry of the
+ * first.
  */
 public final class SuppliedIdTracker {
-    /** The number of ids to keep as text, so that they can be looked up on the servers. */
+    /**
+     * The maximum number of ids that are remembered so that the importer can ask the servers whether they are taken.
+     */
     private static final int MAX_RECEIPT_NUMBERS = 20;
 
     /** Ids of at least this length are assumed to be globally unique, like UUIDs. */
@@ -24,7 +27,7 @@ public final class SuppliedIdTracker {
     private final List<String> receiptNumbers = new ArrayList<>();
     private String repeated;
 
-    /** Adds the id of a line. */
+    /** Records that a line has this id. If a line with different text had the same id, the id is noted as repeated. */
     public void add(String id, String line) {
         long own = HashedTextList.hash(line);
         long earlier = lines.putIfAbsent(id, own);

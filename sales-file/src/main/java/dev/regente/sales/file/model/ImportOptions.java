@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The user's options for reading a file. An option that is null is detected from the file.
+ * The user's options for reading a file of sales. If an option is null, its value is detected from the file.
  *
  * @param sheet the sheet of a workbook, by name or number
  * @param encoding the character encoding of a text file
@@ -16,9 +16,10 @@ import java.util.Map;
  * @param store the default store for lines that name no store
  * @param seller the default seller for lines that name no seller
  * @param zone the time zone of the shop
- * @param renamed replacement headings, by original heading. They determine the roles of columns (amount, date and so
- *     on) and, unlike {@code answers}, affect the ids that are generated for sales without an id
- * @param answers the user's answers about the roles of columns and the meanings of values
+ * @param renamed maps a heading in the file to the heading to use instead. A column's heading determines its role
+ *     (amount, date and so on). Unlike {@code answers}, renaming affects the ids that are generated for sales without
+ *     an id.
+ * @param answers the user's answers to the importer's questions about the roles of columns and the meanings of values
  */
 public record ImportOptions(
         String sheet,

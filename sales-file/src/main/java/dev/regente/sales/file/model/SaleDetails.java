@@ -3,7 +3,7 @@ package dev.regente.sales.file.model;
 /**
  * The optional fields of a sale. A field that is not given is null.
  *
- * @param returned whether goods were returned and the amount was paid out
+ * @param returned whether this is a return of goods, for which the amount was refunded to the customer
  * @param original for a return, the id of the original sale
  * @param payment the payment method
  * @param customer the customer's name

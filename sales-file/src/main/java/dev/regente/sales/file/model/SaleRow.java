@@ -31,13 +31,13 @@ public record SaleRow(
     }
 
     /** Returns a copy without the payment method and the customer. */
-    public SaleRow withoutDetails() {
+    public SaleRow withoutPaymentAndCustomer() {
         SaleDetails less = new SaleDetails(details.returned(), details.original(), null, null);
         return new SaleRow(line, id, store, amount, date, seller, product, note, text, less);
     }
 
     /** Returns whether this sale has a payment method or a customer. */
-    public boolean hasDetails() {
+    public boolean hasPaymentOrCustomer() {
         return details.payment() != null || details.customer() != null;
     }
 }

@@ -1,7 +1,7 @@
 package dev.regente.sales.file.model;
 
 /**
- * Receives the content of a file, line by line.
+ * Receives the sales and the invalid lines of a file while the file is being read.
  *
  * @param <E> the exception that the visitor may throw to stop reading
  */

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The known stores and sellers. A sales file may refer to each of them by an id, an id whose leading zeros a
- * spreadsheet removed, or a name.
+ * The known stores and sellers, for looking up those that a sales file mentions. A file may refer to a store or seller
+ * by id or by name. An id is also recognized if a spreadsheet has removed its leading zeros.
  */
 public final class StoreAndSellerCatalog {
     private static final int CPF_LENGTH = 11;
@@ -68,8 +68,8 @@ public final class StoreAndSellerCatalog {
     }
 
     /**
-     * Looks up a store and returns its id. The result is empty if the store is unknown, and an empty string if several
-     * stores have this name.
+     * Returns the id of the store whose id or name is {@code written}. Returns {@code Optional.empty()} if there is no
+     * such store, and an empty string if several stores have this name.
      */
     public Optional<String> findStore(String written) {
         return acceptsAll || stores.containsKey(written)
@@ -78,8 +78,9 @@ public final class StoreAndSellerCatalog {
     }
 
     /**
-     * Looks up a seller and returns the seller's CPF (Brazilian taxpayer number), which serves as the id. The result is
-     * empty if the seller is unknown, and an empty string if several sellers have this name.
+     * Returns the id of the seller whose id or name is {@code written}. A seller's id is the CPF (Brazilian taxpayer
+     * number). Returns {@code Optional.empty()} if there is no such seller, and an empty string if several sellers have
+     * this name. If the catalog lists no sellers, every text is accepted.
      */
     public Optional<String> findSeller(String written) {
         // A program that treated the CPF as a number may have added thousands separators or a final ".0".

@@ -19,13 +19,14 @@ import java.util.Set;
 public final class CellValueRules {
     private final Map<Integer, Map<String, Meaning>> byColumn = new HashMap<>();
     private final Set<Integer> coveredColumns = new HashSet<>();
-    private final CellValueCache<String> keys = new CellValueCache<>(ImportAnswers::comparisonKey);
+    private final CellValueCache<String> keys = new CellValueCache<>(ImportAnswers::toComparisonKey);
     private final CellValueCache<ValueCategory> categories = new CellValueCache<>(ValueCategory::of);
 
     CellValueRules(ColumnMapping columns, ImportAnswers answers) {
         Map<String, Integer> indexes = new HashMap<>();
         for (ImportAnswers.Value value : answers.valueMeanings()) {
-            int index = indexes.computeIfAbsent(value.column(), label -> ColumnLabels.find(columns.header(), label));
+            int index = indexes.computeIfAbsent(
+                    value.column(), label -> ColumnLabels.findColumnIndex(columns.header(), label));
             byColumn.computeIfAbsent(index, any -> new HashMap<>()).put(value.value(), value.meaning());
             if (categorize(value.value()) != ValueCategory.NOTHING && !ValueCategory.mentionsClosing(value.value())) {
                 coveredColumns.add(index);
@@ -34,8 +35,8 @@ public final class CellValueRules {
     }
 
     /**
-     * Returns whether the user gave an answer for some value of the given column. Answers about empty cells or
-     * end-of-day totals do not count, because they imply nothing about the other values.
+     * Returns whether the user gave an answer for some value of the given column. An answer about empty cells or about
+     * end-of-day totals does not count, because it says nothing about what the column's other values mean.
      */
     public boolean hasAnswerFor(int column) {
         return coveredColumns.contains(column);
@@ -68,8 +69,8 @@ public final class CellValueRules {
     }
 
     /**
-     * Returns the cells with all answered values blanked, so that words which the parser recognizes by itself, such as
-     * "cancelled", cannot override the user's answer.
+     * Returns a copy of the cells in which every value that the user gave an answer for is replaced by an empty string.
+     * Otherwise a word that the parser recognizes by itself, such as "cancelled", could override the user's answer.
      */
     List<String> withoutAnsweredValues(List<String> cells) {
         List<String> rest = new ArrayList<>(cells);

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Detects debit/credit indicator columns by their values, such as C and D, whatever their heading is. */
+/**
+ * Detects the columns of a sales file that mark each line as a credit (money in) or a debit (money out). Such a column
+ * is recognized by its pair of values, such as C and D, and not by its heading.
+ */
 final class DebitCreditDetector {
     /** The known pairs of values: first the one for a credit (money in), then the one for a debit (money out). */
     private static final List<List<String>> PAIRS = List.of(
@@ -37,10 +40,10 @@ final class DebitCreditDetector {
 
     DebitCreditDetector(ColumnMapping columns) {
         columns.unknownColumns().forEach(index -> texts.put(index, new HashSet<>()));
-        columns.indexes(SaleField.KIND).forEach(index -> texts.put(index, new HashSet<>()));
+        columns.getColumnIndexes(SaleField.KIND).forEach(index -> texts.put(index, new HashSet<>()));
     }
 
-    /** Adds the cells of one line. A column cannot be an indicator column once it has more than two distinct values. */
+    /** Records the values of one line. A column is ruled out as soon as it has more than two distinct values. */
     void add(List<String> cells) {
         texts.entrySet().removeIf(column -> {
             String text = ColumnMapping.cellAt(cells, column.getKey());
@@ -51,9 +54,10 @@ final class DebitCreditDetector {
     }
 
     /**
-     * Returns the value that marks a debit in each detected column, by column index.
+     * Returns a map from the index of each detected column to the value that marks a debit in that column.
      *
-     * @param cards whether "credit" and "debit" mean card types in this file, in which case these words are not markers
+     * @param cards whether "credit" and "debit" mean types of payment cards in this file. If so, columns with these
+     *     words or their abbreviations are left out.
      */
     Map<Integer, String> findDebitMarkers(boolean cards) {
         Map<Integer, String> markers = new HashMap<>();

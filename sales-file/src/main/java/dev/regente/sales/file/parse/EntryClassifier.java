@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Classifies a line as a sale, a return or neither. It considers these columns: the status, the entry type (such as
- * "sale", "refund" or "fee"), the debit/credit indicator and the refunded amount. A line is invalid if their values are
- * unclear or contradict each other.
+ * Classifies a line of a sales file as a sale, a return of goods, or neither. It looks at these columns: the status,
+ * the entry type (such as "sale", "refund" or "fee"), the debit/credit indicator and the refunded amount. A line is
+ * invalid if the values in these columns are unclear or contradict each other.
  */
 public final class EntryClassifier {
     /** The reason for leaving out a line whose sale was voided. */
@@ -54,13 +54,16 @@ public final class EntryClassifier {
     private enum Kind {
         NONE("^$"),
         CANCELLED(EntryClassifier.CANCELLED),
-        /** An exchange of goods, or a return that was undone, such as a chargeback that the shop won. */
+        /**
+         * An entry that may or may not be a return: an exchange of goods, or a return that was undone, such as a
+         * disputed card payment that the shop won.
+         */
         DOUBTFUL("\\b(troca|exchange|cambio|umtausch)\\b|revers|"
                 + "refund.fail|(cancel\\w*|estorno) d[ae] (devolu|estorn|reembols)"),
         RETURN("(?<!sem |no )\\b(" + RETURNED
                 + "|return|dev\\b|ruckerstatt|erstatt|retour|gutschrift|contesta|disput|cancel|storn|nota de credito"
                 + "|credit (note|memo))|_refund"),
-        /** Neither a sale nor a return, but another entry of a till or bank. */
+        /** An entry of a till or a bank that is neither a sale nor a return, such as a fee or a withdrawal. */
         OTHER_ENTRY(
                 "\\b(payout|sangria|suprimento|saque|retirada|withdraw|tarifa|taxas?\\b|(\\w+_)?fees?\\b|despesa|expense|saldo\\b"
                         + "|balance|adjustment|ajuste|antecipa)"),
@@ -87,7 +90,13 @@ public final class EntryClassifier {
 
     private static final Set<Kind> REVERSED = Set.of(Kind.CANCELLED, Kind.DOUBTFUL, Kind.RETURN);
 
-    /** The meaning of a value in the status column. */
+    /**
+     * The meaning of a value in the status column.
+     *
+     * @param reversed whether the sale was cancelled, refunded or never paid
+     * @param partly whether the status has a word such as "partial", as in "partially refunded"
+     * @param pending whether the payment is still outstanding
+     */
     private record Status(boolean reversed, boolean partly, boolean pending) {
         private static final Pattern REVERSED = Pattern.compile(
                 "(?<!nao |sem |not |no |nicht )\\b(cancel|estorn|devolvid|reembols|anulad|annul|refund|void|chargeback|storn"
@@ -157,11 +166,11 @@ public final class EntryClassifier {
     }
 
     /** Returns whether the line's entry type is a payment method. If so, "debit" in that column means a debit card. */
-    public boolean isPayment(List<String> cells) {
-        return entryKind(cells) == Kind.PAYMENT;
+    public boolean hasPaymentMethodAsEntryType(List<String> cells) {
+        return classifyEntryType(cells) == Kind.PAYMENT;
     }
 
-    private Kind entryKind(List<String> cells) {
+    private Kind classifyEntryType(List<String> cells) {
         return kinds.apply(columns.cellText(SaleField.KIND, cells));
     }
 
@@ -179,7 +188,8 @@ public final class EntryClassifier {
         }
         int sign = meaning == Meaning.RETURN ? -1 : determineSign(cells, format);
         if (remaining.signum() > 0 && sign >= 0) {
-            boolean isRefunded = remaining.compareTo(amount) != 0; // a refund explains texts that mention one
+            boolean isRefunded = remaining.compareTo(amount)
+                    != 0; // after a partial refund, a text that mentions a refund is expected
             rejectIfTextSuggestsNonSale(cells, sign > 0 || meaning == Meaning.SALE || isRefunded, isRefunded, format);
         }
         return sign < 0 && remaining.signum() > 0 ? remaining.negate() : remaining;
@@ -188,13 +198,13 @@ public final class EntryClassifier {
     private void rejectCancelledOrUnpaid(List<String> cells) throws InvalidLineException {
         String text = columns.cellText(SaleField.STATUS, cells);
         Status status = statuses.apply(text);
-        if (entryKind(cells) == Kind.CANCELLED || (status.reversed() && !status.partly())) {
-            throw voidedError();
+        if (classifyEntryType(cells) == Kind.CANCELLED || (status.reversed() && !status.partly())) {
+            throw createVoidedError();
         }
         if (status.reversed() && columns.cellText(SaleField.REFUNDED, cells).isEmpty()) {
-            throw partlyRefundedError(text);
+            throw createPartlyRefundedError(text);
         }
-        if (columns.has(SaleField.PAID)
+        if (columns.hasField(SaleField.PAID)
                 && normalizeValues(SaleField.PAID, cells).anyMatch(this::isUnpaid)) {
             throw new InvalidLineException(VOIDED, "this sale was not paid");
         }
@@ -207,7 +217,7 @@ public final class EntryClassifier {
         }
         for (String word : normalizeValues(SaleField.VOIDED, cells).toList()) {
             if (isYes(word)) {
-                throw voidedError();
+                throw createVoidedError();
             }
             if (!isNoOrZero(word)) {
                 throw new InvalidLineException(
@@ -240,11 +250,11 @@ public final class EntryClassifier {
         return (NO.contains(word) && !word.equals("-")) || statuses.apply(word).reversed();
     }
 
-    public static InvalidLineException voidedError() {
+    public static InvalidLineException createVoidedError() {
         return new InvalidLineException(VOIDED, "this sale was voided");
     }
 
-    static InvalidLineException partlyRefundedError(String value) {
+    static InvalidLineException createPartlyRefundedError(String value) {
         return new InvalidLineException(
                 PARTIAL_REFUND,
                 "this sale was partly refunded: in the file, enter the amount that is left after the refund, and remove the mark of the refund",
@@ -271,22 +281,22 @@ public final class EntryClassifier {
                         ? Optional.<BigDecimal>empty()
                         : AmountParser.parse(sums.get(0), format.decimals()))
                 .map(BigDecimal::abs)
-                .orElseThrow(() -> partlyRefundedError(written));
+                .orElseThrow(() -> createPartlyRefundedError(written));
         if (refunded.compareTo(amount) == 0) {
-            throw voidedError();
+            throw createVoidedError();
         }
         if (refunded.compareTo(amount) > 0 || columns.hasNetAmounts()) {
-            throw partlyRefundedError(written);
+            throw createPartlyRefundedError(written);
         }
         return amount.subtract(refunded);
     }
 
     /** Returns -1 for a return, 1 for a sale, and 0 if no column indicates either. */
     private int determineSign(List<String> cells, FileFormat format) throws InvalidLineException {
-        Kind kind = entryKind(cells);
+        Kind kind = classifyEntryType(cells);
         boolean payments = cards || format.typesArePayments();
         if (kind == Kind.DOUBTFUL || (kind == Kind.DEBIT && !payments)) {
-            throw unclearKindError(columns.cellText(SaleField.KIND, cells));
+            throw createUnclearKindError(columns.cellText(SaleField.KIND, cells));
         }
         if (kind == Kind.OTHER_ENTRY) {
             throw new InvalidLineException(
@@ -299,7 +309,7 @@ public final class EntryClassifier {
         boolean debit = DEBIT.matcher(side).matches();
         boolean contradicts = kind == (debit ? Kind.SALE : Kind.RETURN);
         if (contradicts || !(debit || CREDIT.matcher(side).matches())) {
-            throw unclearKindError(columns.cellText(SaleField.SIDE, cells));
+            throw createUnclearKindError(columns.cellText(SaleField.SIDE, cells));
         }
         return debit ? -1 : 1;
     }
@@ -313,13 +323,13 @@ public final class EntryClassifier {
         for (Map.Entry<Integer, String> out : format.debitMarkers().entrySet()) {
             String text = ColumnMapping.cellAt(cells, out.getKey());
             if (DebitCreditDetector.normalize(text).equals(out.getValue())) {
-                throw unclearKindError(text);
+                throw createUnclearKindError(text);
             }
         }
         for (SaleField field : List.of(SaleField.PRODUCT, SaleField.NOTE)) {
             String text = columns.cellText(field, cells);
             if (!isSale && returnTexts.apply(text)) {
-                throw unclearKindError(text);
+                throw createUnclearKindError(text);
             }
         }
         for (int index : columns.unknownColumns()) {
@@ -330,8 +340,8 @@ public final class EntryClassifier {
                         "{} is a later instalment: the full amount of the sale is counted at the first instalment",
                         text);
             }
-            if (columns.isQuantity(index) && text.startsWith("-") && TextNormalizer.hasDigit(text, '1')) {
-                throw unclearKindError(text);
+            if (columns.isQuantityColumn(index) && text.startsWith("-") && TextNormalizer.hasDigit(text, '1')) {
+                throw createUnclearKindError(text);
             }
             if (TextNormalizer.beginsWithLetter(text) && balances.apply(text)) {
                 throw new InvalidLineException("no-sale", "{} is neither a sale nor a return", text);
@@ -341,12 +351,12 @@ public final class EntryClassifier {
                             || (!isRefunded
                                     && text.indexOf(' ') < 0
                                     && statuses.apply(text).reversed()))) {
-                throw unclearKindError(text);
+                throw createUnclearKindError(text);
             }
         }
     }
 
-    private static InvalidLineException unclearKindError(String text) {
+    private static InvalidLineException createUnclearKindError(String text) {
         return new InvalidLineException(
                 UNCLEAR, "cannot tell from {} whether this line is a sale, a return, or neither", text);
     }

@@ -6,19 +6,22 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The properties of a file that can only be detected from all of its lines, such as the formats of dates and amounts.
+ * The properties of a sales file that can only be detected from all of its lines, such as the formats of dates and
+ * amounts.
  *
  * @param order the order of day and month in a date such as 02/11/2026
- * @param hasDates false if no line has a date, in which case all sales get today's date
- * @param carriesDatesDown true if each date is given once and applies to all following sales
+ * @param hasDates whether any line has a date. If none has, all sales get today's date.
+ * @param carriesDatesDown whether each date is written only once, and also applies to the following lines that have no
+ *     date
  * @param decimals the decimal separator
  * @param fields the smallest number of fields in any sale line
  * @param typesArePayments whether the entry type column (which normally says "sale", "return" and so on) holds payment
  *     methods, so that "debit" means a debit card
- * @param repeatedTables the first lines of tables that repeat the sales above them, such as a summary by day
- * @param debitMarkers for each unrecognized debit/credit column, by index, the value that marks a debit
- * @param orders the amount in cents that remains of each multi-line order after refunds, by the number of its first
- *     line; see {@link OrderLineMerger}
+ * @param repeatedTables the line numbers at which tables begin that only repeat other sales, such as a summary by day
+ * @param debitMarkers maps the index of each column that was recognized by its values as a debit/credit indicator to
+ *     the value that marks a debit
+ * @param orders maps the number of the first line of an order with several lines to the order's amount in cents after
+ *     refunds; see {@link OrderLineMerger}
  */
 public record FileFormat(
         ParsedDate.Order order,

@@ -45,12 +45,15 @@ public final class FormatDetector {
     }
 
     /**
-     * Examines the date, amount and cells of one sale line. Invalid sale lines are passed to this method too.
+     * Collects evidence about the file's format from one sale line. Invalid sale lines are passed to this method too.
      *
+     * @param day the text of the line's date cell
+     * @param read the parsed date, or empty if {@code day} is not a date
      * @param isPayment whether the line's entry type column (which normally says "sale" or "return") holds a payment
      *     method
      */
-    public void add(String day, Optional<ParsedDate> read, String amount, List<String> cells, boolean isPayment) {
+    public void examineLine(
+            String day, Optional<ParsedDate> read, String amount, List<String> cells, boolean isPayment) {
         fields = Math.min(fields, cells.size());
         debitMarkers.add(cells);
         typesArePayments |= isPayment;
@@ -109,12 +112,13 @@ public final class FormatDetector {
 
     private ParsedDate.Order detectDateOrder() throws UnusableFileException {
         if (hasRealDates && !hasDayAboveTwelve && onlyDayFirst != null) {
-            // A spreadsheet that expects the month first converts 02/11 to 11 February, but keeps 13/11 as text.
-            throw new UnusableFileException("file-days-swapped", TextSanitizer.of(onlyDayFirst));
+            // A spreadsheet that expects the month first has probably misread this file: it converts 02/11 to 11
+            // February, but keeps 13/11 as text. The days and months of the converted dates are then swapped.
+            throw new UnusableFileException("file-days-swapped", TextSanitizer.sanitize(onlyDayFirst));
         }
         if (onlyDayFirst != null && onlyMonthFirst != null) {
             throw new UnusableFileException(
-                    "file-days-mixed", TextSanitizer.of(onlyDayFirst), TextSanitizer.of(onlyMonthFirst));
+                    "file-days-mixed", TextSanitizer.sanitize(onlyDayFirst), TextSanitizer.sanitize(onlyMonthFirst));
         }
         if (onlyDayFirst != null || onlyMonthFirst != null || ambiguous == null) {
             return onlyMonthFirst != null ? ParsedDate.Order.MONTH_FIRST : ParsedDate.Order.DAY_FIRST;
@@ -123,6 +127,6 @@ public final class FormatDetector {
         if (commas || (semicolons && !points)) {
             return ParsedDate.Order.DAY_FIRST;
         }
-        throw new UnusableFileException(DAYS_UNCLEAR, TextSanitizer.of(ambiguous));
+        throw new UnusableFileException(DAYS_UNCLEAR, TextSanitizer.sanitize(ambiguous));
     }
 }

@@ -16,7 +16,7 @@ public final class InvalidLineException extends Exception {
      * Creates an error that is caused by one value.
      *
      * @param reason the error code, which is also the key for translating the message
-     * @param detail the message in English, which may contain {@code {}} for the quoted value
+     * @param detail the message in English. A pair of braces in the message is replaced by {@code value} in quotes.
      * @param value the invalid value, or an empty string
      */
     public InvalidLineException(String reason, String detail, String value) {
@@ -30,9 +30,12 @@ public final class InvalidLineException extends Exception {
         this(reason, detail, "");
     }
 
-    /** Collapses long runs of spaces, so that the rest of the value fits into the message. */
+    /**
+     * Prepares a value for an error message. Long runs of spaces are collapsed, so that the rest of the value fits into
+     * the message.
+     */
     private static String abbreviate(String value) {
-        return TextSanitizer.of(LONG_WHITESPACE.matcher(value).replaceAll(" … "));
+        return TextSanitizer.sanitize(LONG_WHITESPACE.matcher(value).replaceAll(" … "));
     }
 
     public String reason() {

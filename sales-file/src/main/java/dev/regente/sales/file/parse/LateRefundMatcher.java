@@ -14,8 +14,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Matches an order with its later refunds. Some web shops export a refund as another line on a later day, with the same
- * order number and total. Either line may come first in the file.
+ * Matches an order in a sales file with refunds that were made on later days. Some web shops export such a refund as a
+ * separate line that has the later date, but the same order number and total as the order. The refund's line may come
+ * before or after the order's line.
  */
 public final class LateRefundMatcher {
     private record Order(long total, SortedMap<Long, Integer> linesByDay) {}
@@ -24,7 +25,10 @@ public final class LateRefundMatcher {
     private final AmountParser.Decimals decimals;
     /** The day on which each order number was first seen. */
     private final HashedTextMap firstDays = new HashedTextMap();
-    /** For each order number and total, its first line encoded as {@code 2 * lineNumber + (hasRefund ? 1 : 0)}. */
+    /**
+     * Maps an order number and total to the first line that has them. The value packs the line number and a flag into
+     * one number: {@code 2 * lineNumber + (hasRefund ? 1 : 0)}.
+     */
     private final HashedTextMap firstLines = new HashedTextMap();
 
     /** The orders with a later refund, by their first line in the file. */
@@ -42,7 +46,10 @@ public final class LateRefundMatcher {
         this.decimals = decimals;
     }
 
-    /** Returns the refund of a line in cents, or 0 if the line has none or if the amounts are net of refunds. */
+    /**
+     * Returns the refunded amount of a line in cents. Returns 0 if the line has no refund, or if the file's amounts
+     * already have the refunds subtracted.
+     */
     long parseRefundCents(List<String> cells) {
         return columns.hasNetAmounts()
                 ? 0
@@ -57,9 +64,9 @@ public final class LateRefundMatcher {
      * @param groupKey the store, till and date, as returned by {@link SaleParser#buildGroupKey}
      * @param firstLine the line number of the order's first line on the same day
      */
-    public void add(String number, String groupKey, long total, List<String> cells, int firstLine) {
+    public void addOrderLine(String number, String groupKey, long total, List<String> cells, int firstLine) {
         int dayStart = groupKey.lastIndexOf('\n') + 1;
-        long day = columns.has(SaleField.REFUNDED) && columns.has(SaleField.DATE)
+        long day = columns.hasField(SaleField.REFUNDED) && columns.hasField(SaleField.DATE)
                 ? parseDayNumber(groupKey.substring(dayStart))
                 : 0;
         if (day == 0) {
@@ -81,11 +88,12 @@ public final class LateRefundMatcher {
     }
 
     /**
-     * Returns the amount in cents that remains after refunds for each line of a refunded order, by line number. The
-     * earliest line of an order gets the total minus all refunds, and its later lines are marked as skipped.
+     * Subtracts the later refunds from their orders. Returns a map from line numbers to amounts in cents. The line of
+     * an order's earliest day maps to the order's total minus all refunds. The lines of later days map to {@code
+     * OrderLineMerger.SKIPPED}, so that they are not imported as sales.
      *
-     * @param remaining the remaining cents of each order when each day is considered separately; a line without an
-     *     entry has its full total
+     * @param remaining maps a line number to the cents that remain after the refunds of that line's own day. A line
+     *     that is missing from this map has no refund.
      */
     Map<Integer, Long> mergeRefunds(Map<Integer, Long> remaining) {
         Map<Integer, Long> joined = new HashMap<>();
@@ -120,7 +128,10 @@ public final class LateRefundMatcher {
         }
     }
 
-    /** Returns whether most order numbers that recur on another day have a refund, which makes coincidence unlikely. */
+    /**
+     * Returns whether this file seems to list refunds as separate lines on later days. An order number may also recur
+     * by coincidence, so the result is true only if most of the recurrences come with a refund.
+     */
     public boolean hasLateRefunds() {
         return 2
                         * refunded.values().stream()

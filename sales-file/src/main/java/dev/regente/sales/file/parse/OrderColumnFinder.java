@@ -23,7 +23,7 @@ public final class OrderColumnFinder {
 
     /** Returns the columns whose headings indicate order numbers. */
     public static List<Integer> findOrderNumberColumns(ColumnMapping columns) {
-        List<Integer> named = new ArrayList<>(columns.indexes(SaleField.ORDER));
+        List<Integer> named = new ArrayList<>(columns.getColumnIndexes(SaleField.ORDER));
         columns.unknownColumns().stream()
                 .filter(index -> ORDER.matcher(columns.normalizedHeading(index)).matches())
                 .forEach(named::add);
@@ -38,6 +38,6 @@ public final class OrderColumnFinder {
                 .filter(index ->
                         PAYMENT_DATE.matcher(columns.normalizedHeading(index)).matches())
                 .findFirst()
-                .orElse(columns.has(SaleField.PAID) ? columns.firstIndex(SaleField.PAID) : -1);
+                .orElse(columns.hasField(SaleField.PAID) ? columns.getFirstColumnIndex(SaleField.PAID) : -1);
     }
 }

@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Merges the lines of a multi-item order into one sale, which is recorded at the order's first line. The order total
- * may be written once or repeated on each item's line.
+ * Merges the lines of an order with several items into one sale, which is recorded at the order's first line. A file
+ * may write the order's total once, or repeat it on each item's line.
  *
- * <p>Any line of an order may carry a refund or a cancellation. The file is therefore read twice: the first pass
- * computes the remaining amount of each order (its total minus refunds), and the second pass uses that as the amount of
- * the sale.
+ * <p>Any line of an order may carry a refund or a cancellation. The file is therefore read twice. The first pass
+ * computes the remaining amount of each order, which is its total minus its refunds. The second pass uses the remaining
+ * amount as the amount of the sale.
  */
 public final class OrderLineMerger {
     /**
@@ -37,7 +37,10 @@ public final class OrderLineMerger {
     /** Used in place of a remaining amount if an unknown part of the order was refunded. */
     public static final long UNCLEAR = -2;
 
-    /** The codes of the line errors that no longer apply if any line of the same order states the refunded amount. */
+    /**
+     * The error codes of lines that seem to be refunded or cancelled. Such an error is ignored if some line of the same
+     * order states the refunded amount, because the order's remaining amount can then be computed.
+     */
     public static final Set<String> REFUND_REASONS =
             Set.of(EntryClassifier.VOIDED, EntryClassifier.PARTIAL_REFUND, EntryClassifier.UNCLEAR);
 
@@ -73,7 +76,7 @@ public final class OrderLineMerger {
          * @param perLine true if each line states the refund of its own item; false if each line repeats the refund of
          *     the whole order
          */
-        long computeRemaining(boolean perLine) {
+        long computeRemainingCents(boolean perLine) {
             long refund = perLine && (refunds <= total || refundsDiffer) ? refunds : lastRefund;
             if (isSkipped || (hasVoided && !hasValidLine)) {
                 return isSkipped ? SKIPPED : VOIDED;
@@ -88,8 +91,8 @@ public final class OrderLineMerger {
     /** The index of the order number column, or -1 if each line is a sale of its own. */
     private final int column;
     /**
-     * The first line of each order, as encoded by {@link #encodeLine}. The map is null unless the user named the order
-     * number column with {@code --once-per}.
+     * Maps each order to its first line, encoded by {@link #encodeLine}. The map is null unless the user named the
+     * order number column with the import option {@code --once-per}.
      */
     private final HashedTextMap firstLines;
 
@@ -105,8 +108,9 @@ public final class OrderLineMerger {
     private String orderKey = "";
     private String orderGroup = "";
     /**
-     * Whether the lines of the current order have different amounts. If so, a missing amount is an error and is not
-     * inherited.
+     * Whether lines with the current order number have different amounts, which means that the amounts are prices of
+     * items and not the order's total. A line without an amount is then invalid, instead of taking the amount of the
+     * order's first line.
      */
     private boolean hasItemAmounts;
 
@@ -117,11 +121,11 @@ public final class OrderLineMerger {
         firstLines = answers.orderNumberColumn().isPresent() ? new HashedTextMap() : null;
         laterRefunds = new LateRefundMatcher(columns, format.decimals());
         paymentDateColumn = OrderColumnFinder.findPaymentDateColumn(columns);
-        boolean isOpen = !answers.hasOrderAnswer() && columns.has(SaleField.ORDER);
+        boolean isOpen = !answers.hasOrderAnswer() && columns.hasField(SaleField.ORDER);
         mergesRepeats = isOpen && columns.hasOrderTotals();
         suspectsRepeats = isOpen && !mergesRepeats && columns.mayHaveOrderTotals();
         column = answers.orderNumberColumn()
-                .map(label -> ColumnLabels.find(columns.header(), label))
+                .map(label -> ColumnLabels.findColumnIndex(columns.header(), label))
                 .orElseGet(() -> !columns.hasTotals()
                         ? -1
                         : OrderColumnFinder.findOrderNumberColumns(columns).stream()
@@ -138,7 +142,7 @@ public final class OrderLineMerger {
      * Adds the next sale line, and makes it the current line of {@link #parser}. Returns the line together with its
      * order, or null if the line belongs to no order.
      */
-    public Item add(Table.Line line, LocalDate dateAbove) {
+    public Item assignLineToOrder(Table.Line line, LocalDate dateAbove) {
         parser.setLine(line);
         String number = column < 0 ? "" : ColumnMapping.cellAt(line.cells(), column);
         if (number.isEmpty()) {
@@ -150,7 +154,7 @@ public final class OrderLineMerger {
         boolean lacksAmount = parser.fieldText(SaleField.AMOUNT).isEmpty();
         Table.Line whole = hasNumberAbove ? inheritCells(line) : line;
         parser.setLine(whole);
-        Item item = add(whole, number, parser.buildGroupKey(format, dateAbove), lacksAmount);
+        Item item = assignLineToOrder(whole, number, parser.buildGroupKey(format, dateAbove), lacksAmount);
         parser.setLine(line);
         return item;
     }
@@ -161,7 +165,7 @@ public final class OrderLineMerger {
         Stream.of(SaleField.STORE, SaleField.DATE, SaleField.AMOUNT)
                 .filter(field ->
                         columns.cellText(field, cells).isEmpty() && !(field == SaleField.AMOUNT && hasItemAmounts))
-                .forEach(field -> shared.addAll(columns.indexes(field)));
+                .forEach(field -> shared.addAll(columns.getColumnIndexes(field)));
         shared.add(paymentDateColumn);
         shared.removeIf(
                 index -> index < 0 || index >= cells.size() || !cells.get(index).isEmpty());
@@ -169,7 +173,7 @@ public final class OrderLineMerger {
         return new Table.Line(line.number(), cells, line.text(), line.fault());
     }
 
-    private Item add(Table.Line line, String number, String storeAndDay, boolean lacksAmount) {
+    private Item assignLineToOrder(Table.Line line, String number, String storeAndDay, boolean lacksAmount) {
         String place = number + '\n' + storeAndDay;
         long total = AmountParser.toCents(
                 columns.parseAmount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO));
@@ -192,7 +196,7 @@ public final class OrderLineMerger {
             long earlier = firstLines.putIfAbsent(key, first);
             first = earlier == 0 ? first : earlier;
             if (!isReturn) {
-                laterRefunds.add(number, storeAndDay, total, line.cells(), (int) (first / 2));
+                laterRefunds.addOrderLine(number, storeAndDay, total, line.cells(), (int) (first / 2));
             }
         } else if (followsHead && (mergesRepeats || lacksAmount)) {
             first = encodeLine(firstLineOfOrder);
@@ -215,11 +219,12 @@ public final class OrderLineMerger {
     }
 
     /**
-     * Encodes a line as {@code 2 * lineNumber + (hasStatus ? 1 : 0)}. The flag matters because a line with an empty
-     * status does not contradict a cancellation on another line of its order.
+     * Packs a line's number, and whether the line has a status, into one number: {@code 2 * lineNumber + (hasStatus ? 1
+     * : 0)}. The flag is needed when another line of the order is cancelled. A line with an ordinary status shows that
+     * part of the order is still valid, but a line with an empty status does not.
      */
     private long encodeLine(Table.Line line) {
-        boolean hasStatus = !columns.has(SaleField.STATUS)
+        boolean hasStatus = !columns.hasField(SaleField.STATUS)
                 || !columns.cellText(SaleField.STATUS, line.cells()).isEmpty();
         return 2L * line.number() + (hasStatus ? 1 : 0);
     }
@@ -253,7 +258,7 @@ public final class OrderLineMerger {
 
     private boolean isPriceOfItem(Table.Line line, long refund) {
         return columns.unknownColumns().stream()
-                .filter(columns::isPrice)
+                .filter(columns::isUnitPriceColumn)
                 .flatMap(index ->
                         AmountParser.parse(ColumnMapping.cellAt(line.cells(), index), format.decimals()).stream())
                 .anyMatch(price -> AmountParser.toCents(price) == refund);
@@ -263,10 +268,10 @@ public final class OrderLineMerger {
      * Returns the remaining amounts of orders, keyed by the number of each order's first line. An order is left out if
      * its first line alone determines its amount.
      */
-    public Map<Integer, Long> computeRemaining() {
+    public Map<Integer, Long> computeRemainingAmounts() {
         boolean perLine = orders.values().stream().anyMatch(order -> order.hasSeveral && order.isPerItem);
         Map<Integer, Long> remaining = new HashMap<>();
-        orders.forEach((first, order) -> remaining.put(first, order.computeRemaining(perLine)));
+        orders.forEach((first, order) -> remaining.put(first, order.computeRemainingCents(perLine)));
         Map<Integer, Long> joined = laterRefunds.mergeRefunds(remaining);
         remaining.keySet().removeIf(first -> !orders.get(first).hasSeveral);
         remaining.putAll(joined);

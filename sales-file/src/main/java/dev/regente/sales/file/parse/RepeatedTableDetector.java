@@ -12,9 +12,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Detects sections of a file that repeat other sales or are not sales at all: a summary by day, a list of the largest
- * sales, expenses, or the same export pasted twice. A section ends at a total, an empty line, a title or repeated
- * headings.
+ * Detects the sections of a sales file that must not be imported, because they repeat other sales or are not sales at
+ * all. Examples are a summary by day, a list of the largest sales, a table of expenses, and the same export pasted
+ * twice. A section is a run of lines that ends at a total, an empty line, a title or repeated headings.
  */
 public final class RepeatedTableDetector {
     private static final Pattern SUMMARY = Pattern.compile("(?iu).*\\b(fechamento|cierre|tota(l|is|les|ls))\\b.*");
@@ -76,7 +76,7 @@ public final class RepeatedTableDetector {
             other.sums.forEach((key, sum) -> sums.merge(key, sum.negate(), BigDecimal::add));
         }
 
-        boolean repeats(Section above) {
+        boolean isRepeatOrOtherTable(Section above) {
             if ((selection || other) && above.sales > 0) {
                 return true;
             }
@@ -98,7 +98,10 @@ public final class RepeatedTableDetector {
     /** The sales of {@link #leadingSelection} that have not yet appeared again below it. */
     private final Set<String> onlyInSelection = new HashSet<>();
 
-    /** The titles above the first sale, without numbers. Printed pages repeat them. */
+    /**
+     * The titles above the first sale, with their digits removed. A printed report repeats these titles on every page,
+     * so they do not indicate a different table when they appear again.
+     */
     private final Set<String> firstTitles = new HashSet<>();
 
     private Section last = new Section();
@@ -115,7 +118,7 @@ public final class RepeatedTableDetector {
             last = last == leadingSelection ? new Section() : last;
             leadingSelection = null;
         }
-        if (current.repeats(all) || current.repeats(last)) {
+        if (current.isRepeatOrOtherTable(all) || current.isRepeatOrOtherTable(last)) {
             repeatedSections.add(current.firstLine);
         } else if (current.sales > 0) {
             all.add(current);
@@ -147,15 +150,15 @@ public final class RepeatedTableDetector {
     }
 
     /**
-     * Registers a line that is expected to be a sale, and returns the number of the first such line in the current
-     * section.
+     * Records that the line with this number is expected to be a sale. Returns the number of the first such line in the
+     * current section, which identifies the section.
      */
     public int registerLine(int line) {
         current.firstLine = current.firstLine == 0 ? line : current.firstLine;
         return current.firstLine;
     }
 
-    public void add(SaleRow row) {
+    public void addSale(SaleRow row) {
         current.add(row);
         if (current.selection && all.sales == 0) {
             leadingSelection = current.sales <= MAX_LISTED ? current : null;
@@ -169,7 +172,7 @@ public final class RepeatedTableDetector {
     }
 
     /** Ends the last section and returns the first line number of each section that must not be imported. */
-    public Set<Integer> finish() {
+    public Set<Integer> finishAndListExcludedSections() {
         endSection();
         return Set.copyOf(repeatedSections);
     }

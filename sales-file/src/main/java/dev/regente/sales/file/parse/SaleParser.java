@@ -27,8 +27,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Converts one line of a file to a sale, or throws {@link InvalidLineException} with the reason. Call {@link #setLine} before
- * the other methods.
+ * Converts one line of a sales file to a sale, or throws an {@link InvalidLineException} that says why the line is not
+ * a valid sale. Call {@link #setLine} first; the other methods work on that line.
  */
 public final class SaleParser {
     private static final int PRODUCT_LIMIT = 100;
@@ -51,12 +51,14 @@ public final class SaleParser {
     private static final Set<SaleField> NON_NUMERIC_FIELDS =
             Set.of(SaleField.PAYMENT, SaleField.CUSTOMER, SaleField.STATUS, SaleField.KIND);
 
-    /** Fields that may contain an amount, such as the change that a customer got. */
+    /** Fields with free text, which may legitimately look like an amount, such as a note of the change given. */
     private static final Set<SaleField> FREE_TEXT_FIELDS = Set.of(SaleField.PRODUCT, SaleField.NOTE);
 
     private static final Pattern EXPONENT = Pattern.compile("(\\d)[.,](\\d+)[eE]\\+(\\d{1,2})");
 
-    /** A code that a spreadsheet converted to a number, so that its last digits are lost. */
+    /**
+     * Matches a code, such as a barcode, that a spreadsheet converted to scientific notation, losing its last digits.
+     */
     private static final String DAMAGED_CODE = ".*\\d[.,]?[eE]\\+\\d{2}.*";
 
     private final TableFile file;
@@ -77,8 +79,8 @@ public final class SaleParser {
     private final CellValueRules meanings;
 
     /**
-     * The currency that all sales must have. If the user turned off all questions with {@code --guess}, it is empty
-     * until the first line names a currency.
+     * The currency that all sales must have. Normally it comes from the user's import options. With the option {@code
+     * --guess}, it starts empty and is taken from the first line that names a currency.
      */
     private String currency;
 
@@ -104,7 +106,10 @@ public final class SaleParser {
         line = next;
     }
 
-    /** Returns the text of a field, without the apostrophes that an export puts before formulas. */
+    /**
+     * Returns the text of a field in the current line. Exports put an apostrophe before a text that a spreadsheet would
+     * mistake for a formula; this method removes that apostrophe.
+     */
     public String fieldText(SaleField field) {
         String text = columns.cellText(field, line.cells());
         return text.indexOf('\'') < 0 ? text : CsvEscaper.unescape(text, file.isSemicolonSeparated());
@@ -114,7 +119,7 @@ public final class SaleParser {
         return kinds;
     }
 
-    public CellValueRules valueAnswers() {
+    public CellValueRules cellValueRules() {
         return meanings;
     }
 
@@ -133,7 +138,7 @@ public final class SaleParser {
         Long remaining = format.orders().get(line.number());
         if (meanings.findMeaning(line.cells()) == Meaning.SKIP
                 || (remaining != null && remaining == OrderLineMerger.SKIPPED)) {
-            throw skippedError();
+            throw createSkippedError();
         }
         String store = parseStore();
         BigDecimal amount = remaining == null ? parseLineAmount(format) : resolveOrderAmount(remaining, format);
@@ -158,8 +163,8 @@ public final class SaleParser {
         SaleDetails details = new SaleDetails(
                 amount.signum() < 0,
                 original.isEmpty() ? null : original,
-                shorten(readAsSingleLine(SaleField.PAYMENT), PAYMENT_LIMIT),
-                shorten(readAsSingleLine(SaleField.CUSTOMER), CUSTOMER_LIMIT));
+                truncateOrNull(readAsSingleLine(SaleField.PAYMENT), PAYMENT_LIMIT),
+                truncateOrNull(readAsSingleLine(SaleField.CUSTOMER), CUSTOMER_LIMIT));
         return new SaleRow(
                 line.number(),
                 given.isEmpty() ? id : given,
@@ -205,15 +210,15 @@ public final class SaleParser {
 
     /** Returns whether a separator inside a text seems to have moved the amount to the next column. */
     private boolean isAmountShifted(FileFormat format) {
-        String after = columns.textAfter(SaleField.AMOUNT, line.cells());
+        String after = columns.getTextInNextColumn(SaleField.AMOUNT, line.cells());
         if (file.isWorkbook()
                 || !TextNormalizer.hasDigit(after, '0')
                 || !CENTS.matcher(after).matches()) {
             return false;
         }
-        Optional<SaleField> next = columns.fieldAfter(SaleField.AMOUNT);
-        // Two of three signs are enough: the next column holds free text, the line has extra fields, and the supposed
-        // amount has no cents.
+        Optional<SaleField> next = columns.findFieldOfNextColumn(SaleField.AMOUNT);
+        // There are three signs of a shifted amount, and any two are enough: the next column is meant for free text,
+        // the line has extra fields, and the text in the amount column has no cents.
         int fields = Math.min(columns.header().size(), format.fields());
         long signs = Stream.of(
                         next.filter(FREE_TEXT_FIELDS::contains).isPresent(),
@@ -233,7 +238,7 @@ public final class SaleParser {
             throw new InvalidLineException("bad-store", "the store is missing");
         }
         Optional<String> found = stores.apply(written);
-        String name = found.isPresent() ? written : TextSanitizer.of(written);
+        String name = found.isPresent() ? written : TextSanitizer.sanitize(written);
         String id =
                 found.orElseThrow(() -> new InvalidLineException("unknown-store", "there is no store " + name, name));
         if (id.isEmpty()) {
@@ -262,14 +267,14 @@ public final class SaleParser {
                                 .orElse(day));
     }
 
-    private static InvalidLineException skippedError() {
+    private static InvalidLineException createSkippedError() {
         return new InvalidLineException(
                 EntryClassifier.SKIPPED, "this line is skipped because it matches a --skip option");
     }
 
     private BigDecimal resolveOrderAmount(long cents, FileFormat format) throws InvalidLineException {
         if (cents == OrderLineMerger.VOIDED) {
-            throw EntryClassifier.voidedError();
+            throw EntryClassifier.createVoidedError();
         }
         if (cents != OrderLineMerger.UNCLEAR) {
             return AmountParser.fromCents(cents);
@@ -281,14 +286,14 @@ public final class SaleParser {
                 throw e;
             }
         }
-        throw EntryClassifier.partlyRefundedError("");
+        throw EntryClassifier.createPartlyRefundedError("");
     }
 
     /** Returns the amount of the current line alone, ignoring other lines of its order. It is negative for a return. */
     BigDecimal parseLineAmount(FileFormat format) throws InvalidLineException {
         Meaning meaning = meanings.findMeaning(line.cells());
         if (meaning == Meaning.SKIP) {
-            throw skippedError();
+            throw createSkippedError();
         }
         String written = fieldText(SaleField.AMOUNT);
         Optional<BigDecimal> read = columns.parseAmount(line.cells(), format.decimals());
@@ -305,7 +310,7 @@ public final class SaleParser {
                     written);
         }
         if (amount.signum() == 0 && OTHER_CURRENCY.matcher(written).find()) {
-            throw otherCurrencyError(written);
+            throw createOtherCurrencyError(written);
         }
         if (amount.signum() == 0 || (written.startsWith("00") && written.matches("00\\d+"))) {
             boolean doubtful =
@@ -330,7 +335,7 @@ public final class SaleParser {
                 amount, meaning == null ? line.cells() : meanings.withoutAnsweredValues(line.cells()), format, meaning);
     }
 
-    private static InvalidLineException otherCurrencyError(String written) {
+    private static InvalidLineException createOtherCurrencyError(String written) {
         return new InvalidLineException(
                 "other-currency",
                 "{} is in another currency: convert it to the shop's currency and write only the number",
@@ -366,7 +371,7 @@ public final class SaleParser {
             return null;
         }
         Optional<String> found = sellers.apply(written);
-        String name = found.isPresent() ? written : TextSanitizer.of(written);
+        String name = found.isPresent() ? written : TextSanitizer.sanitize(written);
         if (hasSpreadsheetDamage(written)) {
             throw new InvalidLineException(
                     "damaged-seller",
@@ -429,7 +434,7 @@ public final class SaleParser {
      * Truncates a text to {@code limit} characters, or returns null if the text is empty. Web shops write whole
      * sentences into the payment and customer fields, and the beginning is enough.
      */
-    private static String shorten(String text, int limit) {
+    private static String truncateOrNull(String text, int limit) {
         if (text.length() <= limit) {
             return text.isEmpty() ? null : text;
         }

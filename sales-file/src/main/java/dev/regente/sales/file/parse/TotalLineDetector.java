@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Recognizes lines that were never meant to be sales: total lines, and lines of free text such as a note that says when
- * the report was printed.
+ * Recognizes the lines of a sales file that were never meant to be sales: lines with totals, and lines of free text,
+ * such as a note that says when the report was printed.
  */
 public final class TotalLineDetector {
     /** The classification of a line. */
@@ -31,7 +31,9 @@ public final class TotalLineDetector {
     private static final Pattern TOTAL = Pattern.compile("(?iu)(?:" + WORD + ").*");
 
     /**
-     * Matches a text that consists only of words used in totals. "Total 90" is excluded, because it is a product name.
+     * Matches a text that consists only of words that are typical of a total's label, such as "Grand total" or "Total
+     * do dia". "Total" followed only by a short number is excluded, because that may be a product name, such as "Total
+     * 90".
      */
     private static final Pattern TOTAL_ONLY = Pattern.compile("(?iu)(?=.*\\b(?:" + WORD + "))(?!total \\d{1,3}$)"
             + "(?:[ :=.,/()-]*+(?:" + WORD + "|(?:geral|general|d[aeo]s?|del|n[ao]|em|at[ée]|a|e|of|the|for|"
@@ -46,7 +48,7 @@ public final class TotalLineDetector {
     private BigDecimal sum = BigDecimal.ZERO;
     private BigDecimal sinceTotal = BigDecimal.ZERO;
     private int sales;
-    /** Whether some sale has cells other than its date and amount. */
+    /** Whether any sale so far has a non-empty cell besides its date and amount. */
     private boolean hasMoreCells;
 
     public TotalLineDetector(ColumnMapping columns, StoreAndSellerCatalog catalog) {
@@ -56,7 +58,7 @@ public final class TotalLineDetector {
     }
 
     /** Adds a sale to the running sums with which total lines are compared. */
-    public void add(BigDecimal amount, Table.Line line) {
+    public void addSale(BigDecimal amount, Table.Line line) {
         sum = sum.add(amount);
         sinceTotal = sinceTotal.add(amount);
         sales++;
@@ -69,7 +71,7 @@ public final class TotalLineDetector {
      * Classifies a line. For a line that is not a sale, this method also sends a note to {@code visitor}. After a total
      * line it starts a new subtotal.
      */
-    public Kind classify(Table.Line line, FileFormat format, SaleVisitor<?> visitor) {
+    public Kind classifyAndReportLine(Table.Line line, FileFormat format, SaleVisitor<?> visitor) {
         if (line.fault() != null) {
             return Kind.SALE;
         }
@@ -96,7 +98,7 @@ public final class TotalLineDetector {
                 && (filled.get(0).indexOf(' ') > 0 || RepeatedTableDetector.isOtherTableTitle(filled.get(0)))
                 && !catalog.isStorePrefix(filled.get(0))
                 && columns.cellText(SaleField.AMOUNT, line.cells()).isEmpty()) {
-            visitor.onNote("left-out", line.number(), TextSanitizer.of(filled.get(0)));
+            visitor.onNote("left-out", line.number(), TextSanitizer.sanitize(filled.get(0)));
             return Kind.SENTENCE;
         }
         return Kind.SALE;
@@ -105,7 +107,8 @@ public final class TotalLineDetector {
     /**
      * Returns whether a line is labelled as a total.
      *
-     * @param matchesSum whether the amount is the sum of several sales
+     * @param filled the line's cells that are not empty
+     * @param matchesSum whether the line's amount equals the sum of several sales above it
      */
     private boolean isTotal(List<String> cells, List<String> filled, boolean matchesSum) {
         if (matchesSum && filled.stream().anyMatch(cell -> isTotalLabel(cell, false))) {

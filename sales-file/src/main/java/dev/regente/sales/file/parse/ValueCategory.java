@@ -4,12 +4,17 @@ import dev.regente.sales.table.TextNormalizer;
 import java.util.regex.Pattern;
 
 /**
- * The known meanings of a value in the status or entry type ("sale", "refund", "fee") column of a sales file. The
- * categories only decide which questions the import asks the user; they never change the imported total. For a value in
- * no known category, the import either asks what the value means or shows the sum of the lines with that value.
+ * The known meanings of a value in the status column or the entry type column of a sales file. An entry type is a word
+ * such as "sale", "refund" or "fee".
+ *
+ * <p>The categories only decide which questions the import asks the user; they never change the imported total. For a
+ * value in no known category, the import either asks what the value means or shows the sum of the lines with that
+ * value.
  */
 public enum ValueCategory {
-    /** An empty or negative value, such as "no" or "not refunded". */
+    /**
+     * A value that says that nothing special happened: an empty cell, a zero, or a text such as "no" or "not refunded".
+     */
     NOTHING("|no?|nao|false|falso|[-0.,]+|r\\$ ?[0.,]+|n/?a|none|null|nenhum[a]?|ningun[ao]"
             + "|(nao|sem|not|no|sin)[ _](cancel|estorn|devol|reembols|refund|return|disput|contesta|chargeback)\\w*"),
     /** A return, an exchange or a cancellation, as recognized by {@link EntryClassifier}. */
@@ -86,6 +91,7 @@ public enum ValueCategory {
         return UNKNOWN;
     }
 
+    /** Returns whether a text is a typical entry type, such as "sale" or "refund". */
     public static boolean isEntryType(String text) {
         return KIND.matcher(TextNormalizer.normalize(text)).matches();
     }

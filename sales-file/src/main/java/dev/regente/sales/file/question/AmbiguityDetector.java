@@ -44,11 +44,13 @@ public final class AmbiguityDetector {
     /**
      * A line of the file and the result of parsing it.
      *
+     * @param cells the texts of the line's cells
      * @param written the amount in cents as written in the file; 0 if there is none
      * @param row the resulting sale, or null if the line is not imported
-     * @param counted the imported amount in cents, which is negative for a return
-     * @param groupKey the store, till and date, as returned by {@code SaleParser.buildGroupKey}
-     * @param order the number of the first line of its order; 0 if it belongs to no order
+     * @param counted the amount in cents that the import counts for this line, which is negative for a return
+     * @param groupKey a text that combines the line's store, till (cash register) and date, as returned by {@code
+     *     SaleParser.buildGroupKey}
+     * @param order the line number at which this line's order begins; 0 if the line belongs to no order
      */
     public record Entry(List<String> cells, long written, SaleRow row, long counted, String groupKey, int order) {}
 
@@ -60,7 +62,7 @@ public final class AmbiguityDetector {
     private final ClosingLineDetector closings;
     private final UnpaidOrderDetector payments;
     private final AmountParser.Decimals decimals;
-    /** The default store for lines that name none, or null. */
+    /** The store that is used for lines that do not name a store, or null if the user gave no default store. */
     private final String store;
 
     private final Map<String, ImportQuestion.Choice> unknownStores = new LinkedHashMap<>();
@@ -82,15 +84,15 @@ public final class AmbiguityDetector {
         orders = new OrderTotalDetector(columns, unknown, decimals);
         closings = new ClosingLineDetector(columns, unknown, meanings);
         payments = new UnpaidOrderDetector(columns, meanings);
-        detectCurrency(IN_HEADING, columns.heading(SaleField.AMOUNT));
+        recordStatedCurrency(IN_HEADING, columns.heading(SaleField.AMOUNT));
     }
 
-    /** Adds a line above the headings, such as "All amounts in USD". */
+    /** Examines a line above the column headings, which may state the currency, as in "All amounts in USD". */
     public void addTitle(String text) {
-        detectCurrency(IN_TITLE, text);
+        recordStatedCurrency(IN_TITLE, text);
     }
 
-    private void detectCurrency(Pattern pattern, String text) {
+    private void recordStatedCurrency(Pattern pattern, String text) {
         Matcher found = pattern.matcher(TextNormalizer.normalize(text));
         if (found.find() && !found.group(1).equals(answers.currency())) {
             statedCurrency = found.group(1).toUpperCase(Locale.ROOT);
@@ -136,10 +138,12 @@ public final class AmbiguityDetector {
     }
 
     /**
-     * Adds a line of an order other than its first.
+     * Adds the second or a later line of an order that has several lines.
      *
-     * @param remaining the order's total minus refunds in cents, or a special value of {@link OrderLineMerger}; null if
-     *     its full total remains
+     * @param first the line number at which the order begins
+     * @param remaining the order's total minus its refunds, in cents. Null means that nothing was refunded. Zero and
+     *     negative values are no amounts but constants of {@link OrderLineMerger}: the order is voided, it is skipped,
+     *     or an unknown part of it was refunded
      * @param cause the error in this line that makes the amount of its order unknown, or null
      */
     public void addAdditionalItem(Table.Line line, int first, Long remaining, InvalidLineException cause) {
@@ -150,8 +154,11 @@ public final class AmbiguityDetector {
         }
     }
 
-    /** Adds a line that was rejected because its amount may repeat the total of its order. */
-    public void addRepeatedOrder(Table.Line line, String groupKey) {
+    /**
+     * Adds a line that was rejected because it has the same amount as an earlier line of its order. Such an amount may
+     * be the price of one item, or the total of the whole order repeated on each line.
+     */
+    public void addLineWithRepeatedTotal(Table.Line line, String groupKey) {
         orders.add(new Entry(line.cells(), parseWrittenCents(line.cells()), null, 0, groupKey, 0), false);
     }
 
@@ -172,14 +179,14 @@ public final class AmbiguityDetector {
     public List<ImportQuestion> findQuestions(OptionPreview preview) throws IOException {
         List<ImportQuestion> found =
                 new ArrayList<>(amounts.findQuestion(preview).stream().toList());
-        if (statedCurrency != null && sales > 0 && !columns.has(SaleField.CURRENCY)) {
+        if (statedCurrency != null && sales > 0 && !columns.hasField(SaleField.CURRENCY)) {
             ImportQuestion.Choice all = new ImportQuestion.Choice(
                     statedCurrency, sales, AmountParser.fromCents(cents), List.of("currency=" + statedCurrency));
             found.add(new ImportQuestion(ImportQuestion.Kind.CURRENCY, "", true, List.of(all)));
         }
         found.addAll(values.findQuestions());
         for (Optional<ImportQuestion> question :
-                List.of(closings.findQuestion(sales, cents, preview), payments.findQuestion())) {
+                List.of(closings.finishDaysAndFindQuestion(sales, cents, preview), payments.findQuestion())) {
             question.filter(one -> found.stream()
                             .noneMatch(asked -> asked.stops() && asked.column().equals(one.column())))
                     .ifPresent(found::add);
@@ -199,7 +206,7 @@ public final class AmbiguityDetector {
         List<ImportQuestion.Choice> choices = new ArrayList<>();
         for (ImportQuestion.Choice lines : unknownStores.values()) {
             var answer = new OptionPreview.Candidate(lines.text(), "store-name=" + lines.text() + "=" + store);
-            List<ImportQuestion.Choice> after = store == null ? List.of() : preview.evaluate(List.of(answer));
+            List<ImportQuestion.Choice> after = store == null ? List.of() : preview.previewAnswers(List.of(answer));
             choices.add(after.stream()
                     .filter(all -> all.lines() > sales)
                     .map(all -> answer.toChoice(all.lines() - sales, all.sum().subtract(total())))
@@ -209,7 +216,10 @@ public final class AmbiguityDetector {
         return choices.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ImportQuestion(
-                        ImportQuestion.Kind.STORE, columns.label(columns.firstIndex(SaleField.STORE)), false, choices));
+                        ImportQuestion.Kind.STORE,
+                        columns.label(columns.getFirstColumnIndex(SaleField.STORE)),
+                        false,
+                        choices));
     }
 
     /**
@@ -219,9 +229,10 @@ public final class AmbiguityDetector {
     public List<ImportQuestion.Choice> explainDifference(BigDecimal expected, OptionPreview preview)
             throws IOException {
         long excess = cents - AmountParser.toCents(expected);
-        List<ImportQuestion.Choice> found = new ArrayList<>(preview.evaluate(values.findAnswersThatSubtract(excess)));
-        found.addAll(preview.evaluate(orders.listCandidateAnswers()));
-        found.addAll(preview.evaluate(amounts.listAllCandidates()));
+        List<ImportQuestion.Choice> found =
+                new ArrayList<>(preview.previewAnswers(values.findAnswersThatSubtract(excess)));
+        found.addAll(preview.previewAnswers(orders.listCandidateAnswers()));
+        found.addAll(preview.previewAnswers(amounts.listAllCandidates()));
         found.removeIf(choice -> choice.sum().compareTo(expected) != 0);
         amounts.findUnusedColumns().stream()
                 .filter(column -> Math.abs(AmountParser.toCents(column.sum())) == Math.abs(excess))
@@ -229,6 +240,7 @@ public final class AmbiguityDetector {
         return found;
     }
 
+    /** Returns, for a few columns that the import does not understand, the total of the sales for each cell value. */
     public List<ColumnBreakdown> buildBreakdowns() {
         return values.buildBreakdowns();
     }

@@ -25,8 +25,8 @@ public final class AmountColumnDetector {
     private static final int MAX_SHOWN = 10;
 
     /**
-     * The number of non-numeric cells that are tolerated in a column. A column is no longer examined once its
-     * non-numeric cells outnumber both this limit and its amounts.
+     * The number of non-numeric cells that are tolerated in a column. A column is no longer examined once it has more
+     * non-numeric cells than this limit, and also more non-numeric cells than amounts.
      */
     private static final int MAX_TEXTS = 10;
 
@@ -36,8 +36,8 @@ public final class AmountColumnDetector {
     private static final Pattern GROSS_OR_NET = Pattern.compile("\\b(gross|net|brut[oa]|liquido|neto)\\b");
     private static final Pattern NOT_MONEY = Pattern.compile("\\b(id|number|numero|codigo|code|quantidade|count)\\b");
     /**
-     * Headings of columns that cannot be the sale amount, however large their numbers are. Such columns are still
-     * examined if the chosen column holds net amounts.
+     * Headings of columns that are not considered as the sale amount, such as a balance, a cost or a quantity. As an
+     * exception, such columns are still examined if the chosen column holds net amounts.
      */
     private static final Pattern NOT_AN_AMOUNT =
             Pattern.compile("\\b(saldo|balance|acumulad[ao]|running|cumulative|custo|cost|unit\\w*|kg|peso"
@@ -99,10 +99,10 @@ public final class AmountColumnDetector {
     AmountColumnDetector(ColumnMapping columns, List<Integer> unknown, AmountParser.Decimals decimals) {
         this.columns = columns;
         this.decimals = decimals;
-        chosen = new ColumnSums(columns.firstIndex(SaleField.AMOUNT));
+        chosen = new ColumnSums(columns.getFirstColumnIndex(SaleField.AMOUNT));
         unitPrices = new UnitPriceDetector(columns, decimals);
         for (int index : unknown) {
-            if (!columns.isQuantity(index)
+            if (!columns.isQuantityColumn(index)
                     && (columns.hasNetAmounts()
                             || !NOT_AN_AMOUNT
                                     .matcher(columns.normalizedHeading(index))
@@ -112,6 +112,7 @@ public final class AmountColumnDetector {
         }
     }
 
+    /** Adds a line that is imported as a sale to the statistics of each column. */
     public void add(AmbiguityDetector.Entry entry) {
         chosen.add(entry.written(), entry);
         unitPrices.add(entry);
@@ -145,8 +146,8 @@ public final class AmountColumnDetector {
     }
 
     /**
-     * Returns whether a column holds discounts. In Portuguese, "cupom" can also mean a receipt number, which has no
-     * cents.
+     * Returns whether a column holds discounts. A column headed "cupom" counts only if its numbers have cents, because
+     * that Portuguese word means both a discount coupon and a receipt, and a receipt number has no cents.
      */
     private boolean isDiscount(ColumnSums column) {
         return headingMatches(DISCOUNT, column)
@@ -168,7 +169,7 @@ public final class AmountColumnDetector {
      */
     static List<Candidate> listCandidates(List<String> names, List<String> labels, int index) {
         String label = labels.get(index);
-        Candidate plain = new Candidate(label, ImportAnswers.assignColumnRole(SaleField.AMOUNT, label));
+        Candidate plain = new Candidate(label, ImportAnswers.formatColumnRoleAnswer(SaleField.AMOUNT, label));
         String name = names.get(index);
         boolean mayBePrice =
                 (HeadingPatterns.isPrice(name) || name.matches("valor|value|amount")) && !name.contains("total");
@@ -177,7 +178,7 @@ public final class AmountColumnDetector {
                 ? List.of(
                         plain,
                         new Candidate(
-                                label + " × " + labels.get(quantityColumn), ImportAnswers.assignUnitPriceColumn(label)))
+                                label + " × " + labels.get(quantityColumn), ImportAnswers.formatUnitPriceAnswer(label)))
                 : List.of(plain);
     }
 
@@ -196,7 +197,7 @@ public final class AmountColumnDetector {
         return Stream.concat(
                 Stream.of(chosen.index),
                 columns.unknownColumns().stream()
-                        .filter(index -> SaleField.AMOUNT.hasName(columns.normalizedHeading(index))));
+                        .filter(index -> SaleField.AMOUNT.matchesHeading(columns.normalizedHeading(index))));
     }
 
     /** Returns the columns that may hold the sale amount. If there are too many, only the most likely ones are kept. */
@@ -207,7 +208,7 @@ public final class AmountColumnDetector {
                         findMoneyColumns().stream()
                                 .filter(column -> headingMatches(MONEY, column))
                                 .map(column -> column.index),
-                        columns.unknownColumns().stream().filter(columns::isPrice),
+                        columns.unknownColumns().stream().filter(columns::isUnitPriceColumn),
                         findMoneyColumns().stream().map(column -> column.index))
                 .flatMap(indexes -> indexes));
     }
@@ -224,18 +225,20 @@ public final class AmountColumnDetector {
     }
 
     /**
-     * Returns whether all columns with an amount heading would give the same result. That is so if gross and net
-     * amounts are equal, or if no line would be imported anyway.
+     * Returns whether it makes no difference which of the columns with an amount heading is used as the sale amount.
+     * That is the case if the file has gross or net amounts and all of those columns give the same result, or if none
+     * of them would import any line.
      */
     public boolean isChoiceIrrelevant(OptionPreview preview) throws IOException {
         List<Candidate> open = listCandidates(findColumnsWithAmountHeading());
         boolean hasNet = open.stream().anyMatch(column -> GROSS_OR_NET
                 .matcher(HeadingPatterns.normalize(column.text()))
                 .find());
-        List<ImportQuestion.Choice> choices = preview.evaluate(open);
+        List<ImportQuestion.Choice> choices = preview.previewAnswers(open);
         return choices.isEmpty() || (hasNet && choices.size() == open.size() && OptionPreview.haveSameResult(choices));
     }
 
+    /** Returns the monetary columns, other than the chosen one, that may hold the real sale amount. */
     private List<ColumnSums> findAlternativeColumns() {
         long discounts = findMoneyColumns().stream()
                 .filter(this::isDiscount)
@@ -260,10 +263,11 @@ public final class AmountColumnDetector {
                 : Optional.empty();
     }
 
+    /** Builds the question of which column holds the sale amount, with the total that each candidate would give. */
     public ImportQuestion buildQuestion(OptionPreview preview) throws IOException {
         List<Candidate> candidates = unitPrices.hasUnitPrices() ? listAllCandidates() : listCandidates();
         return new ImportQuestion(
-                ImportQuestion.Kind.AMOUNT, columns.label(chosen.index), true, preview.evaluate(candidates));
+                ImportQuestion.Kind.AMOUNT, columns.label(chosen.index), true, preview.previewAnswers(candidates));
     }
 
     /** Returns the monetary columns that the import does not use, each with its sum over the imported lines. */
@@ -280,7 +284,12 @@ public final class AmountColumnDetector {
                 .toList();
     }
 
-    /** Returns whether a column may be the real sale amount: the amount before fees, or the amount after discounts. */
+    /**
+     * Returns whether a column may hold the real sale amount. That is suspected if the column looks like the chosen
+     * amount before fees were deducted, or like the chosen amount after discounts were deducted.
+     *
+     * @param discounts the sum of all discount columns, in cents
+     */
     private boolean mayBeSaleAmount(ColumnSums column, long discounts) {
         if (column.larger > column.smaller) {
             boolean isBeforeDiscounts = discounts > 0 && column.absolute - discounts <= column.chosen;

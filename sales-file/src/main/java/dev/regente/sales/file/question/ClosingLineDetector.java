@@ -19,20 +19,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Detects closing lines: lines that look like sales but hold the total of a day or shift, such as a till's end-of-day
- * report. The amount of an ordinary sale may equal that total by chance. A line is therefore suspected only in these
- * cases:
+ * Detects closing lines: lines that look like sales but hold the total of a day or shift, such as the end-of-day report
+ * of a till (cash register). The amount of an ordinary sale may equal such a total by chance. A line whose amount
+ * equals the total is therefore suspected only if one of these conditions also holds:
  *
  * <ul>
- *   <li>One of its cells also mentions a closing.
- *   <li>On most days, the line with the day's total has the same text in some column.
+ * <li>One of the line's cells contains a word for a closing.
+ * <li>On most days, the line with the day's total has the same text in some column.
  * </ul>
  */
 final class ClosingLineDetector {
     private static final int MAX_OPEN_DAYS = 100;
     private static final int MAX_LABELS = 200;
 
-    /** A column and one of its values, which together may identify the closing lines. */
+    /**
+     * A column and one of its cell values, such as "Closing" in the column "Type". Such a pair may identify the closing
+     * lines.
+     */
     private record Label(int column, String text) {}
 
     /** Statistics of the lines that have one label. */
@@ -77,7 +80,7 @@ final class ClosingLineDetector {
                                         SaleField.NOTE,
                                         SaleField.CUSTOMER,
                                         SaleField.PAYMENT)
-                                .flatMap(field -> columns.indexes(field).stream()),
+                                .flatMap(field -> columns.getColumnIndexes(field).stream()),
                         unknown.stream())
                 .toList();
     }
@@ -118,8 +121,9 @@ final class ClosingLineDetector {
     }
 
     /**
-     * Checks whether one line of a finished day holds the total of the day's other lines, and counts its labels if so.
-     * Only the day's last line is a candidate, or its first line if the file lists the newest sales first.
+     * Checks whether one line of a finished day holds the total of the day's other lines. If so, increments {@code
+     * daySums} for each label of that line. Only two lines are checked: the day's last line, and its first line in case
+     * the file lists the newest sales first.
      */
     private void finishDay(DayTotals day) {
         if (day.lines < 3) {
@@ -149,7 +153,8 @@ final class ClosingLineDetector {
     }
 
     /** Returns a question about the first column whose values distinguish closing lines from sales, if there is one. */
-    Optional<ImportQuestion> findQuestion(int sales, long cents, OptionPreview preview) throws IOException {
+    Optional<ImportQuestion> finishDaysAndFindQuestion(int sales, long cents, OptionPreview preview)
+            throws IOException {
         openDays.values().forEach(this::finishDay);
         openDays.clear();
         boolean isAnswered = labels.keySet().stream()
@@ -171,10 +176,11 @@ final class ClosingLineDetector {
                     choices.add(new ImportQuestion.Choice(
                             value, lines.count, AmountParser.fromCents(lines.cents), answers));
                 } else if (!isAnswered) {
-                    // The statistics miss earlier lines with this label, and ordinary sales may have it too. Reading
-                    // the file again with these lines skipped gives their exact count and total.
+                    // The statistics are not exact for this label: they miss the lines that came before the label was
+                    // first suspected, and ordinary sales may have the label too. To get the exact count and total,
+                    // read the file again with these lines skipped.
                     for (ImportQuestion.Choice rest :
-                            preview.evaluate(List.of(new OptionPreview.Candidate(value, answers.get(1))))) {
+                            preview.previewAnswers(List.of(new OptionPreview.Candidate(value, answers.get(1))))) {
                         int count = sales - rest.lines();
                         if (count < 2 * lines.daySums) {
                             choices.add(new ImportQuestion.Choice(

@@ -25,6 +25,11 @@ import java.util.regex.Pattern;
  * Previews the effect of an import option. Such an option is called an answer, because it resolves a question about the
  * file. This class reads the file with a candidate answer, exactly as the import would, and reports the number and
  * total of the resulting sales, so that the user can compare the choices.
+ *
+ * @param content the file to read
+ * @param options the options that the user has already given, to which each candidate answer is added
+ * @param catalog the known stores and sellers
+ * @param reader the function that reads the file
  */
 public record OptionPreview(FileContent content, ImportOptions options, StoreAndSellerCatalog catalog, Reader reader) {
     /** Reads a file with the given options, without looking for questions or generating ids. */
@@ -48,7 +53,8 @@ public record OptionPreview(FileContent content, ImportOptions options, StoreAnd
         }
     }
 
-    private static final class Total implements SaleVisitor<RuntimeException> {
+    /** Counts the sales and adds up their amounts. */
+    private static final class SalesCounter implements SaleVisitor<RuntimeException> {
         private int lines;
         private BigDecimal sum = AmountParser.fromCents(0);
 
@@ -75,8 +81,9 @@ public record OptionPreview(FileContent content, ImportOptions options, StoreAnd
     }
 
     /**
-     * Returns the answers that make no difference to the imported sales. Only answers that match
-     * {@link #RESULT_CHANGING_OPTION} are tested, because the others may just confirm how the file is read by default.
+     * Returns those of the given answers that make no difference to the imported sales. Only answers that match {@link
+     * #RESULT_CHANGING_OPTION} are tested. Any other answer may just confirm how the file is read by default, so it is
+     * not a mistake if it changes nothing.
      */
     public List<String> findAnswersWithoutEffect(List<String> answers) throws IOException {
         List<String> tried = answers.stream()
@@ -84,26 +91,28 @@ public record OptionPreview(FileContent content, ImportOptions options, StoreAnd
                 .limit(MAX_PREVIEWS)
                 .toList();
         List<String> found = new ArrayList<>();
-        long withAll = tried.isEmpty() ? 0 : hashResult(options);
+        long withAll = tried.isEmpty() ? 0 : readFileAndHashResult(options);
         for (String answer : tried) {
             try {
-                // "sale" and "return" may just confirm the default. To see whether any line has the cell value that the
-                // answer names, test whether skipping such lines changes the result.
+                // A "sale" or "return" answer may just confirm the default, so removing it would show nothing. Such an
+                // answer is useless only if no line has the cell value that it names. To find that out, test whether
+                // skipping the lines with that value changes the result.
                 ImportAnswers other = answer.matches("(?s)(sale|return)=.*")
                         ? options.answers().withAdded(List.of("skip" + answer.substring(answer.indexOf('='))))
                         : options.answers().without(answer);
-                if (hashResult(options.withAnswers(other)) == withAll) {
+                if (readFileAndHashResult(options.withAnswers(other)) == withAll) {
                     found.add(answer);
                 }
             } catch (UnusableFileException e) {
-                // The file cannot be read without this answer, so the answer has an effect. Only a timeout is rethrown.
+                // The file cannot be read without this answer, so the answer has an effect. If the real cause was a
+                // timeout, the next call throws again.
                 content.limits().checkDeadline();
             }
         }
         return found;
     }
 
-    private long hashResult(ImportOptions given) throws IOException {
+    private long readFileAndHashResult(ImportOptions given) throws IOException {
         return reader.read(content, given, catalog, ResultHash::new).hash;
     }
 
@@ -111,26 +120,27 @@ public record OptionPreview(FileContent content, ImportOptions options, StoreAnd
      * Reads the file once for each candidate answer, and returns the number and total of the resulting sales. Answers
      * that would import nothing are omitted.
      */
-    public List<Choice> evaluate(List<Candidate> candidates) throws IOException {
-        return evaluateIncludingEmpty(candidates).stream()
+    public List<Choice> previewAnswers(List<Candidate> candidates) throws IOException {
+        return previewAnswersIncludingEmpty(candidates).stream()
                 .filter(choice -> choice.lines() > 0)
                 .toList();
     }
 
     /**
-     * Works like {@link #evaluate}, but keeps answers that would import nothing. Answers that make the file unreadable
+     * Works like {@link #previewAnswers}, but keeps answers that would import nothing. Answers that make the file unreadable
      * are still omitted.
      */
-    List<Choice> evaluateIncludingEmpty(List<Candidate> candidates) throws IOException {
+    List<Choice> previewAnswersIncludingEmpty(List<Candidate> candidates) throws IOException {
         List<Choice> choices = new ArrayList<>();
         for (Candidate candidate :
                 candidates.stream().distinct().limit(MAX_PREVIEWS).toList()) {
             try {
                 ImportOptions answered = options.withAnswers(options.answers().withAdded(List.of(candidate.answer())));
-                Total total = reader.read(content, answered, catalog, Total::new);
+                SalesCounter total = reader.read(content, answered, catalog, SalesCounter::new);
                 choices.add(candidate.toChoice(total.lines, total.sum));
             } catch (UnusableFileException | IllegalArgumentException e) {
-                // The file cannot be read with this answer, so it is not offered. Only a timeout is rethrown.
+                // The file cannot be read with this answer, so the answer is not offered. If the real cause was a
+                // timeout, the next call throws again.
                 content.limits().checkDeadline();
             }
         }
@@ -150,7 +160,7 @@ public record OptionPreview(FileContent content, ImportOptions options, StoreAnd
                 candidates.addAll(AmountColumnDetector.listCandidates(names, labels, i));
             }
         }
-        List<Choice> choices = evaluate(candidates);
+        List<Choice> choices = previewAnswers(candidates);
         return choices.isEmpty()
                 ? List.of()
                 : List.of(new ImportQuestion(

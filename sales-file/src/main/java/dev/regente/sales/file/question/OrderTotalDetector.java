@@ -17,19 +17,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Detects amounts that repeat under one order number. Such an amount may be the total of the whole order, written on
- * each item's line, and would then be counted several times.
+ * Detects lines that have the same order number and the same amount. Such an amount may be the total of the whole
+ * order, repeated on the line of each item. The import would then count that total several times.
  */
 final class OrderTotalDetector {
     /**
-     * The maximum number of columns for which the amounts of all orders are remembered. Each such column needs memory
-     * for one hash per order.
+     * The maximum number of columns with an order number heading for which the amounts of all orders are remembered.
+     * Each such column needs memory for one hash per order.
      */
     private static final int MAX_NAMED_COLUMNS = 2;
 
     /**
-     * Item amounts are sometimes equal by chance. Repeats count as evidence only if they outnumber the differing
-     * amounts by more than this factor.
+     * Two items of an order sometimes have the same amount by chance. Repeated amounts therefore count as evidence of
+     * order totals only if they are more than this many times as frequent as differing amounts within an order.
      */
     private static final int REPEATS_PER_DIFFERENCE = 4;
 
@@ -87,13 +87,13 @@ final class OrderTotalDetector {
         this.columns = columns;
         this.unknown = unknown;
         this.decimals = decimals;
-        amountColumn = columns.firstIndex(SaleField.AMOUNT);
+        amountColumn = columns.getFirstColumnIndex(SaleField.AMOUNT);
         quantityColumn =
-                unknown.stream().filter(columns::isQuantity).findFirst().orElse(-1);
-        prices = unknown.stream().filter(columns::isPrice).toList();
-        instalments = isAboutInstalment(amountColumn)
+                unknown.stream().filter(columns::isQuantityColumn).findFirst().orElse(-1);
+        prices = unknown.stream().filter(columns::isUnitPriceColumn).toList();
+        instalments = hasInstalmentHeading(amountColumn)
                 ? List.of()
-                : unknown.stream().filter(this::isAboutInstalment).toList();
+                : unknown.stream().filter(this::hasInstalmentHeading).toList();
         List<Integer> named = OrderColumnFinder.findOrderNumberColumns(columns);
         named.stream()
                 .limit(MAX_NAMED_COLUMNS)
@@ -106,7 +106,7 @@ final class OrderTotalDetector {
                 .forEach(index -> candidates.add(new CandidateColumn(index, null)));
     }
 
-    private boolean isAboutInstalment(int index) {
+    private boolean hasInstalmentHeading(int index) {
         return INSTALMENT.matcher(columns.normalizedHeading(index)).find();
     }
 
@@ -126,9 +126,9 @@ final class OrderTotalDetector {
     }
 
     /**
-     * Adds a line to the statistics. Lines for returned goods are ignored.
+     * Adds a line to the statistics. Lines with a negative amount, such as returned goods, are ignored.
      *
-     * @param isImported false if the line was rejected because of its repeated amount
+     * @param isImported false if the line was rejected because it repeats the amount of an earlier line of its order
      */
     void add(AmbiguityDetector.Entry entry, boolean isImported) {
         if (entry.counted() < 0 || entry.written() < 0) {
@@ -141,11 +141,11 @@ final class OrderTotalDetector {
                 continue;
             }
             if (column.refunds != null) {
-                column.refunds.add(number, entry.groupKey(), entry.written(), entry.cells(), entries);
+                column.refunds.addOrderLine(number, entry.groupKey(), entry.written(), entry.cells(), entries);
             }
             long earlier = column.amounts != null
                     ? column.amounts.putIfAbsent(number + '\n' + entry.groupKey(), entry.written())
-                    : comparePreviousItem(column, number, entry);
+                    : checkColumnAgainstPreviousLine(column, number, entry);
             if (earlier == 0) {
                 column.orders++;
             } else if (earlier != entry.written() || isPriceTimesQuantity(entry)) {
@@ -154,18 +154,18 @@ final class OrderTotalDetector {
             } else {
                 column.repeats++;
                 column.refused += isImported ? 0 : 1;
-                column.hasEqualQuantities |= quantity(entry).equals(quantity(last));
+                column.hasEqualQuantities |= readQuantityText(entry).equals(readQuantityText(last));
             }
         }
         last = entry;
     }
 
     /**
-     * Returns the amount of the previous line if that line has the same number, store, till and date, and zero
-     * otherwise. Also rules out the column if the two lines do not look like different items or instalments of one
-     * order.
+     * Returns the amount of the previous line if that line has the same number in this column and the same store, till
+     * and date. Returns zero otherwise. If the two lines match in this way but do not look like different items or
+     * instalments of one order, the column is also marked as not holding order numbers.
      */
-    private long comparePreviousItem(CandidateColumn column, String number, AmbiguityDetector.Entry entry) {
+    private long checkColumnAgainstPreviousLine(CandidateColumn column, String number, AmbiguityDetector.Entry entry) {
         if (last == null
                 || !number.equals(ColumnMapping.cellAt(last.cells(), column.index))
                 || !last.groupKey().equals(entry.groupKey())) {
@@ -180,7 +180,7 @@ final class OrderTotalDetector {
                 .equals(ColumnMapping.cellAt(last.cells(), index)))) {
             return true;
         }
-        if (columns.has(SaleField.PRODUCT)) {
+        if (columns.hasField(SaleField.PRODUCT)) {
             return !columns.cellText(SaleField.PRODUCT, last.cells())
                     .equals(columns.cellText(SaleField.PRODUCT, entry.cells()));
         }
@@ -190,12 +190,13 @@ final class OrderTotalDetector {
         });
     }
 
-    private String quantity(AmbiguityDetector.Entry entry) {
+    private String readQuantityText(AmbiguityDetector.Entry entry) {
         return quantityColumn < 0 ? "1" : ColumnMapping.cellAt(entry.cells(), quantityColumn);
     }
 
     private boolean isPriceTimesQuantity(AmbiguityDetector.Entry entry) {
-        BigDecimal quantity = AmountParser.parse(quantity(entry), decimals).orElse(BigDecimal.ONE);
+        BigDecimal quantity =
+                AmountParser.parse(readQuantityText(entry), decimals).orElse(BigDecimal.ONE);
         return prices.stream()
                 .flatMap(index -> AmountParser.parse(ColumnMapping.cellAt(entry.cells(), index), decimals).stream())
                 .anyMatch(price -> AmountParser.toCents(price.multiply(quantity)) == entry.written());
@@ -207,7 +208,7 @@ final class OrderTotalDetector {
      * @param hasOtherMoney whether the table has monetary columns other than the amount column
      */
     Optional<ImportQuestion> findQuestion(boolean hasOtherMoney, OptionPreview preview) throws IOException {
-        if (columns.isPrice(amountColumn)
+        if (columns.isUnitPriceColumn(amountColumn)
                 && !columns.normalizedHeading(amountColumn).contains("total")) {
             return Optional.empty();
         }
@@ -219,7 +220,7 @@ final class OrderTotalDetector {
             boolean hasLaterRefunds = column.refunds != null && column.refunds.hasLateRefunds();
             if (isDetected || hasLaterRefunds || column.refused > 0) {
                 String label = columns.label(column.index);
-                List<ImportQuestion.Choice> choices = preview.evaluateIncludingEmpty(List.of(
+                List<ImportQuestion.Choice> choices = preview.previewAnswersIncludingEmpty(List.of(
                         new OptionPreview.Candidate("once", "once-per=" + label),
                         new OptionPreview.Candidate("each", ImportAnswers.EACH_LINE)));
                 boolean stops = hasLaterRefunds || (isDetected && column.repeats > column.refused);

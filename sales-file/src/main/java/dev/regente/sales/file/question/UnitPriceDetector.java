@@ -40,8 +40,8 @@ final class UnitPriceDetector {
         this.decimals = decimals;
         quantityColumn =
                 columns.hasUnitPrices() ? -1 : HeadingPatterns.findQuantityColumn(columns.normalizedHeadings());
-        productColumn = columns.has(SaleField.PRODUCT)
-                ? columns.firstIndex(SaleField.PRODUCT)
+        productColumn = columns.hasField(SaleField.PRODUCT)
+                ? columns.getFirstColumnIndex(SaleField.PRODUCT)
                 : columns.unknownColumns().stream()
                         .filter(index -> index != quantityColumn
                                 && PRODUCT.matcher(columns.normalizedHeading(index))
@@ -78,10 +78,10 @@ final class UnitPriceDetector {
      * quantities.
      */
     List<OptionPreview.Candidate> listCandidates() {
-        String label = columns.label(columns.firstIndex(SaleField.AMOUNT));
+        String label = columns.label(columns.getFirstColumnIndex(SaleField.AMOUNT));
         return quantityColumn < 0
                 ? List.of()
                 : List.of(new OptionPreview.Candidate(
-                        label + " × " + columns.label(quantityColumn), ImportAnswers.assignUnitPriceColumn(label)));
+                        label + " × " + columns.label(quantityColumn), ImportAnswers.formatUnitPriceAnswer(label)));
     }
 }

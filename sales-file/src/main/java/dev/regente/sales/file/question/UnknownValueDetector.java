@@ -25,9 +25,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Detects cell values whose lines may not be sales, such as an unknown entry type (known types include "sale" and
- * "refund"), an unpaid status or a foreign currency. It keeps the number and sum of the lines for each value of each
- * relevant column.
+ * Detects cell values that suggest that their lines are not sales, so that the user can be asked what the values mean.
+ * Examples are an entry type that is not known (unlike "sale" or "refund"), an unpaid status and a foreign currency.
+ * For each relevant column, this class counts the lines that have each value and adds up their amounts.
  */
 final class UnknownValueDetector {
     /**
@@ -126,13 +126,13 @@ final class UnknownValueDetector {
         this.meanings = meanings;
         this.currency = currency;
         unknown.forEach(index -> trackColumn(index, isAboutRefunds(index) ? Topic.REFUNDS : Topic.UNKNOWN));
-        columns.indexes(SaleField.STATUS)
+        columns.getColumnIndexes(SaleField.STATUS)
                 .forEach(index -> trackColumn(index, isAboutRefunds(index) ? Topic.REFUNDS : Topic.STATUSES));
-        columns.indexes(SaleField.PRODUCT).forEach(index -> trackColumn(index, Topic.DESCRIPTIONS));
-        columns.indexes(SaleField.PAID).forEach(index -> trackColumn(index, Topic.PAYMENTS));
-        columns.indexes(SaleField.PAYMENT).forEach(index -> trackColumn(index, Topic.PAYMENTS));
-        columns.indexes(SaleField.KIND).forEach(index -> trackColumn(index, Topic.KINDS));
-        columns.indexes(SaleField.CURRENCY).forEach(index -> trackColumn(index, Topic.CURRENCIES));
+        columns.getColumnIndexes(SaleField.PRODUCT).forEach(index -> trackColumn(index, Topic.DESCRIPTIONS));
+        columns.getColumnIndexes(SaleField.PAID).forEach(index -> trackColumn(index, Topic.PAYMENTS));
+        columns.getColumnIndexes(SaleField.PAYMENT).forEach(index -> trackColumn(index, Topic.PAYMENTS));
+        columns.getColumnIndexes(SaleField.KIND).forEach(index -> trackColumn(index, Topic.KINDS));
+        columns.getColumnIndexes(SaleField.CURRENCY).forEach(index -> trackColumn(index, Topic.CURRENCIES));
     }
 
     private void trackColumn(int index, Topic topic) {
@@ -149,8 +149,8 @@ final class UnknownValueDetector {
      * Adds a line to the statistics of each tracked column.
      *
      * @param reason why the line is not imported, or null if the line is imported
-     * @param isAdditionalItem whether the line continues an order. If so, a status, type or refund text is counted only
-     *     at its first occurrence in the order
+     * @param isAdditionalItem whether the line is the second or a later line of an order. In such a line, a status,
+     *     type or refund text is counted only if no earlier line of the order had the same text
      */
     void add(AmbiguityDetector.Entry entry, InvalidLineException reason, boolean isAdditionalItem) {
         sales += reason == null ? 1 : 0;
@@ -200,10 +200,10 @@ final class UnknownValueDetector {
     }
 
     private int findColumnWithValue(String value, List<String> cells) {
-        String wanted = ImportAnswers.comparisonKey(value);
+        String wanted = ImportAnswers.toComparisonKey(value);
         for (int i = 0; i < Math.min(cells.size(), columns.header().size()); i++) {
             if (!cells.get(i).isEmpty()
-                    && ImportAnswers.comparisonKey(cells.get(i)).equals(wanted)) {
+                    && ImportAnswers.toComparisonKey(cells.get(i)).equals(wanted)) {
                 return i;
             }
         }
@@ -219,8 +219,10 @@ final class UnknownValueDetector {
     }
 
     /**
-     * Returns the statistics for a value, creating them if needed. Returns null if the column has too many distinct
-     * values to track another.
+     * Returns the statistics for a value, creating them if needed. Returns null if the value is new and cannot be
+     * tracked, because the column already has too many distinct values.
+     *
+     * @param isCause whether this value is the reason why its line is not imported
      */
     private ValueStats getOrCreateStats(ColumnStats column, String cell, boolean isCause) {
         String text = TextNormalizer.truncate(cell);
@@ -244,6 +246,9 @@ final class UnknownValueDetector {
         return column.values.computeIfAbsent(text, ValueStats::new);
     }
 
+    /**
+     * Returns the questions about cell values, at most one for each column. Questions that block the import come first.
+     */
     List<ImportQuestion> findQuestions() {
         return tracked.values().stream()
                 .flatMap(column -> findQuestion(column).stream())
@@ -323,8 +328,10 @@ final class UnknownValueDetector {
     }
 
     /**
-     * Returns whether a value in a refund column needs a question. Any text there may indicate a refund, and
-     * "cancelled" may mean that the refund itself was cancelled.
+     * Returns whether the user must be asked about a value in a column whose heading mentions refunds. Any meaningful
+     * text in such a column may indicate a refund, so the value is doubtful if its lines were imported in full. A word
+     * such as "cancelled" is also doubtful if it voided its lines, because it may mean that the refund was cancelled,
+     * not the sale.
      */
     private boolean mayBeRefund(ValueStats lines) {
         if (meanings.categorize(lines.text) == ValueCategory.NOTHING) {
@@ -375,7 +382,8 @@ final class UnknownValueDetector {
             return switch (meanings.categorize(lines.text)) {
                 case NOTHING, SALE, PROGRESS, PENDING, PAYMENT -> false;
                 case RECEIVED -> hasSales && hasKinds;
-                // These words are recognized, but the classifier does not act on them in every column.
+                // The values of the next categories are known words, but EntryClassifier does not act on them in every
+                // column, so their lines may still have been imported as sales.
                 case REVERSAL -> hasKnown && lines.whole > 0;
                 case OTHER_ENTRY -> lines.counted > 0 && (hasKnown || isNegative || isAnswered);
                 case SALE_OR_EXPENSE -> isNegative || (hasSales && column.topic != Topic.STATUSES);
@@ -403,8 +411,9 @@ final class UnknownValueDetector {
     }
 
     /**
-     * Returns whether each value occurs with only one sign of the amount. At least one value must repeat, since this is
-     * trivially true if all values differ.
+     * Returns whether a column's value predicts the sign of the amount, that is, whether no value occurs with both
+     * positive and negative amounts. At least one value must also occur with several positive amounts, because the
+     * first condition is trivially true if every line has a different value.
      */
     private static boolean correlatesWithSign(Collection<ValueStats> values) {
         return values.stream().noneMatch(lines -> lines.positive > 0 && lines.positive < lines.counted)
@@ -412,7 +421,7 @@ final class UnknownValueDetector {
     }
 
     private boolean isCurrencyColumn(ColumnStats column, List<ValueStats> values) {
-        if (column.topic != Topic.UNKNOWN || columns.has(SaleField.CURRENCY) || values.isEmpty()) {
+        if (column.topic != Topic.UNKNOWN || columns.hasField(SaleField.CURRENCY) || values.isEmpty()) {
             return column.topic == Topic.CURRENCIES;
         }
         return CURRENCY_HEADING.matcher(columns.normalizedHeading(column.index)).find()
@@ -437,7 +446,7 @@ final class UnknownValueDetector {
                             ? List.of(
                                     Meaning.SKIP.formatAnswer(label, value),
                                     "currency=" + value,
-                                    ImportAnswers.assignColumnRole(null, label))
+                                    ImportAnswers.formatColumnRoleAnswer(null, label))
                             : List.of()));
             isOpen |= isOther;
             stops |= isOther && lines.counted > 0;
@@ -448,8 +457,9 @@ final class UnknownValueDetector {
     }
 
     /**
-     * Creates the entry for one value in a question to the user. The entry's line count and total exclude lines that
-     * are left out for other reasons, because the user's answer would not affect them.
+     * Creates the choice that shows one value in a question to the user. Its line count and total normally cover only
+     * the lines that the user's answer would affect: the imported lines, and the lines rejected because of this value.
+     * If there are no such lines, they cover all lines with the value.
      */
     private static ImportQuestion.Choice toChoice(ValueStats lines, List<String> answers) {
         int open = lines.counted + lines.refused;

@@ -60,9 +60,9 @@ final class UnpaidOrderDetector {
         }
     }
 
-    /** Returns whether another column, or an import option, shows if the order in the given cells was paid. */
+    /** Returns whether another column, or an import option, shows whether the order in the given cells was paid. */
     private boolean isPaymentStatusKnown(List<String> cells) {
-        boolean saysPaid = !columns.indexes(SaleField.PAID).contains(column)
+        boolean saysPaid = !columns.getColumnIndexes(SaleField.PAID).contains(column)
                 && !columns.cellText(SaleField.PAID, cells).isEmpty();
         return saysPaid
                 || meanings.findMeaning(cells) != null
@@ -70,6 +70,10 @@ final class UnpaidOrderDetector {
                         .matches();
     }
 
+    /**
+     * Returns a question about the lines without a payment date, if other lines have such a date and at least one sale
+     * has neither a date nor any other sign of whether it was paid.
+     */
     Optional<ImportQuestion> findQuestion() {
         return hasDates && hasUnexplained
                 ? Optional.of(new ImportQuestion(

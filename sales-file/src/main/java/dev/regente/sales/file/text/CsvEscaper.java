@@ -9,14 +9,17 @@ import java.util.regex.Pattern;
  */
 public final class CsvEscaper {
     /**
-     * Matches the start of a formula at the beginning of a field or after a semicolon. Spreadsheets in Portuguese start
-     * a new field at a semicolon, whatever separator the file uses.
+     * Matches the start of a formula at the beginning of a field or after a semicolon. The semicolon matters because a
+     * spreadsheet program with Portuguese settings starts a new cell there, even in a comma-separated file.
      */
     private static final Pattern FORMULA = Pattern.compile("(^|;[\\s\"]*)('*[=+@-])");
 
     private static final Pattern ESCAPED = Pattern.compile("(^|;[\\s\"]*)'('*[=+@-])");
 
-    /** Like {@link #FORMULA}, but also matches after a comma, where spreadsheets in English start a new field. */
+    /**
+     * Like {@link #FORMULA}, but also matches after a comma, where a spreadsheet program with English settings starts a
+     * new cell.
+     */
     private static final Pattern ANY_FORMULA = Pattern.compile("(^|[;,][\\s\"]*)('*[=+@-])");
 
     private static final Pattern ANY_ESCAPED = Pattern.compile("(^|[;,][\\s\"]*)'('*[=+@-])");
@@ -24,13 +27,13 @@ public final class CsvEscaper {
     private CsvEscaper() {}
 
     /** Escapes and quotes a text for use as a field of a comma-separated line. */
-    public static String formatField(String text) {
+    public static String formatCommaSeparatedField(String text) {
         String escaped = FORMULA.matcher(text).replaceAll("$1'$2");
         return quoteIfNeeded(escaped, escaped.indexOf(',') >= 0);
     }
 
     /** Escapes and quotes a text for use as a field of a semicolon-separated line. */
-    public static String formatSpreadsheetField(String text) {
+    public static String formatSemicolonSeparatedField(String text) {
         String escaped = ANY_FORMULA.matcher(text).replaceAll("$1'$2");
         return quoteIfNeeded(escaped, escaped.indexOf(';') >= 0 || escaped.indexOf(',') >= 0);
     }
@@ -39,7 +42,11 @@ public final class CsvEscaper {
         return holdsSeparator || text.indexOf('"') >= 0 ? '"' + text.replace("\"", "\"\"") + '"' : text;
     }
 
-    /** Returns the original text of a field, without the apostrophes put before formulas. */
+    /**
+     * Returns the original text of a field, without the apostrophes that were put before formulas.
+     *
+     * @param semicolons whether the field comes from a semicolon-separated line
+     */
     public static String unescape(String field, boolean semicolons) {
         return (semicolons ? ANY_ESCAPED : ESCAPED).matcher(field).replaceAll("$1$2");
     }

@@ -46,8 +46,12 @@ public final class HashedTextList {
         return index < size && values[index] == wanted ? index : -1;
     }
 
-    /** Returns how often a text occurs, given the index of its first occurrence. */
-    public int count(int first) {
+    /**
+     * Returns how often a text occurs in the sorted list.
+     *
+     * @param first the index of the text's first occurrence, as returned by {@link #indexOf}
+     */
+    public int countOccurrences(int first) {
         return (values[first] == Long.MAX_VALUE ? size : lowerBound(values[first] + 1)) - first;
     }
 

@@ -10,7 +10,7 @@ public final class TextSanitizer {
     private TextSanitizer() {}
 
     /** Returns the text truncated to the length limit, with each unsafe character replaced by a space. */
-    public static String of(String text) {
+    public static String sanitize(String text) {
         StringBuilder line = new StringBuilder();
         text.codePoints()
                 .limit(LIMIT)
@@ -20,8 +20,9 @@ public final class TextSanitizer {
     }
 
     /**
-     * Returns whether a code point is a control or format character. The zero-width joiners and the direction marks
-     * (U+200C to U+200F) are allowed, because emoji and some scripts need them.
+     * Returns whether a code point is unsafe to show, which is true of control and format characters. The zero-width
+     * joiners and the direction marks (U+200C to U+200F) count as safe, because emoji and some writing systems need
+     * them.
      */
     private static boolean isUnsafe(int point) {
         return Character.isISOControl(point)

@@ -19,8 +19,8 @@ public final class AccountLimits {
     public static final RateLimit WRONG_PASSWORDS = new RateLimit(10 / 60.0, 30);
 
     /**
-     * The maximum concurrent password checks per client. The limit is so low that one client cannot fill the queue of
-     * {@link PasswordHasher}, even by sending requests through three nodes.
+     * The maximum number of password checks that one client may have in progress. The limit is low enough that a single
+     * client cannot fill the queue of {@link PasswordHasher}, even by sending requests through three nodes.
      */
     static final int MAX_HASHING = 16;
 
@@ -36,19 +36,23 @@ public final class AccountLimits {
         this.newAccounts = newAccounts.map(TokenBuckets::new);
     }
 
-    /** Adds the limits to a route that checks a password. */
+    /** Wraps a route that checks a password, so that each client's failed logins and concurrent checks are limited. */
     public RouteTable.Route limitPasswordChecks(RouteTable.Route route) {
-        return withLimit(route, wrongPasswords, status -> status == 401, "failed logins");
+        return wrapWithLimit(route, wrongPasswords, status -> status == 401, "failed logins");
     }
 
-    /** Adds the limits to the route that creates accounts. Managers are exempt. */
+    /**
+     * Wraps the route that creates accounts, so that each client can create accounts only at a limited rate. Managers
+     * are exempt.
+     */
     public RouteTable.Route limitNewAccounts(RouteTable.Route route) {
         if (newAccounts.isEmpty()) {
             return route;
         }
-        // A CPF that is already taken counts too, so that nobody can quickly find out who has an account.
+        // A request for a CPF that already has an account (status 409) counts too. Otherwise a client could try many
+        // CPFs quickly to find out who has an account.
         RouteTable.Route limited =
-                withLimit(route, newAccounts.get(), status -> status == 201 || status == 409, "new accounts");
+                wrapWithLimit(route, newAccounts.get(), status -> status == 201 || status == 409, "new accounts");
         return exchange -> (isManager(exchange) ? route : limited).answer(exchange);
     }
 
@@ -60,12 +64,14 @@ public final class AccountLimits {
     }
 
     /**
-     * Wraps a route so that each request counts against {@code limit} when it starts. The count is undone if the
-     * response has a status that should not count.
+     * Wraps a route so that each request counts against the client's {@code limit} when the request starts. Once the
+     * response is sent, the count is undone unless {@code counts} accepts the response's status. The wrapper also
+     * rejects a client that has more than {@link #MAX_HASHING} such requests in progress.
      *
      * @param counts returns whether a response with this status counts against the limit
+     * @param what describes the counted requests in the error message, such as "failed logins"
      */
-    private RouteTable.Route withLimit(
+    private RouteTable.Route wrapWithLimit(
             RouteTable.Route route, TokenBuckets<String> limit, IntPredicate counts, String what) {
         return exchange -> {
             if (clients.isForwardedByNode(exchange)) {

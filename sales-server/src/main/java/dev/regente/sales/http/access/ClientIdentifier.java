@@ -9,8 +9,10 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Identifies the client of a request by its IP address, for rate limits.
+ * Identifies the client of a request by its IP address, so that rate limits can be applied to each client.
  *
+ * @param log the replicated log, which knows the secrets with which the cluster's nodes mark the requests that they
+ *     forward
  * @param proxies the addresses of the proxies whose {@code X-Forwarded-For} header is trusted
  */
 public record ClientIdentifier(SalesLog log, List<AddressRange> proxies) {
@@ -44,12 +46,18 @@ public record ClientIdentifier(SalesLog log, List<AddressRange> proxies) {
         return address != null && proxies.stream().anyMatch(range -> range.contains(address));
     }
 
+    /**
+     * Removes the brackets and the scope suffix from an IPv6 address: {@code [fe80::1%eth0]} becomes {@code fe80::1}.
+     */
     private static String stripScope(String ip) {
         int scope = ip.indexOf('%');
         return (scope < 0 ? ip : ip.substring(0, scope)).replace("[", "").replace("]", "");
     }
 
-    /** Returns the part of an address that identifies a client. */
+    /**
+     * Returns the part of an address that identifies a client: the whole IPv4 address, or the first 64 bits of an IPv6
+     * address.
+     */
     static String toClientKey(String ip) {
         String text = stripScope(ip);
         InetAddress address = AddressRange.parseLiteral(text);

@@ -28,7 +28,8 @@ public record OriginPolicy(RouteContext services) {
     }
 
     /**
-     * Returns the origin of an address as browsers write it; empty if it has characters that are unsafe in a header.
+     * Returns the origin of an address in the form that browsers send: scheme, host and port in lower case, without a
+     * default port. Returns empty if the origin has characters that are unsafe in an HTTP header.
      */
     public static Optional<String> toOrigin(URI uri) {
         String text = (uri.getScheme() + "://" + uri.getRawAuthority()).toLowerCase(Locale.ROOT);
@@ -37,7 +38,10 @@ public record OriginPolicy(RouteContext services) {
                 : Optional.empty();
     }
 
-    /** Returns whether the origin is that of a node; {@code localhost} equals {@code 127.0.0.1}. */
+    /**
+     * Returns whether the origin belongs to a node of this cluster. An origin with the host {@code localhost} also
+     * matches a node at {@code 127.0.0.1}.
+     */
     public boolean isClusterOrigin(String origin) {
         return listKnownOrigins().stream()
                 .anyMatch(own -> own.equals(origin) || own.equals(origin.replace("//localhost:", "//127.0.0.1:")));
@@ -70,7 +74,8 @@ public record OriginPolicy(RouteContext services) {
 
     /**
      * Refuses host names other than those of the loopback interface. This protects the demo controls against DNS
-     * rebinding.
+     * rebinding, in which an attacker points a domain name at this machine so that the attacker's pages can reach this
+     * server.
      */
     private static void checkIsLocal(String host) {
         if (!isLocal(host)) {
@@ -82,9 +87,12 @@ public record OriginPolicy(RouteContext services) {
     }
 
     /**
-     * Returns whether the page was served from the address that it sends the request to. Over plain HTTP a public
-     * domain name proves nothing, because its owner can point it at this machine (DNS rebinding). So the host must be a
-     * literal IP address, or a local name without a dot.
+     * Returns whether the page that sent the request was served from the same host and port that the request is
+     * addressed to.
+     *
+     * <p>Over plain HTTP, a matching public domain name proves nothing, because the domain's owner can point the name
+     * at this machine (DNS rebinding). So without HTTPS the host must be a literal IP address, or a local name without
+     * a dot.
      */
     private static boolean isSameOrigin(String origin, ClientExchange exchange) {
         String authority = origin.replaceFirst("^https?://", "");

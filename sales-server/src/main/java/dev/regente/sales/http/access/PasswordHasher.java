@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Hashes and checks passwords with bcrypt. That is deliberately slow, so it runs on dedicated threads with a bounded
- * queue and never delays sales.
+ * Hashes and checks passwords with bcrypt. Because bcrypt is deliberately slow, the work runs on dedicated threads with
+ * a bounded queue, where it never delays the recording of sales.
  */
 public final class PasswordHasher implements AutoCloseable {
     /** The bcrypt cost (the logarithm of the number of rounds). One hash takes about a tenth of a second. */
@@ -24,7 +24,10 @@ public final class PasswordHasher implements AutoCloseable {
 
     private static final int MIN_BYTES = 4;
 
-    /** The longest password: bcrypt ignores further bytes, so a longer one would be weaker than it seems. */
+    /**
+     * The maximum length of a password. The bcrypt algorithm ignores all further bytes, so a longer password would be
+     * weaker than it seems.
+     */
     private static final int MAX_BYTES = 72;
 
     private static final int MAX_QUEUED = 64;
@@ -58,14 +61,17 @@ public final class PasswordHasher implements AutoCloseable {
         }
     }
 
-    /** Hashes a password on the calling thread, for commands and start-up. */
+    /** Hashes a password on the calling thread. This blocking variant is for command-line commands and for startup. */
     public static String hashBlocking(int cost, String password) {
         checkLength(password);
         byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
         return new String(BCrypt.withDefaults().hash(cost, bytes), StandardCharsets.UTF_8);
     }
 
-    /** Checks a password on the calling thread, for commands and start-up. */
+    /**
+     * Returns whether a password matches a hash, computing on the calling thread. This blocking variant is for
+     * command-line commands and for startup.
+     */
     public static boolean matchesBlocking(String password, String hash) {
         return BCrypt.verifyer()
                 .verify(password.getBytes(StandardCharsets.UTF_8), hash.getBytes(StandardCharsets.UTF_8))
@@ -77,10 +83,10 @@ public final class PasswordHasher implements AutoCloseable {
     }
 
     /**
-     * Checks a password.
+     * Checks on a background thread whether a password matches a hash.
      *
-     * @param hash the expected hash, or null if there is no account: the result is then false after the same time, so
-     *     that nobody can find out which accounts exist
+     * @param hash the account's password hash, or null if there is no such account. With null the result is false, but
+     *     the check takes as long as usual, so that the response time does not reveal which accounts exist.
      */
     public CompletionStage<Boolean> matches(String password, String hash) {
         byte[] bytes = password.getBytes(StandardCharsets.UTF_8);

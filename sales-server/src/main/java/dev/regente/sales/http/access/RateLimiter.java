@@ -29,7 +29,7 @@ public final class RateLimiter {
     }
 
     /**
-     * Counts a request.
+     * Counts a request against the limits of its client, and rejects the request if a limit is exceeded.
      *
      * @throws Problem with status 429 if the client has exceeded a limit
      */
@@ -40,8 +40,8 @@ public final class RateLimiter {
         }
         boolean forwarded = clients.isForwardedByNode(exchange);
         if (!forwarded && requiresPasswordHashing(exchange.method(), path)) {
-            // Requests that hash a password count against the address even if they have a session, because anybody can
-            // get a session and hashing costs the same.
+            // A request that hashes a password counts against the login limit of its address even if it has a session.
+            // Anybody can get a session, and hashing is just as expensive with a session as without.
             enforceLimit(logins, clients.identify(exchange), "login", "to log in from this address");
         }
         Optional<Value.Bytes> session = exchange.findSessionTokenHash();

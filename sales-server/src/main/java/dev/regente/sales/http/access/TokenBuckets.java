@@ -7,10 +7,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps a token bucket for each of many callers, all with the same rate limit. It uses the generic cell rate algorithm.
- * The state of a caller is one number: the time at which its bucket is full again. At most {@link #MAX_CALLERS} callers
- * are kept; the least recently used one is removed, and would start again with a full bucket. Thread-safe; never blocks
- * for long.
+ * Applies one rate limit to each of many callers, by keeping a token bucket for each caller. A request takes a token
+ * from its caller's bucket, and the bucket refills at the allowed rate.
+ *
+ * <p>The buckets use the generic cell rate algorithm, which stores only one number for each caller: the time at which
+ * the caller's bucket will be full again. At most {@link #MAX_CALLERS} callers are stored. Beyond that, the caller that
+ * was seen least recently is forgotten, and starts with a full bucket if it returns. Thread-safe; never blocks for
+ * long.
  */
 public final class TokenBuckets<K> {
     static final int MAX_CALLERS = 10_000;
@@ -51,7 +54,7 @@ public final class TokenBuckets<K> {
     }
 
     /**
-     * Counts an attempt at the given clock's time.
+     * Counts an attempt by the caller at the clock's current time, or rejects the attempt if it exceeds the limit.
      *
      * @param what describes the attempts in the error message, such as "failed logins"
      * @throws Problem with status 429 if the caller has made too many attempts
@@ -68,7 +71,7 @@ public final class TokenBuckets<K> {
         fullAtNanos.computeIfPresent(caller, (key, full) -> full - intervalNanos);
     }
 
-    /** Adds a caller with a full bucket, if it is new. */
+    /** Adds a caller with a full bucket. Does nothing if the caller already has a bucket. */
     synchronized void add(K caller, long nowNanos) {
         fullAtNanos.putIfAbsent(caller, nowNanos);
     }

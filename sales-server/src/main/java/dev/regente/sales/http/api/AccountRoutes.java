@@ -34,7 +34,10 @@ import java.util.concurrent.CompletionStage;
  */
 public final class AccountRoutes {
     private static final int TOKEN_BYTES = 32;
-    /** The number of failed logins allowed at once for one CPF. After that, one more is allowed every 30 seconds. */
+    /**
+     * The number of failed logins that are allowed in quick succession for one CPF. After these, one further attempt is
+     * allowed every 30 seconds.
+     */
     public static final int MAX_FAILURES = 10;
 
     private final RouteContext services;
@@ -91,8 +94,8 @@ public final class AccountRoutes {
     }
 
     /**
-     * Checks a password. Rejects a locked account before hashing anything, and records a failed login in the replicated
-     * log.
+     * Checks a user's password. The returned stage fails if the password is wrong. A locked account is rejected before
+     * any hashing is done, and a wrong password for an open account is recorded in the replicated log.
      */
     private CompletionStage<Void> checkPassword(Cpf cpf, Optional<User> user, String password) {
         failedLogins.countAttempt(cpf, services.clock(), "failed logins with this CPF");
@@ -135,7 +138,8 @@ public final class AccountRoutes {
     /**
      * Opens a session after a successful password check.
      *
-     * @param checkedHash the hash that the password was compared with
+     * @param checkedHash the stored hash that the password was checked against, which is used to detect that the
+     *     password was changed during the login
      */
     private CompletionStage<Reply> openSession(Cpf cpf, String checkedHash) {
         byte[] bytes = new byte[TOKEN_BYTES];
@@ -210,12 +214,12 @@ public final class AccountRoutes {
         String next = JsonBody.of(exchange, "password").requireText("password");
         PasswordHasher.checkLength(next);
         return api.authenticateManager(exchange, "set another user's password").thenCompose(caller -> {
-            checkExists(cpf);
+            checkAccountExists(cpf);
             return setPassword(cpf, next, caller.cpf(), Optional.empty());
         });
     }
 
-    private void checkExists(Cpf cpf) {
+    private void checkAccountExists(Cpf cpf) {
         if (services.database().read(view -> view.findUser(cpf)).isEmpty()) {
             throw Problem.of(404, Decision.Reason.UNKNOWN_USER.code(), "no account with this CPF");
         }
@@ -233,7 +237,7 @@ public final class AccountRoutes {
     // ---- accounts
 
     /** {@code POST /api/users {cpf, name, birthYear, password, role}}: creates an account. */
-    public CompletionStage<Reply> register(ClientExchange exchange) {
+    public CompletionStage<Reply> createAccount(ClientExchange exchange) {
         JsonBody body = JsonBody.of(exchange, "cpf", "name", "birthYear", "password", "role");
         Cpf cpf = Cpf.parse(body.requireText("cpf"));
         if (services.accounts().checkDigits() && !cpf.hasValidCheckDigits()) {
@@ -255,8 +259,9 @@ public final class AccountRoutes {
     }
 
     /**
-     * Returns the user who creates the account; empty for sellers who sign up themselves. Only managers create
-     * managers.
+     * Checks that the caller may create an account with the given role, and returns the caller's CPF. Returns empty if
+     * a seller signs up without being logged in, which is allowed only with open registration. Only a manager may
+     * create a manager's account.
      */
     private CompletionStage<Optional<Cpf>> authenticateCreator(ClientExchange exchange, Role role) {
         boolean open = services.accounts().openRegistration();
@@ -283,7 +288,7 @@ public final class AccountRoutes {
         Cpf cpf = Cpf.parse(exchange.pathParam("cpf"));
         return api.authenticateManager(exchange, "close an account")
                 .thenCompose(caller -> {
-                    checkExists(cpf);
+                    checkAccountExists(cpf);
                     return api.submit(
                             new Command.CloseAccount(cpf, Optional.of(caller.cpf()), api.nowMillis()),
                             Decision.AccountClosed.class);

@@ -31,10 +31,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
 /**
- * Routes for batches of sales, and for the imports that group them. A batch is recorded completely or not at all, and
- * is safe to retry.
- *
- * <p>An import is one uploaded file. To void a sale is to cancel it.
+ * The HTTP routes for batches of sales and for imports. A batch is a list of sales that is recorded completely or not
+ * at all, and that is safe to send again. An import is the group of batches that came from one uploaded file. An import
+ * can be voided (cancelled) and restored as a whole.
  */
 public record BatchRoutes(RouteContext services, SalesGateway api) {
     private static final int MAX_FAULTS = 100;
@@ -44,23 +43,23 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
     };
 
     /**
-     * {@code POST /api/batches {id, import?, file?, sales: [{id, seller?, store, amount, ...}]}}, each sale with the
-     * fields of {@code POST /api/sales}. A manager names the seller of each sale; a seller records only their own.
-     * Batches with the same {@code import} can be voided together.
+     * {@code POST /api/batches {id, import?, file?, sales: [{id, seller?, store, amount, ...}]}}: records a batch of
+     * sales. Each sale has the same fields as in {@code POST /api/sales}. A manager must name the seller of each sale,
+     * and sellers may record only their own sales. Batches with the same {@code import} id can be voided together.
      */
     public CompletionStage<Reply> recordBatch(ClientExchange exchange) {
         JsonBody body = JsonBody.of(exchange, "id", "sales", "import", "file");
         String id = InputValidation.checkId("id", body.requireText("id"));
         List<JsonBody> sales = body.requireList("sales", Command.RecordBatch.MAX_SALES, FIELDS);
-        Optional<Command.Source> source = body.readOptionalText("import")
-                .map(importId -> new Command.Source(
+        Optional<Command.ImportSource> source = body.readOptionalText("import")
+                .map(importId -> new Command.ImportSource(
                         InputValidation.checkId("import", importId),
                         InputValidation.checkOptionalText(
                                 "file", body.readOptionalText("file").orElse(""), InputValidation.MAX_NAME)));
         return api.authenticate(exchange).thenCompose(caller -> {
-            source.ifPresent(known -> checkMayAddTo(known.id(), caller));
-            // While any node runs release 0.1, a batch is recorded without its import id. Such an import cannot be
-            // voided as a whole.
+            source.ifPresent(known -> checkMayAddToImport(known.id(), caller));
+            // A node with release 0.1 cannot read log entries that have an import id. So while a voter may still run
+            // that release, the batch is recorded without the id, and its import cannot be voided as a whole.
             boolean canBeVoided = source.isPresent()
                     && api.findVoterUnableToRead(CommandCodec.RETURNS).isEmpty();
             Command.RecordBatch batch = parseBatch(id, sales, caller, canBeVoided ? source : Optional.empty());
@@ -77,10 +76,10 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
     }
 
     /**
-     * Allows only the owner of an import, and managers, to add batches to it. All sales of an import are listed and
-     * voided together.
+     * Throws unless the caller may add a batch to the import. Only the import's owner and managers may add to an
+     * existing import, because all sales of an import are listed and voided together.
      */
-    private void checkMayAddTo(String importId, AuthenticatedUser caller) {
+    private void checkMayAddToImport(String importId, AuthenticatedUser caller) {
         services.database()
                 .read(view -> view.findImport(importId))
                 .ifPresent(found -> caller.requireOwnerOrManager(found.by(), "add to another user's import"));
@@ -107,7 +106,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
     }
 
     private Command.RecordBatch parseBatch(
-            String id, List<JsonBody> bodies, AuthenticatedUser caller, Optional<Command.Source> source) {
+            String id, List<JsonBody> bodies, AuthenticatedUser caller, Optional<Command.ImportSource> source) {
         LocalDate today = services.today();
         ArrayNode faults = JsonNodeFactory.instance.arrayNode();
         List<Sale> sales = new ArrayList<>();
@@ -121,7 +120,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
                         today));
             } catch (InvalidInput | Problem e) {
                 Problem problem = e instanceof InvalidInput refused ? Problem.of(refused) : (Problem) e;
-                faults.add(toFaultJson(place, body.idOrEmpty(), problem.reason(), problem.getMessage()));
+                faults.add(toFaultJson(place, body.readIdOrEmpty(), problem.reason(), problem.getMessage()));
             }
         }
         if (!faults.isEmpty()) {
@@ -147,8 +146,8 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
     }
 
     /**
-     * Hashes the content that a retry must share with the original request. Dates that the client did not send are
-     * excluded.
+     * Hashes the content of a batch, so that a retry can be told from a different batch with the same id. A date that
+     * the server filled in is left out, because it may differ when the client retries.
      */
     private static Value.Bytes hashContent(List<Sale> sales) {
         StringBuilder text = new StringBuilder();
@@ -224,9 +223,11 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
     }
 
     /**
-     * {@code POST /api/imports/{id}/restore {reason, alike}}: restores a limited number of the remaining sales of a
-     * voided import. If the same sales were imported again in the meantime, the request must set {@code alike} to
-     * confirm that it wants them counted twice.
+     * {@code POST /api/imports/{id}/restore {reason, alike}}: undoes the voiding of an import. One request restores
+     * only a limited number of sales, so the client repeats it as long as the response has {@code more: true}.
+     *
+     * <p>If the same sales were imported again after the voiding, restoring them would count them twice. The request is
+     * then refused, unless the client confirms it with {@code alike: true}.
      */
     public CompletionStage<Reply> restoreImport(ClientExchange exchange) {
         String id = exchange.pathParam("id");

@@ -68,21 +68,31 @@ public final class ImportRoutes {
         this.api = api;
     }
 
-    /** The import options from the query parameters. */
+    /**
+     * The import options from the query parameters.
+     *
+     * @param reading the options that say how to read the file
+     * @param file the name of the uploaded file
+     * @param alsoAlike whether to record a sale even if a similar sale is already recorded
+     * @param sameIds whether equal ids in this file and in other files denote the same sale
+     * @param total the sum that the file's sales must have, or null if the sum is not checked
+     */
     record PreviewOptions(ImportOptions reading, String file, boolean alsoAlike, boolean sameIds, BigDecimal total) {}
 
     /** A parsed file with its summary. */
     record ParsedFile(StoreAndSellerCatalog catalog, SalesFile file, FileSummary summary) {}
 
     /**
-     * {@code POST
-     * /api/import-preview?file=&sheet=&encoding=&order=&store=&seller=&zone=&columns=&answers=&alike=&ids=&total=} with
-     * the file as body. {@code columns} is a JSON object that maps headings of the file to new names; an empty name
-     * means that the column is ignored. {@code answers} is a JSON array of import options that resolve ambiguities in
-     * the file; see {@link ImportAnswers}. {@code ids=same} says that equal ids in this file and in other files denote the
-     * same sale. {@code total} is the sum that the file must have.
+     * {@code POST /api/import-preview}: parses the file in the request body, and responds with a preview of its import.
+     *
+     * <p>The query parameters {@code file}, {@code sheet}, {@code encoding}, {@code order}, {@code store}, {@code
+     * seller} and {@code zone} give the file's name and say how to read the file. {@code columns} is a JSON object that
+     * maps headings of the file to new names; an empty name means that the column is ignored. {@code answers} is a JSON
+     * array of import options that resolve ambiguities in the file; see {@link ImportAnswers}. {@code alike=true}
+     * includes sales that are similar to recorded sales. {@code ids=same} says that equal ids in this file and in other
+     * files denote the same sale. {@code total} is the sum that the file must have.
      */
-    public CompletionStage<Reply> preview(ClientExchange exchange) {
+    public CompletionStage<Reply> previewFile(ClientExchange exchange) {
         PreviewOptions options = parseOptions(QueryParameters.of(
                 exchange,
                 "file",
@@ -103,7 +113,7 @@ public final class ImportRoutes {
             throw Problem.retryLater(
                     429, "busy", 2, "this server is reading another file for an import; try again in" + " a moment");
         }
-        return uploader.thenCompose(known -> preview(exchange, options, known))
+        return uploader.thenCompose(known -> previewFile(exchange, options, known))
                 .whenComplete((any, failure) -> parserPermit.release());
     }
 
@@ -124,19 +134,21 @@ public final class ImportRoutes {
     }
 
     /** Parses the file on a worker thread. Holds a database connection only while it looks for duplicates. */
-    private CompletionStage<Reply> preview(ClientExchange exchange, PreviewOptions options, Uploader uploader) {
+    private CompletionStage<Reply> previewFile(ClientExchange exchange, PreviewOptions options, Uploader uploader) {
         FileReadLimits limits = FileReadLimits.forUpload(DEADLINE);
         return CompletableFuture.supplyAsync(
-                        () -> runUnchecked(() -> parseFile(FileContent.of(exchange.body(), limits), options, uploader)),
+                        () -> runWrappingIoErrors(
+                                () -> parseFile(FileContent.of(exchange.body(), limits), options, uploader)),
                         workers)
                 .thenCompose(found -> api.read(
                         exchange,
-                        (view, caller) -> runUnchecked(
-                                () -> findDuplicates(found, options, new VisibleSales(view, caller, limits)))))
-                .thenApplyAsync(found -> Reply.ok(runUnchecked(() -> ImportPreview.toJson(found, options))), workers)
+                        (view, caller) -> runWrappingIoErrors(
+                                () -> markDuplicates(found, options, new VisibleSales(view, caller, limits)))))
+                .thenApplyAsync(
+                        found -> Reply.ok(runWrappingIoErrors(() -> ImportPreviewJson.toJson(found, options))), workers)
                 .exceptionally(failure -> {
                     if (Problem.unwrapCause(failure) instanceof UnusableFileException unusable) {
-                        return Reply.ok(ImportPreview.toJson(unusable));
+                        return Reply.ok(ImportPreviewJson.toJson(unusable));
                     }
                     throw new CompletionException(Problem.unwrapCause(failure));
                 });
@@ -146,7 +158,7 @@ public final class ImportRoutes {
         T run() throws IOException;
     }
 
-    private static <T> T runUnchecked(FileStep<T> step) {
+    private static <T> T runWrappingIoErrors(FileStep<T> step) {
         try {
             return step.run();
         } catch (UnusableFileException e) {
@@ -227,13 +239,18 @@ public final class ImportRoutes {
 
     private ParsedFile parseFile(FileContent content, PreviewOptions options, Uploader uploader) throws IOException {
         SalesFile file = SalesFile.open(content, options.reading(), uploader.catalog());
-        FileSummary summary = file.check(() -> new FileSummary(services.today(), uploader.isManager(), lines -> {}));
+        FileSummary summary =
+                file.checkAndDetectFormat(() -> new FileSummary(services.today(), uploader.isManager(), lines -> {}));
         file.requireAnswers();
         file.requireTotal(options.total());
         return new ParsedFile(uploader.catalog(), file, summary);
     }
 
-    private static ParsedFile findDuplicates(ParsedFile found, PreviewOptions options, VisibleSales recorded)
+    /**
+     * Compares the file's sales with the recorded sales, and returns {@code found}, whose summary now knows the
+     * duplicates.
+     */
+    private static ParsedFile markDuplicates(ParsedFile found, PreviewOptions options, VisibleSales recorded)
             throws UnusableFileException {
         FileSummary summary = found.summary();
         summary.duplicateFinder()

@@ -2,7 +2,7 @@ package dev.regente.sales.http.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.database.SaleFilter;
-import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.InputValidation;
@@ -20,7 +20,10 @@ import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Routes for lists of sales, as pages or CSV, and for the audit trail. Sellers see their own sales, managers all. */
+/**
+ * The HTTP routes that list sales, either page by page or as one CSV file, and the route that lists the audit trail.
+ * Sellers see only their own sales, and managers see all sales.
+ */
 public final class ListRoutes {
     private static final int DEFAULT_LIMIT = 50;
     private static final int MAX_LIMIT = 500;
@@ -34,12 +37,12 @@ public final class ListRoutes {
     private static final Pattern CURSOR = Pattern.compile("([0-9-]{10})\\.([0-9]{1,18})");
 
     private final SalesGateway api;
-    private final SalesData database;
+    private final SalesDataReader database;
     private final Executor threads;
     private final Semaphore exports = new Semaphore(MAX_EXPORTS);
 
     /** Creates the routes. Exports query the database on {@code threads}. */
-    public ListRoutes(SalesGateway api, SalesData database, Executor threads) {
+    public ListRoutes(SalesGateway api, SalesDataReader database, Executor threads) {
         this.api = api;
         this.database = database;
         this.threads = threads;
@@ -89,7 +92,7 @@ public final class ListRoutes {
         long before = query.parseNumber("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
         int limit = parseLimit(query);
         return api.readAsManager(exchange, "read the audit trail", view -> {
-            var lines = view.listAudit(before, limit);
+            var lines = view.listAuditRecords(before, limit);
             Long next = lines.size() < limit ? null : lines.get(limit - 1).index();
             return Reply.ok(ResponseJson.createObjectWithList("audit", lines, ResponseJson::fromAudit)
                     .put("next", next));

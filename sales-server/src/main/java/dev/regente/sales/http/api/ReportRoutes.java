@@ -29,7 +29,12 @@ public record ReportRoutes(SalesGateway api) {
     private static final Map<String, SalesView.Scope> FILTERS =
             Map.of("seller", SalesView.Scope.SELLER, "store", SalesView.Scope.STORE, "chain", SalesView.Scope.CHAIN);
 
-    /** What a report covers: a period, and either one seller, store or chain, or the whole business. */
+    /**
+     * What a report covers: a period, and either one seller, store or chain, or the whole business.
+     *
+     * @param of whether the report is about a seller, a store, a chain or the whole business ({@code NETWORK})
+     * @param id the id of the seller, store or chain; empty for the whole business
+     */
     private record Subject(SalesView.Scope of, String id, Period period) {
         /**
          * Parses the subject from the query. {@code filters} are the parameters that the report accepts in addition to
@@ -55,18 +60,18 @@ public record ReportRoutes(SalesGateway api) {
         }
 
         /**
-         * Returns this subject with the id under which its totals are stored. Fails with status 404 if the seller,
-         * store or chain does not exist.
+         * Returns a copy of this subject whose id is the key under which the database stores its totals; for a seller,
+         * that is the CPF without punctuation. Fails with status 404 if the seller, store or chain does not exist.
          */
-        Subject resolveIn(SalesView view) {
+        Subject resolveId(SalesView view) {
             requireName(view, of, id);
             return new Subject(of, toTotalsKey(of, id), period);
         }
     }
 
-    /** Returns the routes by their names below {@code /api/reports/}. */
-    public Map<String, CoordinatorRouter.Call> createRoutesByName() {
-        Map<String, CoordinatorRouter.Call> calls = new LinkedHashMap<>();
+    /** Creates the route of each report. The key is the last part of the report's path, such as {@code best-seller}. */
+    public Map<String, CoordinatorRouter.ReplyRoute> createRoutesByName() {
+        Map<String, CoordinatorRouter.ReplyRoute> calls = new LinkedHashMap<>();
         calls.put("seller", createTotalReport("cpf", SalesView.Scope.SELLER));
         calls.put("store", createTotalReport("store", SalesView.Scope.STORE));
         calls.put("chain", createTotalReport("chain", SalesView.Scope.CHAIN));
@@ -85,7 +90,7 @@ public record ReportRoutes(SalesGateway api) {
      * Creates a report of the total of one seller, store or chain, whose id is in the query parameter
      * {@code parameter}.
      */
-    private CoordinatorRouter.Call createTotalReport(String parameter, SalesView.Scope of) {
+    private CoordinatorRouter.ReplyRoute createTotalReport(String parameter, SalesView.Scope of) {
         return exchange -> {
             QueryParameters query = QueryParameters.of(exchange, parameter, "from", "to");
             String id = query.requireText(parameter);
@@ -98,14 +103,15 @@ public record ReportRoutes(SalesGateway api) {
     }
 
     /**
-     * Creates a report that consists of the JSON from {@code details} and the total of the requested {@link Subject}.
+     * Creates the route of a report. Its response is the JSON that {@code details} returns, with the total of the
+     * requested {@link Subject} added.
      */
-    private CoordinatorRouter.Call createReportWithTotal(
+    private CoordinatorRouter.ReplyRoute createReportWithTotal(
             BiFunction<SalesView, Subject, ObjectNode> details, String... filters) {
         return exchange -> {
             Subject asked = Subject.parse(exchange, filters);
             return runReport(exchange, view -> {
-                Subject found = asked.resolveIn(view);
+                Subject found = asked.resolveId(view);
                 SalesView.Total total = view.sumSales(found.of(), found.id(), found.period());
                 return ResponseJson.addTotal(details.apply(view, found), found.period(), total);
             });
@@ -113,25 +119,30 @@ public record ReportRoutes(SalesGateway api) {
     }
 
     /**
-     * Creates a report of the 100 highest totals by payment method or by customer. Sales without that field are left
-     * out.
+     * Creates the route of a report that groups sales by payment method or by customer, and lists the 100 groups with
+     * the highest totals. Sales that lack the field by which they are grouped are left out.
      */
-    private CoordinatorRouter.Call createBreakdownReport(String list, SalesView.GroupBy by) {
+    private CoordinatorRouter.ReplyRoute createBreakdownReport(String list, SalesView.GroupBy by) {
         BiFunction<SalesView, Subject, ObjectNode> lines = (view, subject) -> ResponseJson.createObjectWithList(
                 list,
-                view.sumBy(by, subject.of(), subject.id(), subject.period(), MAX_LINES),
+                view.sumByPaymentOrCustomer(by, subject.of(), subject.id(), subject.period(), MAX_LINES),
                 each -> ResponseJson.addTotal(ResponseJson.newObject().put("name", each.name()), each.total()));
         return createReportWithTotal(lines, "seller", "store", "chain");
     }
 
-    /** Returns the totals by day or month, of one seller, store or chain or of the whole business. */
+    /**
+     * Responds with the total of each day or month, for one seller, store or chain, or for the whole business.
+     *
+     * @param list the name of the JSON array that contains the rows
+     * @param span the name of the JSON field that contains a row's day or month
+     */
     private CompletionStage<Reply> reportTotalsOverTime(
             ClientExchange exchange, String list, String span, boolean byMonth) {
         Subject subject = Subject.parse(exchange, "seller", "store", "chain");
         Period period = byMonth ? extendToWholeMonths(subject.period()) : subject.period();
         return runReport(exchange, view -> {
             List<SalesView.PeriodTotal> found =
-                    view.sumByDayOrMonth(subject.of(), subject.resolveIn(view).id(), period, byMonth);
+                    view.sumByDayOrMonth(subject.of(), subject.resolveId(view).id(), period, byMonth);
             if (found.size() > MAX_SPANS) {
                 throw Problem.of(
                         400,

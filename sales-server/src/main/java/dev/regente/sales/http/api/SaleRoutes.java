@@ -28,11 +28,12 @@ public record SaleRoutes(RouteContext services, SalesGateway api, ServerMetrics 
 
     /**
      * {@code POST /api/sales {id, store, amount, date?, product?, note?, payment?, customer?, returned?, original?}}:
-     * records a sale. The header {@code Idempotency-Key} may contain the id. {@code returned} marks a return of goods:
-     * the amount was refunded, and responses and totals show it as negative. {@code original} is the id of the returned
-     * sale, if known.
+     * records a sale. The id may be sent in the header {@code Idempotency-Key} instead of the body.
      *
-     * <p>A sale is acknowledged, with 201, once a majority of the nodes has it on disk.
+     * <p>{@code returned} marks a return of goods: the amount was refunded, and responses and totals show it as
+     * negative. For a return, {@code original} is the id of the sale whose goods were returned, if that sale is known.
+     *
+     * <p>The server responds with status 201 once a majority of the nodes has the sale on disk.
      */
     public CompletionStage<Reply> recordSale(ClientExchange exchange) {
         JsonBody body = JsonBody.of(exchange, FIELDS);
@@ -93,7 +94,10 @@ public record SaleRoutes(RouteContext services, SalesGateway api, ServerMetrics 
         return InputValidation.checkId("id", header != null ? header : body.requireText("id"));
     }
 
-    /** {@code GET /api/sales/{id}}: returns one sale. Sellers see their own sales, managers all. */
+    /**
+     * {@code GET /api/sales/{id}}: returns one sale. Sellers may see only their own sales, and managers may see every
+     * sale.
+     */
     public CompletionStage<Reply> findSale(ClientExchange exchange) {
         return api.read(exchange, (view, caller) -> {
             Sale sale = view.findSale(exchange.pathParam("id"))

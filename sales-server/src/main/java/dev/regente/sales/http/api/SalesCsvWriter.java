@@ -1,7 +1,7 @@
 package dev.regente.sales.http.api;
 
 import dev.regente.sales.database.SaleFilter;
-import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Cents;
 import dev.regente.sales.domain.Chain;
@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Writes sales as a CSV file of any length, page by page. No thread waits for the client. */
+/**
+ * Sends sales to an HTTP client as a CSV file of any length. It reads and sends 1,000 sales at a time, and no thread is
+ * blocked while the client receives them.
+ */
 final class SalesCsvWriter {
     private static final int PAGE_SIZE = 1000;
     /** The index of the amount column. */
@@ -67,13 +70,14 @@ final class SalesCsvWriter {
     }
 
     private final ClientExchange exchange;
-    private final SalesData data;
+    private final SalesDataReader data;
     private final Form form;
     private final Executor threads;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     /**
-     * Whether to add the columns introduced after release 0.1. For compatibility with old clients, these columns are
-     * omitted until the database has applied an entry of a newer format.
+     * Whether to write the columns for payment, customer and original sale, which release 0.1 did not have. For
+     * compatibility with old clients, they are omitted until the database has applied a log entry in a format that is
+     * newer than that of release 0.1.
      */
     private boolean detailColumns;
 
@@ -82,7 +86,7 @@ final class SalesCsvWriter {
     private final Map<String, Store> stores = new HashMap<>();
     private final Map<String, String> chains = new HashMap<>();
 
-    private SalesCsvWriter(ClientExchange exchange, SalesData data, Form form, Executor threads) {
+    private SalesCsvWriter(ClientExchange exchange, SalesDataReader data, Form form, Executor threads) {
         this.exchange = exchange;
         this.data = data;
         this.form = form;
@@ -96,7 +100,7 @@ final class SalesCsvWriter {
      * @param threads runs the database reads
      */
     static CompletableFuture<Void> write(
-            ClientExchange exchange, SalesData data, SaleFilter filter, Form form, Executor threads) {
+            ClientExchange exchange, SalesDataReader data, SaleFilter filter, Form form, Executor threads) {
         exchange.setHeader("Content-Disposition", "attachment; filename=sales.csv")
                 .beginResponse(200, "text/csv; charset=utf-8");
         SalesCsvWriter csv = new SalesCsvWriter(exchange, data, form, threads);
@@ -175,10 +179,15 @@ final class SalesCsvWriter {
     }
 
     private String escapeField(String text) {
-        return form == Form.SPREADSHEET ? CsvEscaper.formatSpreadsheetField(text) : CsvEscaper.formatField(text);
+        return form == Form.SPREADSHEET
+                ? CsvEscaper.formatSemicolonSeparatedField(text)
+                : CsvEscaper.formatCommaSeparatedField(text);
     }
 
-    /** Formats an amount. It is not escaped, because spreadsheets do not treat a negative number as a formula. */
+    /**
+     * Formats an amount with the file's decimal separator. Other fields are escaped so that spreadsheets do not run
+     * them as formulas. An amount needs no escaping, because spreadsheets do not treat a negative number as a formula.
+     */
     private String formatAmount(String amount) {
         return form == Form.SPREADSHEET ? amount.replace('.', ',') : amount;
     }

@@ -1,7 +1,7 @@
 package dev.regente.sales.http.api;
 
 import dev.regente.election.kernel.Value;
-import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
@@ -12,8 +12,8 @@ import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.log.ClusterStatus;
-import dev.regente.sales.log.LogException;
 import dev.regente.sales.log.SalesLog;
+import dev.regente.sales.log.SalesLogException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,7 +29,7 @@ import java.util.function.Function;
  */
 public final class SalesGateway {
     private final RouteContext services;
-    private final SalesData database;
+    private final SalesDataReader database;
     private final SalesLog log;
     private final RateLimiter limiter;
     private final Executor workers;
@@ -39,7 +39,7 @@ public final class SalesGateway {
      * Creates the gateway.
      *
      * @param workers runs database reads
-     * @param decisionExecutor runs the stages that follow a command's decision
+     * @param decisionExecutor runs the callbacks that receive a decision, which is the result of applying a command
      */
     public SalesGateway(RouteContext services, RateLimiter limiter, Executor workers, Executor decisionExecutor) {
         this.services = services;
@@ -51,7 +51,7 @@ public final class SalesGateway {
             try {
                 decisionExecutor.execute(work);
             } catch (RejectedExecutionException e) {
-                throw LogException.unknownOutcome("the node is shutting down");
+                throw SalesLogException.unknownOutcome("the node is shutting down");
             }
         };
     }
@@ -63,12 +63,12 @@ public final class SalesGateway {
     // ---- authentication
 
     /**
-     * Authenticates the caller of a write. An unknown session may just not have been replicated yet, so the lookup is
-     * repeated once this node's data is up to date.
+     * Returns the logged-in user of a request that writes data. If this node does not know the session, the session may
+     * be too new to have been replicated here. The lookup is then repeated once this node's data is up to date.
      */
     CompletionStage<AuthenticatedUser> authenticate(ClientExchange exchange) {
         Value.Bytes session = exchange.requireSessionTokenHash();
-        Optional<SalesData.Login> known = database.findCachedLogin(session);
+        Optional<SalesDataReader.Login> known = database.findCachedLogin(session);
         if (known.isPresent()) {
             return CompletableFuture.completedFuture(validateSession(session, known));
         }
@@ -87,9 +87,12 @@ public final class SalesGateway {
     }
 
     /**
-     * Validates a session and returns its user. From then on, the session's requests count against its own rate limit.
+     * Returns the user of a session, and tells the rate limiter to count the session's further requests against the
+     * session's own limit. Fails with status 401 if the session is unknown or has expired.
+     *
+     * @param login the database's record of the session; empty if there is none
      */
-    public AuthenticatedUser validateSession(Value.Bytes session, Optional<SalesData.Login> login) {
+    public AuthenticatedUser validateSession(Value.Bytes session, Optional<SalesDataReader.Login> login) {
         if (login.isEmpty()) {
             limiter.removeSession(session);
             throw Problem.of(401, "no-session", "the session is unknown or has ended; log in again");
@@ -103,7 +106,10 @@ public final class SalesGateway {
 
     // ---- reading
 
-    /** Reads one consistent state for a logged-in caller: up to date, unless the caller accepts stale data. */
+    /**
+     * Authenticates the caller and runs a query on a consistent view of the database. The view is up to date, unless
+     * the request accepts stale data.
+     */
     public <T> CompletionStage<T> read(ClientExchange exchange, BiFunction<SalesView, AuthenticatedUser, T> query) {
         Value.Bytes session = exchange.requireSessionTokenHash();
         Function<SalesView, T> work = view -> query.apply(view, validateSession(session, view.findLogin(session)));
@@ -112,7 +118,11 @@ public final class SalesGateway {
                 : readLinearizable(work);
     }
 
-    /** Reads one consistent state as {@link #read} does, but only for managers. */
+    /**
+     * Runs a query as {@link #read} does, but only if the caller is a manager.
+     *
+     * @param action completes the error message "only a manager may ..."
+     */
     <T> CompletionStage<T> readAsManager(ClientExchange exchange, String action, Function<SalesView, T> query) {
         return read(exchange, (view, caller) -> {
             caller.requireManager(action);
@@ -120,7 +130,7 @@ public final class SalesGateway {
         });
     }
 
-    /** Reads a state that contains everything that was acknowledged before this call. */
+    /** Runs a query on a view of the database that contains every write that was acknowledged before this call. */
     <T> CompletionStage<T> readLinearizable(Function<SalesView, T> query) {
         return log.confirmRead().thenApplyAsync(any -> database.read(query), workers);
     }
@@ -128,7 +138,8 @@ public final class SalesGateway {
     // ---- writing
 
     /**
-     * Submits a command to the log. If the command is declined, the stage fails with a {@link Problem}.
+     * Submits a command to the replicated log, and returns the decision, which is the result of applying the command.
+     * If the command is declined, the stage fails with a {@link Problem}.
      *
      * @param kind the type of the expected decision
      */
@@ -169,7 +180,10 @@ public final class SalesGateway {
         });
     }
 
-    /** Returns a voter that cannot read this format version of log entries, or has not yet reported that it can. */
+    /**
+     * Returns a voter that cannot read log entries of the format version {@code layout}, or that has not yet reported
+     * that it can. Returns empty if entries of that version are safe to write.
+     */
     Optional<ClusterStatus.Node> findVoterUnableToRead(long layout) {
         return layout <= CommandCodec.VERSION || database.read(SalesView::formatVersion) >= layout
                 ? Optional.empty()

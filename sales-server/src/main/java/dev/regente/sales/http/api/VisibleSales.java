@@ -36,7 +36,7 @@ record VisibleSales(SalesView view, AuthenticatedUser caller, FileReadLimits lim
     }
 
     @Override
-    public void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each)
+    public void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each)
             throws UnusableFileException {
         Optional<Cpf> seller = caller.isManager() ? Optional.empty() : Optional.of(caller.cpf());
         SaleFilter filter = new SaleFilter(

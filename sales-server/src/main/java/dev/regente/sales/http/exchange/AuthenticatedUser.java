@@ -15,7 +15,10 @@ import java.security.NoSuchAlgorithmException;
  */
 public record AuthenticatedUser(User user, Value.Bytes session) {
 
-    /** Returns the SHA-256 hash of a token. Tokens are 256 random bits, so a slow hash is not needed. */
+    /**
+     * Returns the SHA-256 hash of a text, such as a session token. A fast hash is safe for tokens because, unlike
+     * passwords, they consist of 256 random bits and cannot be guessed.
+     */
     public static Value.Bytes hashText(String token) {
         return Value.of(computeSha256(token.getBytes(StandardCharsets.UTF_8)));
     }

@@ -29,7 +29,7 @@ public final class ClientExchange {
     public static final long MAX_BODY_BYTES = 256 * 1024;
 
     private static final String SCHEME = "Bearer ";
-    /** Smaller responses fit into one packet without compression. */
+    /** The smallest response that is compressed. Smaller responses fit into one packet without compression. */
     private static final int MIN_GZIP_BYTES = 1_500;
 
     private final Request request;
@@ -81,7 +81,7 @@ public final class ClientExchange {
         return match.parameters().get(name);
     }
 
-    /** Returns the query; null if there is none. */
+    /** Returns the query string, which is the part of the URL after the question mark, or null if there is none. */
     public String queryString() {
         return request.getHttpURI().getQuery();
     }
@@ -154,7 +154,10 @@ public final class ClientExchange {
                         "log in with POST /api/session and send the header Authorization: Bearer TOKEN"));
     }
 
-    /** Returns the age of this node's data in milliseconds if the client accepts stale data; otherwise empty. */
+    /**
+     * Returns how many milliseconds old this node's data may be, if this request is being answered from possibly stale
+     * data because the client allows that. Otherwise returns empty.
+     */
     public Optional<Long> staleDataAgeMillis() {
         return staleMillis;
     }

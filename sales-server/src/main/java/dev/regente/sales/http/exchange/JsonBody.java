@@ -13,7 +13,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses the JSON object of a request. Every error names the field. */
+/**
+ * The JSON object in the body of a request, with methods that read and validate its fields. A missing or invalid field
+ * causes an error response with status 400 that names the field.
+ */
 public record JsonBody(JsonNode object) {
     private static final int MAX_DEPTH = 8;
     private static final int MAX_DIGITS = 40;
@@ -42,7 +45,7 @@ public record JsonBody(JsonNode object) {
         return of(parse(exchange.body()), fields);
     }
 
-    /** Parses JSON of limited depth. */
+    /** Parses JSON. Fails with status 400 if the JSON is invalid, is nested too deeply or has an overlong number. */
     public static JsonNode parse(byte[] bytes) {
         try {
             return JSON.readTree(bytes);
@@ -75,13 +78,13 @@ public record JsonBody(JsonNode object) {
         return new JsonBody(tree);
     }
 
-    /** Returns a required text. */
+    /** Returns the value of a string field. Fails with status 400 if the field is missing or is not a string. */
     public String requireText(String field) {
         return readOptionalText(field)
                 .orElseThrow(() -> createBadRequest("missing-field", "the field " + field + " is missing"));
     }
 
-    /** Returns an optional text, which may be missing or null. */
+    /** Returns the value of a string field, or empty if the field is missing or null. */
     public Optional<String> readOptionalText(String field) {
         JsonNode value = object.get(field);
         if (value == null || value.isNull()) {
@@ -101,15 +104,18 @@ public record JsonBody(JsonNode object) {
     }
 
     /**
-     * Returns whether the text contains half of a surrogate pair. JSON allows that, but it would be stored and hashed
-     * as a question mark.
+     * Returns whether the text contains half of a UTF-16 surrogate pair. JSON allows such half characters, but they
+     * would turn into question marks when the text is stored or hashed.
      */
     private static boolean hasUnpairedSurrogate(String text) {
         return text.codePoints().anyMatch(codePoint -> Character.getType(codePoint) == Character.SURROGATE);
     }
 
-    /** Returns the field {@code id}, to identify this object in an error message; empty if it is not a short string. */
-    public String idOrEmpty() {
+    /**
+     * Returns the field {@code id}, to identify this object in an error message. Returns an empty string if the field
+     * is missing, is not a string or has more than 100 characters.
+     */
+    public String readIdOrEmpty() {
         JsonNode value = object.get("id");
         return value == null || !value.isTextual() || value.textValue().length() > 100 ? "" : value.textValue();
     }

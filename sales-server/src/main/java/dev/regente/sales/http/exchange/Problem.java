@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.InvalidInput;
-import dev.regente.sales.log.LogException;
+import dev.regente.sales.log.SalesLogException;
 import java.util.concurrent.CompletionException;
 
 /**
- * An error response, in the format of RFC 9457 (problem details). The JSON field {@code outcome} says whether the
- * operation certainly did not happen ({@code not-done}) or may have happened ({@code unknown}); {@code reason} is a
- * code for programs.
+ * An exception that the server sends to the client as an error response, in the "problem details" format of RFC 9457.
+ * The JSON field {@code outcome} says whether the operation certainly did not happen ({@code not-done}) or may have
+ * happened ({@code unknown}). The field {@code reason} is a short code that client programs can test for.
  */
 public final class Problem extends RuntimeException {
     /** The media type of RFC 9457. */
@@ -55,11 +55,15 @@ public final class Problem extends RuntimeException {
         return new Problem(status, reason, false, 1, null, detail);
     }
 
-    /** Creates an error that lists a problem for each of several items. */
+    /**
+     * Creates an error for a request with several items, such as a batch of sales. {@code faults} says what is wrong
+     * with each rejected item.
+     */
     public static Problem withFaults(int status, String reason, ArrayNode faults, String detail) {
         return new Problem(status, reason, true, 0, faults, detail);
     }
 
+    /** Creates the error for a command that was declined because it breaks a business rule. */
     public static Problem of(Decision.Declined declined) {
         int status =
                 switch (declined.reason()) {
@@ -84,7 +88,8 @@ public final class Problem extends RuntimeException {
         return of(400, "bad-" + refused.field(), refused.getMessage());
     }
 
-    public static Problem of(LogException log) {
+    /** Creates the error for a request that the replicated log could not commit or confirm. */
+    public static Problem of(SalesLogException log) {
         return log.isCertainlyNotDone()
                 ? retryLater(
                         503, "not-committed", 1, "the request was not carried out: " + log.getMessage() + "; try again")
@@ -95,7 +100,10 @@ public final class Problem extends RuntimeException {
                                 + "; repeat it with the same id to learn the outcome");
     }
 
-    /** Returns the cause of a failed stage, without the wrapper that later stages add. */
+    /**
+     * Returns the original exception of a failed {@code CompletionStage}, by removing the {@code CompletionException}
+     * in which dependent stages wrap it.
+     */
     public static Throwable unwrapCause(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }

@@ -15,9 +15,9 @@ public record QueryParameters(Fields given) {
     private static final List<String> ROUTING = List.of("forward", "stale");
 
     /**
-     * Checks the query parameters of a request.
+     * Returns the query parameters of a request. Fails with status 400 if a parameter is unknown or is given twice.
      *
-     * @param names the allowed parameters, each at most once
+     * @param names the names of the allowed parameters
      */
     public static QueryParameters of(ClientExchange exchange, String... names) {
         List<String> known = List.of(names);

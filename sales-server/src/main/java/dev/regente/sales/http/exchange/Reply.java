@@ -2,7 +2,7 @@ package dev.regente.sales.http.exchange;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** The response of a route. */
+/** The HTTP status and the JSON body with which a route answers a request. */
 public record Reply(int status, ObjectNode body) {
     public static Reply ok(ObjectNode body) {
         return new Reply(200, body);

@@ -13,7 +13,7 @@ import org.eclipse.jetty.util.URIUtil;
 
 /** The routing table, which maps a method and path to a route. Routes for {@code GET} also answer {@code HEAD}. */
 public final class RouteTable {
-    /** The pattern for requests without a route. */
+    /** The path pattern that is reported in metrics for requests that match no route. */
     static final String NONE = "none";
 
     private final PathMappings<Map<String, Endpoint>> byPath = new PathMappings<>();
@@ -26,14 +26,15 @@ public final class RouteTable {
     }
 
     /** A route that never blocks, and that has sent its response by the time it returns. */
-    public interface QuickRoute {
+    public interface NonBlockingRoute {
         void answer(ClientExchange exchange);
     }
 
     /**
-     * A route, together with the thread that it runs on and its limit for request bodies.
+     * A route, together with the settings that say how the server runs it.
      *
-     * @param quick whether the route never blocks, and so runs on the thread that reads requests
+     * @param quick whether the route never blocks, in which case it runs on the thread that reads requests instead of a
+     *     worker thread
      * @param maxBytes the maximum size of the request body
      */
     public record Endpoint(Route route, boolean quick, long maxBytes) {
@@ -41,7 +42,7 @@ public final class RouteTable {
             this(route, quick, ClientExchange.MAX_BODY_BYTES);
         }
 
-        static Endpoint of(QuickRoute route) {
+        static Endpoint of(NonBlockingRoute route) {
             CompletionStage<Void> done = CompletableFuture.completedFuture(null);
             return new Endpoint(
                     exchange -> {
@@ -55,13 +56,13 @@ public final class RouteTable {
     /**
      * The route that matches a request.
      *
-     * @param pattern the path with placeholders; the number of patterns is fixed, so they can be used as labels of
-     *     metrics
-     * @param parameters the values of the placeholders
+     * @param pattern the route's path with placeholders, such as {@code /api/sales/{id}}. The number of patterns is
+     *     fixed, so they can be used as labels of metrics.
+     * @param parameters the values of the placeholders in this request
      */
     public record Match(String pattern, Map<String, String> parameters, Endpoint endpoint) {
 
-        private static Match createRefusal(QuickRoute refusal) {
+        private static Match createRefusal(NonBlockingRoute refusal) {
             return new Match(NONE, Map.of(), Endpoint.of(refusal));
         }
     }
@@ -83,8 +84,11 @@ public final class RouteTable {
         return add("DELETE", path, new Endpoint(route, false));
     }
 
-    /** Adds a route that never blocks. It is answered even if all workers are busy. */
-    public RouteTable addNonBlockingGet(String path, QuickRoute route) {
+    /**
+     * Adds a {@code GET} route that never blocks. Its requests need no worker thread, so they are answered even if all
+     * workers are busy.
+     */
+    public RouteTable addNonBlockingGet(String path, NonBlockingRoute route) {
         return add("GET", path, Endpoint.of(route));
     }
 

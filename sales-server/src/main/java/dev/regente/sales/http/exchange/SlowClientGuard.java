@@ -9,15 +9,17 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 /**
- * Limits the time and memory that slow clients can use while they send a request body or receive a response. Each
- * transfer has a timeout that grows with its size, and all transfers share a memory limit. A connection is closed when
- * its transfer times out, and the oldest ones are closed when the memory limit is exceeded. Uses no thread while it
- * waits. Thread-safe.
+ * Limits the time and memory that slow HTTP clients can use. It tracks each transfer, which is a request body being
+ * received or a response being sent.
+ *
+ * <p>Each transfer has a timeout that grows with its size, and its connection is closed when that timeout expires. All
+ * transfers also share a memory limit. When they exceed it, the connections of the oldest transfers are closed. No
+ * thread is blocked while a transfer is in progress. Thread-safe.
  */
 public final class SlowClientGuard {
-    /** The timeout of an empty transfer. */
+    /** The base timeout of every transfer, to which time is added according to the transfer's size. */
     private static final long MIN_TIMEOUT_MILLIS = 5_000;
-    /** The slowest accepted speed, below that of any network that clients are likely to use. */
+    /** The slowest transfer speed that is accepted. Any network that clients are likely to use is faster. */
     private static final long MIN_BYTES_PER_MILLI = 16;
 
     private final long maxBytes;
@@ -39,7 +41,7 @@ public final class SlowClientGuard {
         this.onDropped = onDropped;
     }
 
-    /** One response or request body. */
+    /** A request body that is being received, or a response that is being sent. */
     public final class Transfer {
         private final EndPoint client;
         private final long size;
@@ -66,7 +68,11 @@ public final class SlowClientGuard {
         }
     }
 
-    /** Starts the timeout of a transfer; {@link Transfer#end} stops it. */
+    /**
+     * Starts to track a transfer of {@code size} bytes and starts its timeout. If the memory limit is now exceeded,
+     * closes the connections of the oldest transfers. The caller must call {@link Transfer#end} when the transfer is
+     * over.
+     */
     public Transfer beginTransfer(EndPoint client, long size) {
         Transfer transfer = new Transfer(client, size);
         transfer.timeout = scheduler.schedule(

@@ -5,12 +5,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A client's position in the event stream: the last recorded sale and the last voided (cancelled) sale that the client
- * received. Both numbers are the same on every node. A cancellation is always sent after its sale. So the client
- * already has every sale that was voided at a log index up to {@code entry}.
+ * The id of a server-sent event, which tells how far a client has read the stream of sales. The stream reports when a
+ * sale is recorded and when a sale is voided (cancelled), so the id has one number for each kind of event. Both numbers
+ * are the same on every node. As text, an id looks like {@code 12-34}.
  *
- * @param sale the sequence number of the last sale sent
- * @param entry the log index up to which voided sales were sent; {@link #UNKNOWN} if the id does not contain it
+ * <p>The voiding of a sale is always sent after the sale itself. So a client that has received a voiding already knows
+ * the sale that it refers to.
+ *
+ * @param sale the sequence number of the last recorded sale that was sent
+ * @param entry the index in the replicated log up to which all voidings were sent; {@link #UNKNOWN} if the id does not
+ *     contain this number
  */
 public record EventId(long sale, long entry) {
     static final long UNKNOWN = -1;

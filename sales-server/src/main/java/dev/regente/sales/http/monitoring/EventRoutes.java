@@ -3,7 +3,7 @@ package dev.regente.sales.http.monitoring;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.observe.QueuedLog;
-import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.http.api.SalesGateway;
@@ -26,10 +26,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Serves {@code GET /api/events}, a stream of server-sent events. All clients receive events of the cluster and the
- * election; a manager's session also receives sales when they are recorded or voided (cancelled). The id of an event is
- * an {@link EventId}, which is the same on every node: a client that reconnects to any node with {@code Last-Event-ID}
- * receives what it missed.
+ * Serves {@code GET /api/events}, a stream of server-sent events. All clients receive events about the cluster and the
+ * election. A client that is logged in as a manager also receives an event whenever a sale is recorded or voided
+ * (cancelled). The id of an event is an {@link EventId}, which is the same on every node. So a client can reconnect to
+ * any node with {@code Last-Event-ID}, and receives the sales that it missed.
  *
  * <p>One thread polls for new events every 100 ms while there are clients, and never blocks on a client. A client that
  * reads too slowly is disconnected and may reconnect.
@@ -38,13 +38,22 @@ public final class EventRoutes implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of("dev.regente.sales.http.EventRoutes");
     private static final int MAX_LISTENERS = 64;
     private static final long TICK_MILLIS = 100;
-    /** How long to wait for a new session to reach this follower: several times the usual replication delay. */
+    /**
+     * How long a follower waits for a newly created login session to be replicated to it. The value is several times
+     * the usual replication delay.
+     */
     private static final long SESSION_WAIT_NANOS = 500_000_000;
 
-    /** The number of polls between two heartbeat comments, which let both ends detect a dead connection. */
+    /**
+     * The number of polls between two heartbeats. A heartbeat is a comment line in the stream, which lets the server
+     * and the client detect a dead connection.
+     */
     private static final long HEARTBEAT_TICKS = 50;
 
-    /** The number of polls between two cluster events if only the replication lag has changed. */
+    /**
+     * The number of polls between two cluster events while the leadership does not change. These periodic events keep
+     * the clients' view of the replication lag up to date.
+     */
     private static final long LAG_TICKS = 10;
 
     private static final int SALES_PER_TICK = 200;
@@ -91,15 +100,16 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     /**
-     * Returns the token hash of the request's session, or empty if the request has no session. Fails if the session is
-     * not a manager's. A follower may not have received a new session yet, so this retries until {@code endNanos}.
+     * Returns the hash of the request's session token, or empty if the request has no session. Fails if the session is
+     * not a manager's. If this node is a follower and does not know the session, the session may not have been
+     * replicated yet, so the lookup is repeated until the deadline {@code endNanos}.
      */
     private CompletableFuture<Optional<Value.Bytes>> awaitManagerSession(ClientExchange exchange, long endNanos) {
         if (exchange.header("Authorization") == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         Value.Bytes session = exchange.requireSessionTokenHash();
-        Optional<SalesData.Login> login = services.database().findLogin(session);
+        Optional<SalesDataReader.Login> login = services.database().findLogin(session);
         if (login.isEmpty() && !services.log().isServing() && System.nanoTime() - endNanos < 0) {
             return CompletableFuture.runAsync(
                             () -> {}, CompletableFuture.delayedExecutor(TICK_MILLIS, TimeUnit.MILLISECONDS))
@@ -136,12 +146,16 @@ public final class EventRoutes implements AutoCloseable {
         return listener.whenClosed();
     }
 
-    /** Returns the position from which the client continues; by default the end of the log. */
+    /**
+     * Returns the position in the stream from which the client continues, as given by {@code Last-Event-ID} or the
+     * parameter {@code after}. Without either, returns the current position, so that the client receives only new
+     * sales.
+     */
     private EventId resolveStartPosition(ClientExchange exchange) {
         String id = exchange.header("Last-Event-ID");
         String given = id != null ? id : exchange.queryParam("after");
         if (given == null || given.isBlank()) {
-            return services.database().read(view -> new EventId(view.queryLastSeq(), view.appliedIndex()));
+            return services.database().read(view -> new EventId(view.queryLastSequenceNumber(), view.appliedIndex()));
         }
         return EventId.parse(given.strip())
                 .orElseThrow(() -> Problem.of(
@@ -154,7 +168,7 @@ public final class EventRoutes implements AutoCloseable {
     private void pollForEvents() {
         try {
             if (!listeners.isEmpty()) {
-                // A paused node sends nothing.
+                // While a demonstration has paused this node, wait instead of sending events.
                 services.demo().ifPresent(DemoControls::awaitResume);
                 sendUpdates();
             }
@@ -189,7 +203,8 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     private void sendElectionEvents(EventSubscriber listener, int limit) {
-        for (RecentElectionEvents.Line line : services.recentEvents().listAfter(listener.lastElectionEvent, limit)) {
+        for (RecentElectionEvents.NumberedEvent line :
+                services.recentEvents().listAfter(listener.lastElectionEvent, limit)) {
             listener.send(formatEvent("election", NodeRoutes.toEventJson(line)));
             listener.lastElectionEvent = line.number();
         }
@@ -200,9 +215,16 @@ public final class EventRoutes implements AutoCloseable {
         return services.findSessionUser(session).isPresent();
     }
 
-    /** The recorded and voided sales that a client has not received yet, read from one consistent state. */
+    /**
+     * The recorded and voided sales that a client has not received yet, read from one consistent view of the database.
+     *
+     * @param missed the number of sales that are skipped because the client is too far behind; usually 0
+     * @param sales the newly recorded sales
+     * @param voids the newly voided sales
+     * @param end the client's position after this update
+     */
     private record SalesUpdate(
-            long missed, List<SalesView.ListedSale> sales, List<SalesView.Voided> voids, EventId end) {}
+            long missed, List<SalesView.ListedSale> sales, List<SalesView.VoidedSale> voids, EventId end) {}
 
     private void sendSales(EventSubscriber listener) {
         EventId position = listener.position;
@@ -218,7 +240,7 @@ public final class EventRoutes implements AutoCloseable {
                     : listed.sale().withoutVoiding();
             sendSale(listener, new EventId(listed.seq(), position.entry()), sale);
         }
-        for (SalesView.Voided voided : update.voids()) {
+        for (SalesView.VoidedSale voided : update.voids()) {
             sendSale(listener, new EventId(update.end().sale(), voided.entry()), voided.sale());
         }
         listener.position = update.end();
@@ -229,13 +251,13 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     private static SalesUpdate readUpdate(SalesView view, EventId position) {
-        long last = view.queryLastSeq();
+        long last = view.queryLastSequenceNumber();
         long missed = last - position.sale();
         if (missed > MAX_REPLAYED) {
             return new SalesUpdate(missed, List.of(), List.of(), new EventId(last, position.entry()));
         }
         List<SalesView.ListedSale> sales =
-                missed > 0 ? view.listRecordedAfter(position.sale(), SALES_PER_TICK) : List.of();
+                missed > 0 ? view.listSalesRecordedAfter(position.sale(), SALES_PER_TICK) : List.of();
         if (sales.size() == SALES_PER_TICK) {
             // Hold back the voided sales until all earlier sales have been sent.
             return new SalesUpdate(
@@ -245,9 +267,9 @@ public final class EventRoutes implements AutoCloseable {
                     new EventId(sales.get(SALES_PER_TICK - 1).seq(), position.entry()));
         }
         long applied = view.appliedIndex();
-        List<SalesView.Voided> voids = position.entry() == EventId.UNKNOWN || position.entry() >= applied
+        List<SalesView.VoidedSale> voids = position.entry() == EventId.UNKNOWN || position.entry() >= applied
                 ? List.of()
-                : view.listVoidedAfter(position.entry(), SALES_PER_TICK);
+                : view.listSalesVoidedAfter(position.entry(), SALES_PER_TICK);
         return new SalesUpdate(
                 0,
                 sales,

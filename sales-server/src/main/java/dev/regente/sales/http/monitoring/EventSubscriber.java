@@ -8,7 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** One client of the stream of server-sent events. Writes asynchronously from a bounded queue. Thread-safe. */
+/**
+ * One client of the stream of server-sent events. Events for the client wait in a bounded queue and are written
+ * asynchronously, so a slow client blocks no thread. Thread-safe.
+ */
 public final class EventSubscriber {
     private static final int MAX_QUEUED_BYTES = 256 * 1024;
 
@@ -42,7 +45,10 @@ public final class EventSubscriber {
         return queue.size() < MAX_QUEUED_BYTES / 2;
     }
 
-    /** Queues a text. If the queue is full, closes the stream instead. */
+    /**
+     * Queues a text to be sent to the client. If the queue is full because the client reads too slowly, closes the
+     * stream instead.
+     */
     public synchronized void send(String text) {
         if (queue.size() >= MAX_QUEUED_BYTES) {
             close();

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Routes that any node answers about itself and the cluster, without a login. */
+/**
+ * The HTTP routes that report on this node and its cluster: cluster status, health checks, metrics and the OpenAPI
+ * document. Every node answers them itself, and they need no login.
+ */
 public final class NodeRoutes {
     private static final int EXPLANATIONS = 50;
 
@@ -37,7 +40,7 @@ public final class NodeRoutes {
             List.of(), PageRoutes.readResource(NodeRoutes.class, "/dev/regente/sales/http/openapi.json"));
     private volatile boolean started;
 
-    /** The OpenAPI document with a list of servers. */
+    /** The OpenAPI document as JSON, together with the server URLs that were written into it. */
     @SuppressWarnings("ArrayRecordComponent") // records of this type are never compared
     private record OpenApiDocument(List<String> servers, byte[] json) {
         OpenApiDocument withServers(List<String> urls) {
@@ -111,7 +114,7 @@ public final class NodeRoutes {
         return answer;
     }
 
-    static ObjectNode toEventJson(RecentElectionEvents.Line line) {
+    static ObjectNode toEventJson(RecentElectionEvents.NumberedEvent line) {
         ObjectNode one = ResponseJson.newObject()
                 .put("number", line.number())
                 .put("at", line.at().toString())
@@ -156,9 +159,10 @@ public final class NodeRoutes {
     }
 
     /**
-     * {@code GET /health/ready}. A node is ready if it has started, either serves as the coordinator (the leader) or
-     * knows the coordinator, and counts towards a majority. Once this node is ready, a rolling update may safely stop
-     * the next node.
+     * {@code GET /health/ready}: responds with 200 if this node is ready, and otherwise with 503 and the reason. A node
+     * is ready if it has started and has not failed, and if it either serves as the coordinator (the leader), or knows
+     * the coordinator and counts towards a majority. An observer need not count towards a majority. Once this node is
+     * ready, a rolling update may safely stop the next node.
      */
     public void serveReadiness(ClientExchange exchange) {
         ClusterStatus status = log.status();

@@ -17,10 +17,13 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Injects faults in a demonstration. A pause blocks the node's event loop, the only thread that talks to its peers. To
- * the peers the node then looks like a frozen process. Unlike SIGSTOP, this works on every operating system. A killed
- * node cannot restart itself. Instead, a running node prints {@code demo restart N} to standard output, and the program
- * that started the nodes reads that line and restarts node N.
+ * Pauses, kills and restarts nodes, so that a demonstration can show how the cluster handles faults.
+ *
+ * <p>A pause blocks the node's event loop, which is the only thread that talks to the other nodes. To them, the node
+ * then looks like a frozen process. Unlike SIGSTOP, this works on every operating system.
+ *
+ * <p>A killed node cannot restart itself. Instead, a running node prints {@code demo restart N} to standard output. The
+ * supervisor, which is the program that started the nodes, reads that line and restarts node N.
  */
 public final class DemoControls {
     private static final String NAME = "demo";
@@ -39,8 +42,9 @@ public final class DemoControls {
     /**
      * Creates the controls of one node.
      *
-     * @param supervisor the stream on which restart requests are sent to the program that started the nodes
-     * @param address that program's HTTP address for the cluster page, if it has one
+     * @param supervisor the stream on which restart requests are sent to the supervisor
+     * @param address the HTTP address at which the cluster's web page can reach the supervisor, if the supervisor has
+     *     one
      * @param pages the HTTP addresses of all nodes, if they are known before the nodes report them
      */
     public DemoControls(PrintStream supervisor, Optional<URI> address, List<URI> pages) {
@@ -90,7 +94,7 @@ public final class DemoControls {
     }
 
     /** Asks the program that started the nodes to restart the given node. */
-    public void restart(int node) {
+    public void requestRestart(int node) {
         supervisor.println("demo restart " + node);
         supervisor.flush();
     }

@@ -51,7 +51,7 @@ public final class HttpsCertificateReloader implements AutoCloseable {
         factory.setSslContext(current.context());
         factory.setIncludeProtocols("TLSv1.3", "TLSv1.2");
         thread.scheduleWithFixedDelay(
-                DaemonThreads.withFailureReporting(this::refresh),
+                DaemonThreads.withFailureReporting(this::checkExpiryAndReload),
                 CHECK_PERIOD_MILLIS,
                 CHECK_PERIOD_MILLIS,
                 TimeUnit.MILLISECONDS);
@@ -78,7 +78,7 @@ public final class HttpsCertificateReloader implements AutoCloseable {
         }
     }
 
-    private void refresh() {
+    private void checkExpiryAndReload() {
         current.expiryWarning(Instant.now()).ifPresent(this::warnOfExpiry);
         List<Object> state = readFileState();
         if (state.equals(lastState)) {
@@ -92,7 +92,8 @@ public final class HttpsCertificateReloader implements AutoCloseable {
             lastState = state;
             LOG.info("Reloaded the HTTPS certificate: {}", fresh);
         } catch (Exception e) {
-            // Every check retries, because the files may become readable. Warn only once for each version of the files.
+            // The next check tries again, because the files may become readable in the meantime. To avoid flooding the
+            // log, warn only once for each version of the files.
             if (!state.equals(rejectedState)) {
                 rejectedState = state;
                 LOG.warn(

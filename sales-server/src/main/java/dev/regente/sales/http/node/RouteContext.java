@@ -1,7 +1,7 @@
 package dev.regente.sales.http.node;
 
 import dev.regente.election.kernel.Value;
-import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.domain.User;
 import dev.regente.sales.log.SalesLog;
 import java.time.Clock;
@@ -13,16 +13,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * The dependencies and settings of the routes.
+ * The dependencies and settings that the HTTP routes share.
  *
- * @param clock wall-clock time, for the expiry of sessions, the current date and the audit trail
- * @param zone the time zone of the current date
- * @param sessionTtl how long a session lasts
+ * @param clock the wall clock, which is used for the expiry of sessions, the current date and the audit trail
+ * @param zone the time zone in which the current date is determined
+ * @param sessionTtl how long a login session lasts
  * @param passwordCost the bcrypt cost of new password hashes
- * @param demo fault injection, if the operator has enabled it
+ * @param demo the controls that pause and kill nodes in a demonstration, if the operator has enabled them
  */
 public record RouteContext(
-        SalesData database,
+        SalesDataReader database,
         SalesLog log,
         Clock clock,
         ZoneId zone,
@@ -38,11 +38,11 @@ public record RouteContext(
                 clock.instant().truncatedTo(ChronoUnit.SECONDS).atZone(zone));
     }
 
-    /** Returns the user of a session, unless it is unknown on this node or has expired. */
+    /** Returns the user of a login session, or empty if the session has expired or is unknown on this node. */
     public Optional<User> findSessionUser(Value.Bytes session) {
         return database.findLogin(session)
                 .filter(login -> login.expiresMillis() > clock.millis())
-                .map(SalesData.Login::user);
+                .map(SalesDataReader.Login::user);
     }
 
     public LocalDate today() {

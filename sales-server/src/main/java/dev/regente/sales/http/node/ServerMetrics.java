@@ -1,7 +1,7 @@
 package dev.regente.sales.http.node;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.log.ClusterStatus;
 import dev.regente.sales.log.SalesLog;
 import io.micrometer.core.instrument.Counter;
@@ -62,12 +62,15 @@ public final class ServerMetrics {
     private final Counter repeats;
     private final Map<RequestLabels, Timer> requests = new ConcurrentHashMap<>();
 
-    /** The labels of a request timer. Each has a bounded set of values. */
+    /**
+     * The labels of a request timer. Each label has a limited set of values, so the number of timers is limited too.
+     */
     private record RequestLabels(String method, String route, int status) {}
 
-    public ServerMetrics(SalesLog log, SalesData database, NodeHealth health) {
+    public ServerMetrics(SalesLog log, SalesDataReader database, NodeHealth health) {
         this.log = log;
-        // These names violate the Prometheus conventions. The usual process_cpu_seconds_total is registered below.
+        // Leave out two of Micrometer's built-in metrics, whose names violate the Prometheus conventions. The CPU time
+        // is registered below under its usual name, process_cpu_seconds_total.
         registry.config()
                 .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
                 .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
@@ -173,7 +176,11 @@ public final class ServerMetrics {
         registerProblemCounter(reason).increment();
     }
 
-    /** Counts a request over a rate limit: {@code session}, {@code address} or {@code login}. */
+    /**
+     * Counts a request that was rejected by a rate limit.
+     *
+     * @param limit the name of the limit: {@code session}, {@code address} or {@code login}
+     */
     public void countRateLimited(String limit) {
         registry.counter(LIMITED, "limit", limit).increment();
     }
@@ -203,6 +210,7 @@ public final class ServerMetrics {
                 .record(nanos, TimeUnit.NANOSECONDS);
     }
 
+    /** Returns the current values of all metrics in the text format of Prometheus. */
     public String scrape() {
         // Register the gauges of each node again, because the cluster's member list may have changed.
         ClusterStatus status = log.status();

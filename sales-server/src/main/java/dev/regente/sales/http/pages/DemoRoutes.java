@@ -23,12 +23,12 @@ import java.util.concurrent.TimeUnit;
 public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwarding) {
     private static final int MAX_PAUSE_SECONDS = 60;
 
-    /** The delay before the process ends, so that the response is sent first. */
+    /** How long this node waits before it pauses or kills itself, so that the response is sent first. */
     private static final long RESPONSE_MILLIS = 100;
 
     public void addTo(RouteTable routes) {
         routes.addPost("/api/demo/pause", this::pause)
-                .addPost("/api/demo/kill", exchange -> runOnTarget(exchange, demo::kill))
+                .addPost("/api/demo/kill", exchange -> runOnTargetNode(exchange, demo::kill))
                 .addPost("/api/demo/restart", this::restart);
     }
 
@@ -38,12 +38,12 @@ public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwa
         if (seconds < 1 || seconds > MAX_PAUSE_SECONDS) {
             throw Problem.of(400, "bad-seconds", "a pause must last 1 to " + MAX_PAUSE_SECONDS + " seconds");
         }
-        return runOnTarget(exchange, () -> demo.pause(Duration.ofSeconds(seconds)));
+        return runOnTargetNode(exchange, () -> demo.pause(Duration.ofSeconds(seconds)));
     }
 
     /** {@code POST /api/demo/restart?node=}: restarts a killed node. Any running node accepts the request. */
     private CompletionStage<?> restart(ClientExchange exchange) {
-        demo.restart(findTargetNode(exchange, log.status()).id().number());
+        demo.requestRestart(findTargetNode(exchange, log.status()).id().number());
         return sendAccepted(exchange);
     }
 
@@ -52,8 +52,11 @@ public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwa
         return exchange.whenResponseSent();
     }
 
-    /** Runs the action if it is for this node; otherwise forwards the request. */
-    private CompletionStage<?> runOnTarget(ClientExchange exchange, Runnable action) {
+    /**
+     * Runs the action after a short delay if the request's parameter {@code node} names this node or is missing.
+     * Otherwise forwards the request to the named node.
+     */
+    private CompletionStage<?> runOnTargetNode(ClientExchange exchange, Runnable action) {
         ClusterStatus status = log.status();
         ClusterStatus.Node target = findTargetNode(exchange, status);
         if (status.self().equals(target.id())) {

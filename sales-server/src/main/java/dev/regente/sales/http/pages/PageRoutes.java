@@ -22,9 +22,11 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Serves the web pages from memory, the same on every node: the manager's page at {@code /}, the seller's page at
- * {@code /sell}, the cluster page at {@code /cluster}. They load nothing from other sites and contain no inline
- * scripts. They may send requests to all nodes of this cluster, so that a page keeps working when its own node fails.
+ * Serves the web pages from memory: the manager's page at {@code /}, the seller's page at {@code /sell}, and the
+ * cluster page at {@code /cluster}. Every node serves the same pages.
+ *
+ * <p>The pages load nothing from other sites and contain no inline scripts. They may send requests to all nodes of this
+ * cluster, so that a page keeps working when the node that served it fails.
  */
 public final class PageRoutes {
     private static final String FOLDER = "/dev/regente/sales/web/";
@@ -43,7 +45,7 @@ public final class PageRoutes {
     /** The scripts, styles and images by name. Each is loaded on its first request. */
     private final Map<String, Page> files = new ConcurrentHashMap<>();
 
-    @SuppressWarnings("ArrayRecordComponent") // records of this type are never compared
+    @SuppressWarnings("ArrayRecordComponent") // The content of a served file, with its media type and its ETag.
     private record Page(byte[] bytes, String type, String tag) {}
 
     public PageRoutes(RouteContext services, OriginPolicy origins) {
@@ -56,7 +58,7 @@ public final class PageRoutes {
         VIEWER.forEach(name -> files.put(name, loadFromViewer(name)));
     }
 
-    private Page findFile(String name) {
+    private Page getOrLoadFile(String name) {
         boolean isThere = files.containsKey(name)
                 || (name.matches("[a-z-]+[.](js|css|svg)") && PageRoutes.class.getResource(FOLDER + name) != null);
         if (!isThere) {
@@ -83,8 +85,9 @@ public final class PageRoutes {
     }
 
     /**
-     * Reads a file of the simulator's viewer. The result is empty if the class path does not contain the viewer: the
-     * cluster page then shows no picture, and raw election events instead of explanations.
+     * Loads a script of the simulator's trace viewer. If the viewer is not on the class path, the script is served as
+     * an empty file. The cluster page then shows no picture of the nodes, and shows raw election events instead of
+     * explanations.
      */
     private static Page loadFromViewer(String name) {
         String path = "/dev/regente/sim/view/" + name;
@@ -99,8 +102,9 @@ public final class PageRoutes {
     }
 
     public void addTo(RouteTable routes) {
-        pages.forEach((path, page) -> routes.addNonBlockingGet(path, exchange -> serve(exchange, page)));
-        routes.addNonBlockingGet("/web/{name}", exchange -> serve(exchange, findFile(exchange.pathParam("name"))));
+        pages.forEach((path, page) -> routes.addNonBlockingGet(path, exchange -> servePage(exchange, page)));
+        routes.addNonBlockingGet(
+                "/web/{name}", exchange -> servePage(exchange, getOrLoadFile(exchange.pathParam("name"))));
         ObjectNode demo =
                 ResponseJson.newObject().put("controls", services.demo().isPresent());
         demoAddress().ifPresent(address -> demo.put("address", address.toString()));
@@ -111,7 +115,7 @@ public final class PageRoutes {
         return services.demo().flatMap(DemoControls::supervisorAddress);
     }
 
-    private void serve(ClientExchange exchange, Page page) {
+    private void servePage(ClientExchange exchange, Page page) {
         // The browser revalidates the page each time, and gets 304 while it is unchanged.
         exchange.setHeader("Cache-Control", "no-cache").setHeader("ETag", page.tag());
         exchange.setHeader("Content-Security-Policy", buildContentSecurityPolicy())
@@ -135,12 +139,13 @@ public final class PageRoutes {
     }
 
     /**
-     * Adds CORS headers for pages of this cluster, and answers preflight requests. A session is sent in a header, never
-     * in a cookie, so browsers never send one on their own.
+     * Adds CORS headers if the request comes from a page of this cluster, and answers the request if it is a CORS
+     * preflight request. Allowing these cross-origin requests is safe because the session token travels in a header and
+     * never in a cookie, so a browser never attaches the token by itself.
      *
-     * @return whether the request was a preflight request
+     * @return true if the request was a preflight request and has been answered
      */
-    public boolean handleCors(ClientExchange exchange) {
+    public boolean addCorsHeadersAndAnswerPreflight(ClientExchange exchange) {
         String origin = exchange.header("Origin");
         if (origin == null || !origins.isClusterOrigin(origin)) {
             return false;

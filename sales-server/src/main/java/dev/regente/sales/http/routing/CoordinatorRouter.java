@@ -5,8 +5,8 @@ import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.exchange.Reply;
 import dev.regente.sales.http.exchange.RouteTable;
 import dev.regente.sales.log.ClusterStatus;
-import dev.regente.sales.log.LogException;
 import dev.regente.sales.log.SalesLog;
+import dev.regente.sales.log.SalesLogException;
 import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,16 +15,17 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides which node answers a request. The coordinator (the elected leader) answers the requests that it receives.
- * Other nodes redirect the client to the coordinator or forward the request there. With {@code stale=true}, a follower
- * answers reads itself and states the age of its data.
+ * Decides which node answers an HTTP request. The coordinator (the elected leader) answers the requests that it
+ * receives. Other nodes redirect the client to the coordinator or forward the request there. If a read request has the
+ * parameter {@code stale=true}, a follower answers it from its own data and says how old that data is.
  */
 public final class CoordinatorRouter {
     /** The header with the age of the data in milliseconds. */
     public static final String AGE_HEADER = "Regente-Data-Age-Millis";
 
     /**
-     * How long a request may wait for a coordinator. A failover is normally faster; otherwise the client gets an error.
+     * How long a request may wait for a coordinator before the client gets an error. A failover normally takes less
+     * time.
      */
     private static final long MAX_HOLD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -33,25 +34,25 @@ public final class CoordinatorRouter {
     private final HeldRequests heldRequests;
 
     /**
-     * A route that returns its reply, or null if it has already responded. It reports an error by throwing an exception
-     * or by failing the stage.
+     * A route that returns its reply for the router to send. The stage completes with null if the route has already
+     * sent the response itself. The route reports an error by throwing an exception or by failing the stage.
      */
-    public interface Call {
+    public interface ReplyRoute {
         CompletionStage<Reply> answer(ClientExchange exchange);
     }
 
     /**
-     * A request and how it may be answered.
+     * A request, together with the rules for routing it.
      *
-     * @param acceptsStale whether the client accepts this node's own data
-     * @param isRepeatable whether the request may be sent to a new coordinator although the old one may have executed
-     *     it
+     * @param acceptsStale whether a follower may answer from its own, possibly stale data
+     * @param isRepeatable whether the request may be sent to a new coordinator even though the old coordinator may have
+     *     executed it
      * @param endNanos the {@link System#nanoTime} until which the request may wait for a coordinator
      */
     private record Request(
-            ClientExchange exchange, Call call, boolean acceptsStale, boolean isRepeatable, long endNanos) {}
+            ClientExchange exchange, ReplyRoute call, boolean acceptsStale, boolean isRepeatable, long endNanos) {}
 
-    /** Creates a router. Held requests resume on {@code threads}. */
+    /** Creates a router. Requests that had to wait for a coordinator continue on {@code threads}. */
     public CoordinatorRouter(SalesLog log, RequestForwarder forwarding, Executor threads) {
         this.log = log;
         this.forwarding = forwarding;
@@ -59,7 +60,7 @@ public final class CoordinatorRouter {
     }
 
     /** Wraps a route so that only the coordinator answers it. */
-    public RouteTable.Route routeToCoordinator(Call call) {
+    public RouteTable.Route routeToCoordinator(ReplyRoute call) {
         return createRoute(call, false, false);
     }
 
@@ -67,37 +68,41 @@ public final class CoordinatorRouter {
      * Wraps an idempotent route so that only the coordinator answers it. After a failover the request is sent to the
      * new coordinator.
      */
-    public RouteTable.Route routeIdempotentToCoordinator(Call call) {
+    public RouteTable.Route routeIdempotentToCoordinator(ReplyRoute call) {
         return createRoute(call, false, true);
     }
 
-    /** Wraps a read so that a follower may answer it too, if the client accepts stale data. */
-    public RouteTable.Route routeRead(Call call) {
+    /**
+     * Wraps a read-only route. The coordinator answers it by default, but a follower answers it if the client accepts
+     * stale data.
+     */
+    public RouteTable.Route routeRead(ReplyRoute call) {
         return createRoute(call, true, true);
     }
 
     /**
-     * Like {@link #routeRead}, but never retries on a new coordinator, because the upload may be what
-     * crashed the old one.
+     * Wraps a read-only route that receives an uploaded file. It is routed as by {@link #routeRead}, but is never
+     * retried on a new coordinator, because the file may have caused the old coordinator to crash.
      */
-    public RouteTable.Route routeUpload(Call call) {
+    public RouteTable.Route routeUpload(ReplyRoute call) {
         return createRoute(call, true, false);
     }
 
-    private RouteTable.Route createRoute(Call call, boolean mayBeStale, boolean isRepeatable) {
+    private RouteTable.Route createRoute(ReplyRoute call, boolean mayBeStale, boolean isRepeatable) {
         return exchange -> {
             boolean acceptsStale = mayBeStale && "true".equals(exchange.queryParam("stale"));
-            return route(new Request(exchange, call, acceptsStale, isRepeatable, System.nanoTime() + MAX_HOLD_NANOS));
+            return routeRequest(
+                    new Request(exchange, call, acceptsStale, isRepeatable, System.nanoTime() + MAX_HOLD_NANOS));
         };
     }
 
     /** Answers the request, redirects or forwards it, or holds it until a coordinator is known. */
-    private CompletableFuture<Void> route(Request request) {
+    private CompletableFuture<Void> routeRequest(Request request) {
         ClientExchange exchange = request.exchange();
         if (log.isServing()) {
-            return answer(request)
+            return answerOnThisNode(request)
                     .exceptionallyCompose(failure -> isLeadershipTransfer(failure) && mayHold(request)
-                            ? hold(request, true)
+                            ? holdUntilCoordinatorKnown(request, true)
                             : CompletableFuture.failedFuture(failure));
         }
         ClusterStatus status = log.status();
@@ -111,19 +116,19 @@ public final class CoordinatorRouter {
                                     + " with a coordinator since it started; try again"));
             exchange.setHeader(AGE_HEADER, Long.toString(age));
             exchange.setStaleDataAgeMillis(age);
-            return answer(request);
+            return answerOnThisNode(request);
         }
         Optional<URI> coordinator = status.leaderHttpAddress();
         if (coordinator.isPresent()) {
             return redirectOrForward(request, status, coordinator.get());
         }
         if (mayHold(request)) {
-            return hold(request, false);
+            return holdUntilCoordinatorKnown(request, false);
         }
         throw createNoCoordinatorProblem(status);
     }
 
-    private static CompletableFuture<Void> answer(Request request) {
+    private static CompletableFuture<Void> answerOnThisNode(Request request) {
         ClientExchange exchange = request.exchange();
         return request.call()
                 .answer(exchange)
@@ -138,7 +143,7 @@ public final class CoordinatorRouter {
     }
 
     private static boolean isLeadershipTransfer(Throwable failure) {
-        return Problem.unwrapCause(failure) instanceof LogException refusal && refusal.isLeadershipMoving();
+        return Problem.unwrapCause(failure) instanceof SalesLogException refusal && refusal.isLeadershipMoving();
     }
 
     private boolean mayHold(Request request) {
@@ -146,11 +151,12 @@ public final class CoordinatorRouter {
     }
 
     /**
-     * Holds a request until a coordinator is known. {@code refused} is true if this node has just refused it during a
-     * leadership transfer.
+     * Lets a request wait until a coordinator is known, and then routes the request again.
+     *
+     * @param refused whether this node has just refused the request because it is transferring its leadership
      */
-    private CompletableFuture<Void> hold(Request request, boolean refused) {
-        return heldRequests.awaitCoordinator(refused, request.endNanos()).thenCompose(known -> route(request));
+    private CompletableFuture<Void> holdUntilCoordinatorKnown(Request request, boolean refused) {
+        return heldRequests.awaitCoordinator(refused, request.endNanos()).thenCompose(known -> routeRequest(request));
     }
 
     private CompletableFuture<Void> redirectOrForward(Request request, ClusterStatus status, URI coordinator) {
@@ -163,7 +169,7 @@ public final class CoordinatorRouter {
         if (exchange.header(RequestForwarder.HOPS_HEADER) != null || "true".equals(exchange.queryParam("forward"))) {
             return forwarding
                     .forward(exchange, coordinator, () -> hasCoordinatorChanged(coordinator))
-                    .exceptionallyCompose(failure -> handleForwardFailure(request, Problem.unwrapCause(failure)));
+                    .exceptionallyCompose(failure -> retryOrFailForwarding(request, Problem.unwrapCause(failure)));
         }
         String query = exchange.queryString() == null ? "" : "?" + exchange.queryString();
         exchange.setHeader("Location", toBaseUrl(coordinator) + exchange.path() + query)
@@ -187,10 +193,10 @@ public final class CoordinatorRouter {
      * Handles a failure to forward a request. If the coordinator changed meanwhile and the request is idempotent, sends
      * the request to the new coordinator; otherwise the request fails.
      */
-    private CompletableFuture<Void> handleForwardFailure(Request request, Throwable failure) {
+    private CompletableFuture<Void> retryOrFailForwarding(Request request, Throwable failure) {
         if (failure instanceof RequestForwarder.CoordinatorMoved) {
             return request.isRepeatable()
-                    ? route(request)
+                    ? routeRequest(request)
                     : CompletableFuture.failedFuture(RequestForwarder.createResponseLostProblem(false));
         }
         return CompletableFuture.failedFuture(failure);

@@ -10,16 +10,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Holds requests while the coordinator (the leader) changes. A held request continues as soon as a new coordinator is
- * available, which is sooner than a client would retry after an error. Held requests occupy no thread, and both their
- * number and their waiting time are limited. Thread-safe.
+ * Lets HTTP requests wait while the coordinator (the leader) changes. A waiting request is said to be held. It
+ * continues as soon as a new coordinator is available, which is sooner than the client would retry after an error. Held
+ * requests occupy no thread, and both their number and their waiting time are limited. Thread-safe.
  */
 final class HeldRequests {
     private static final int MAX_HELD = 1_000;
     private static final long POLL_MILLIS = 1;
     /**
-     * How long to wait before retrying on the same coordinator after it refused a request during a leadership transfer.
-     * The retry is needed because the transfer may fail.
+     * How long a request waits after this node refused it because of a leadership transfer. If this node is still the
+     * coordinator after that time, the transfer may have failed, so the request is tried here again.
      */
     private static final long RETRY_HERE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -29,7 +29,14 @@ final class HeldRequests {
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicBoolean pollScheduled = new AtomicBoolean();
 
-    /** A held request. {@code refused} is true if this node, as the coordinator, has just refused it. */
+    /**
+     * A request that waits for a coordinator.
+     *
+     * @param known is completed to let the request continue
+     * @param refused whether this node, as the coordinator, refused the request because of a leadership transfer
+     * @param sinceNanos when the request began to wait
+     * @param endNanos when the request stops waiting at the latest
+     */
     private record HeldRequest(CompletableFuture<Void> known, boolean refused, long sinceNanos, long endNanos) {
         boolean shouldResume(boolean serving, boolean coordinatorKnown, long now) {
             return now - endNanos > 0
@@ -66,11 +73,11 @@ final class HeldRequests {
     private void schedulePoll() {
         if (!pollScheduled.getAndSet(true)) {
             CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS, threads)
-                    .execute(this::poll);
+                    .execute(this::resumeReadyRequests);
         }
     }
 
-    private void poll() {
+    private void resumeReadyRequests() {
         pollScheduled.set(false);
         boolean serving = log.isServing();
         boolean coordinatorKnown = serving || log.status().leaderHttpAddress().isPresent();

@@ -28,8 +28,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Forwards requests to another node, usually the coordinator (the leader), on behalf of web pages, which cannot follow
- * a redirect to another origin.
+ * Forwards an HTTP request to another node, usually the coordinator (the leader), and relays the response. Web pages
+ * need this, because they cannot follow a redirect to another origin.
  */
 public final class RequestForwarder {
     /** The header that counts how often a request was forwarded. */
@@ -61,12 +61,14 @@ public final class RequestForwarder {
     /**
      * Creates a forwarder.
      *
-     * @param certificate provides the authorities that signed the other nodes' certificates
-     * @param proxyTrust the trusted authorities if this node has no certificate; empty for the JVM's defaults
+     * @param certificate this node's HTTPS certificate, whose SSL context also determines which certificates of other
+     *     nodes are trusted
+     * @param proxyTrust the trusted certificate authorities if this node has no certificate; empty for the JVM's
+     *     defaults
      * @param plainAllowed whether requests may be forwarded to another machine unencrypted
-     * @param secret the value that proves to other nodes that this node forwarded a request; see
-     *     {@link SalesLog#secret}
-     * @param extraTime how much longer than usual the response may take, by request path
+     * @param secret the value that proves to other nodes that this node forwarded a request; see {@link
+     *     SalesLog#secret}
+     * @param extraTime the time that is added to the usual response timeout, for each request path that needs more
      */
     public RequestForwarder(
             Executor threads,
@@ -100,8 +102,9 @@ public final class RequestForwarder {
     }
 
     /**
-     * Returns whether a request may be forwarded to the coordinator: once, or up to {@link #MAX_HOPS} times if the
-     * nodes share an address and the request may have come back to this node.
+     * Returns whether a request may be forwarded to the coordinator. Normally a request is forwarded only once. If this
+     * node and the coordinator advertise the same address, that of a proxy, a forwarded request may reach a follower
+     * again. It may then be forwarded up to {@link #MAX_HOPS} times.
      */
     static boolean mayForward(ClientExchange exchange, ClusterStatus status) {
         int hops = countHops(exchange);
@@ -145,7 +148,8 @@ public final class RequestForwarder {
         }
         CompletableFuture<HttpResponse<InputStream>> sent =
                 client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-        // Either the response or a coordinator change completes this future, so only one of them is handled.
+        // This future is completed by the response or by a change of coordinator, whichever comes first. The later of
+        // the two is ignored.
         CompletableFuture<HttpResponse<InputStream>> answered = sent.thenApply(answer -> answer);
         abandonIfMoved(sent, answered, hasMoved);
         return answered.thenAcceptAsync(answer -> relay(exchange, answer, readOnly), threads)

@@ -1,6 +1,6 @@
 /**
- * Routes each request to the node that may answer it. {@code CoordinatorRouter} answers on the coordinator (the
- * leader), and otherwise redirects or forwards the request. During a failover it holds requests briefly until a new
- * coordinator is known.
+ * Routes each HTTP request to the node that may answer it. {@code CoordinatorRouter} answers a request locally if this
+ * node is the coordinator (the leader). Otherwise it redirects or forwards the request to the coordinator. During a
+ * failover, it lets requests wait briefly until a new coordinator is known.
  */
 package dev.regente.sales.http.routing;

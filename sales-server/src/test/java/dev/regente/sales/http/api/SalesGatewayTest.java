@@ -8,7 +8,7 @@ import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.DemoData;
 import dev.regente.sales.http.HttpFixture;
 import dev.regente.sales.http.node.RouteContext;
-import dev.regente.sales.log.LogException;
+import dev.regente.sales.log.SalesLogException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SalesGatewayTest {
-    private static final Value.Bytes SEED = CommandCodec.encode(DemoData.createFixedDateSeed("hash"));
+    private static final Value.Bytes SEED = CommandCodec.encode(DemoData.createLoadCommandWithFixedDates("hash"));
 
     @TempDir
     Path dir;
@@ -45,8 +45,8 @@ class SalesGatewayTest {
             var answer = api.submit(SEED).toCompletableFuture();
             gate.complete(null);
             Throwable failure = catchThrowable(answer::join).getCause();
-            assertThat(failure).isInstanceOf(LogException.class).hasMessage("the node is shutting down");
-            assertThat(((LogException) failure).isCertainlyNotDone()).isFalse();
+            assertThat(failure).isInstanceOf(SalesLogException.class).hasMessage("the node is shutting down");
+            assertThat(((SalesLogException) failure).isCertainlyNotDone()).isFalse();
         }
     }
 }

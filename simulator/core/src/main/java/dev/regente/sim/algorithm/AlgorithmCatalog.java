@@ -33,13 +33,15 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The catalogue of simulated election algorithms, by the name that a scenario gives in {@code cluster.algorithm}. It
- * does not include the election library's own {@code bully} and {@code ring} with a failure detector.
+ * The catalogue of simulated election algorithms, by the name that a scenario gives in {@code cluster.algorithm}. If a
+ * scenario runs {@code bully} or {@code ring} with a failure detector, it uses the election library's own
+ * implementation, which is not in this catalogue.
  *
- * <p>A kernel is a protocol, written as a deterministic state machine.
+ * <p>A kernel is a protocol, written as a deterministic state machine. The claims of an algorithm are the properties
+ * that it guarantees, each with the assumptions that the property needs.
  */
 public final class AlgorithmCatalog {
-    private static final Map<String, Set<Assumption>> CRASH_STOP = oneLeaderClaimAssuming(
+    private static final Map<String, Set<Assumption>> CRASH_STOP = createOneLeaderClaim(
             Assumption.NO_LOSS,
             Assumption.SYNCHRONY,
             Assumption.FIFO,
@@ -47,9 +49,9 @@ public final class AlgorithmCatalog {
             Assumption.OWN_IDENTITY,
             Assumption.CLOCK_BOUND);
     private static final Map<String, Set<Assumption>> NO_FAILURES =
-            oneLeaderClaimAssuming(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.NO_DUPLICATES);
+            createOneLeaderClaim(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.NO_DUPLICATES);
     private static final Map<String, Set<Assumption>> ORDERED_RING =
-            oneLeaderClaimAssuming(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.NO_DUPLICATES, Assumption.FIFO);
+            createOneLeaderClaim(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.NO_DUPLICATES, Assumption.FIFO);
 
     private static final SimulatedAlgorithm BULLY = defineFullyConnected(
             "bully", "the textbook Bully election, without a failure detector", CRASH_STOP, TextbookBully::new);
@@ -57,8 +59,7 @@ public final class AlgorithmCatalog {
     private static final SimulatedAlgorithm LIST_RING = new ClassicRingAlgorithm(
             "list-ring",
             "ring election in which one message collects all node ids (Tanenbaum and van Steen)",
-            oneLeaderClaimAssuming(
-                    Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.SYNCHRONY, Assumption.ONE_STARTER),
+            createOneLeaderClaim(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.SYNCHRONY, Assumption.ONE_STARTER),
             (settings, initial, nodes) -> new ListRing(settings, initial, Math.max(RingMessage.MOST_IDS, nodes)));
 
     /**
@@ -71,7 +72,7 @@ public final class AlgorithmCatalog {
             defineFullyConnected(
                     "bully-1982",
                     "the Bully election as originally published (Garcia-Molina 1982)",
-                    oneLeaderClaimAssuming(
+                    createOneLeaderClaim(
                             Assumption.NO_LOSS,
                             Assumption.FIFO,
                             Assumption.SYNCHRONY,
@@ -86,7 +87,7 @@ public final class AlgorithmCatalog {
             defineFullyConnected(
                     "bully-grant",
                     "Bully variant: the initiator appoints the highest node that answers (Kordafshari et al. 2005)",
-                    oneLeaderClaimAssuming(
+                    createOneLeaderClaim(
                             Assumption.NO_LOSS,
                             Assumption.SYNCHRONY,
                             Assumption.FIFO,
@@ -198,7 +199,7 @@ public final class AlgorithmCatalog {
     }
 
     /**
-     * Defines an algorithm in which a majority confirms the leader. Nodes start an election at time 0 only if the
+     * Defines an algorithm in which a majority confirms the leader. Its nodes start an election at time 0 only if the
      * scenario says so.
      */
     private static SimulatedAlgorithm defineMajorityBased(
@@ -214,7 +215,7 @@ public final class AlgorithmCatalog {
     }
 
     private static SimulatedAlgorithm loadUserAlgorithm(String algorithm) {
-        // The browser's ServiceLoader has no findFirst(), so this uses the iterator.
+        // This code also runs in the browser, where ServiceLoader has no findFirst(), so it uses the iterator.
         Iterator<KernelClasses> providers = ServiceLoader.load(
                         KernelClasses.class, KernelClasses.class.getClassLoader())
                 .iterator();
@@ -230,12 +231,13 @@ public final class AlgorithmCatalog {
                 : defineFullyConnected(algorithm, "a class of your own", Map.of(), kernels.findKernelClass(name));
     }
 
-    private static Map<String, Set<Assumption>> oneLeaderClaimAssuming(Assumption first, Assumption... more) {
+    /** Returns the claims of an algorithm that guarantees only one leader at a time, under the given assumptions. */
+    private static Map<String, Set<Assumption>> createOneLeaderClaim(Assumption first, Assumption... more) {
         return Map.of("one-leader-at-a-time", EnumSet.of(first, more));
     }
 
     /** Returns the built-in algorithms, in the order in which documents list them. */
-    public static List<SimulatedAlgorithm> all() {
+    public static List<SimulatedAlgorithm> listBuiltInAlgorithms() {
         return ALL;
     }
 
@@ -253,7 +255,10 @@ public final class AlgorithmCatalog {
         return cluster.algorithm().startsWith(CLASS_PREFIX);
     }
 
-    /** Returns the name after {@code process:}; empty if the cluster runs no kernel in a child process. */
+    /**
+     * Returns the name of the external program that the cluster runs as its kernel, such as {@code bully} for the
+     * algorithm {@code process:bully}. Empty if the kernel is not an external program.
+     */
     public static Optional<String> processName(Scenario.Cluster cluster) {
         String algorithm = cluster.algorithm();
         return algorithm.startsWith(PROCESS_PREFIX)
@@ -269,9 +274,9 @@ public final class AlgorithmCatalog {
     }
 
     /**
-     * Returns the built-in algorithm or the user's kernel that {@code cluster} selects. Without a failure detector,
-     * {@code bully} and {@code ring} are the textbook's Bully and the textbook's ring, whose message collects a list of
-     * ids. The result is empty if the name selects one of the election library's own algorithms.
+     * Returns the built-in algorithm or the user's kernel that {@code cluster} selects. If the cluster has no failure
+     * detector (heartbeats are off), {@code bully} selects the textbook Bully, and {@code ring} selects {@code
+     * list-ring}. The result is empty if the name selects one of the election library's own algorithms.
      *
      * @throws dev.regente.sim.scenario.ScenarioException if the named class is not a kernel
      */

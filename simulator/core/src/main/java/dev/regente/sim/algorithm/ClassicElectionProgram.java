@@ -12,7 +12,7 @@ import java.util.Set;
 /**
  * A simulated program whose nodes run Bully or Ring at the safety level {@code classic}, where no majority confirms the
  * leader. If the scenario asks for a perfect failure detector, each kernel (a protocol state machine) is wrapped in a
- * {@link DetectorKernel}.
+ * {@link OracleDetectorKernel}.
  */
 public final class ClassicElectionProgram implements Program {
 
@@ -22,7 +22,7 @@ public final class ClassicElectionProgram implements Program {
     private final Maker kernels;
     private final Set<NodeId> started = new HashSet<>(); // never iterated: its order is undefined
 
-    /** Creates the kernel of one process. */
+    /** Creates the kernel of a node, each time the node starts. */
     @FunctionalInterface
     public interface Maker {
         /** Creates a kernel for {@code node}; {@code first} tells whether the node is starting for the first time. */
@@ -39,8 +39,9 @@ public final class ClassicElectionProgram implements Program {
     }
 
     /**
-     * Creates the program for a ring. A ring of more than {@link Program#MOST_ANNOUNCED} nodes starts with its
-     * connections open, to avoid an event for each pair of nodes.
+     * Creates the program for a ring. Normally each connection is announced to its nodes by an event. To avoid an event
+     * for each pair of nodes, a ring of more than {@link Program#MOST_ANNOUNCED} nodes starts with its connections
+     * already open, unless its failure detector or its network settings need those events.
      *
      * @param connected whether kernels are notified when a connection opens or closes
      */
@@ -60,12 +61,13 @@ public final class ClassicElectionProgram implements Program {
         this.kernels = kernels;
     }
 
+    /** Creates the kernels that a starting node runs; here, only the election kernel. */
     @Override
     public List<Part<?>> parts(NodeId node) {
         Kernel<ElectionMessage> kernel = kernels.createKernel(node, started.add(node));
         boolean oracle = cluster.detector().oracle();
         return List.of(
-                new Part<>(SimulatedAlgorithm.PART, oracle ? new DetectorKernel(kernel, node, cluster) : kernel));
+                new Part<>(SimulatedAlgorithm.PART, oracle ? new OracleDetectorKernel(kernel, node, cluster) : kernel));
     }
 
     @Override

@@ -20,12 +20,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A ring algorithm that uses the election library's kernels (deterministic state machines) for the safety level
- * {@code classic}, at which no majority confirms the leader.
+ * A simulated ring election that uses the election library's kernels (deterministic state machines) for the safety
+ * level {@code classic}, at which no majority confirms the leader.
  *
  * <p>If something can fail in the scenario (it has a failure detector, nodes that are down, or faults), each node
  * acknowledges the messages of its predecessor, and nodes skip a silent successor after the timeout. In a scenario
- * without failures they neither acknowledge nor skip, so that message counts match the papers.
+ * without failures they neither acknowledge nor skip, so that the message counts match those in the published papers.
+ *
+ * @param claims the properties that the algorithm guarantees, each with the assumptions that it needs
  */
 record ClassicRingAlgorithm(String name, String description, Map<String, Set<Assumption>> claims, KernelFactory kernel)
         implements SimulatedAlgorithm {
@@ -59,8 +61,9 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
     }
 
     /**
-     * Adds the assumption of an accurate failure detector if nodes can be skipped, because skipping a running node can
-     * produce a second leader.
+     * Returns the guaranteed properties, each with the assumptions that it needs in this scenario. If nodes can be
+     * skipped, each property also needs an accurate failure detector, because skipping a running node can produce a
+     * second leader.
      */
     @Override
     public Map<String, Set<Assumption>> claims(Scenario scenario) {
@@ -111,7 +114,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
                     List.of(),
                     isRejoining || (first && cluster.starters().starts(node, cluster.initialLeader() == null)),
                     true,
-                    faultFree ? 0 : oracle ? DetectorKernel.UNLIMITED_NANOS : cluster.timeoutNanos(),
+                    faultFree ? 0 : oracle ? OracleDetectorKernel.UNLIMITED_NANOS : cluster.timeoutNanos(),
                     faultFree || cluster.without().contains(SUCCESSOR_LIST)
                             ? 1
                             : Math.max(1, cluster.ids().size() - 1),
@@ -127,7 +130,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
 
     /** Classifies a message as part of the election, of the announcement, or of failure detection. */
     @Override
-    public SystemRun.Purpose purposeOf(Object message) {
+    public SystemRun.Purpose classifyMessage(Object message) {
         ElectionMessage.Body body = ((ElectionMessage) message).body();
         if (body instanceof Heartbeat || body instanceof HopAck) {
             return SystemRun.Purpose.LIVENESS;

@@ -22,7 +22,8 @@ public interface KernelClasses {
     /**
      * Returns a factory of kernels that run in the external program called {@code name}.
      *
-     * @throws dev.regente.sim.scenario.ScenarioException if the user has named no such program, or it does not start
+     * @throws dev.regente.sim.scenario.ScenarioException if the user has given no program of that name on the command
+     *     line, or the program does not start
      */
     Function<Setting, Kernel<?>> findProgram(String name);
 }

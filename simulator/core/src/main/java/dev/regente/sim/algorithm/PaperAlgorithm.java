@@ -45,8 +45,8 @@ public record PaperAlgorithm(
     }
 
     /**
-     * Returns true for Bully and for users' kernels, which learn from {@code LinkDown} and {@code LinkUp} events which
-     * nodes are down.
+     * Returns whether the algorithm can use an oracle, a simulated failure detector that reports crashed nodes through
+     * {@code LinkDown} and {@code LinkUp} events. Only Bully and users' kernels can.
      */
     @Override
     public boolean supportsOracleDetector() {
@@ -55,6 +55,10 @@ public record PaperAlgorithm(
                 || name.startsWith(AlgorithmCatalog.PROCESS_PREFIX);
     }
 
+    /**
+     * Returns whether a scenario may start an election on demand and number its nodes from 0, as textbook exercises do.
+     * Only Bully supports that.
+     */
     @Override
     public boolean supportsTextbookExercises() {
         return name.equals("bully");
@@ -98,9 +102,9 @@ public record PaperAlgorithm(
         }
 
         /**
-         * Returns the initial leader, or null. The Bully variant in the textbook by Coulouris et al. must know which
-         * leader failed, so if the scenario names no initial leader and the highest node is down, that node counts as
-         * the former leader.
+         * Returns the leader at time 0, or null. Usually that is the leader which the scenario names. The Bully variant
+         * in the textbook by Coulouris et al. must know which leader has failed. For that variant, if the scenario
+         * names no leader and the highest node is down, the highest node counts as the initial leader.
          */
         private NodeId findInitialLeader() {
             if (cluster.initialLeader() != null
@@ -117,6 +121,7 @@ public record PaperAlgorithm(
             return cluster.hasTextbookRules();
         }
 
+        /** Creates the kernels that a starting node runs; here, only the election kernel. */
         @Override
         public List<Part<?>> parts(NodeId node) {
             Integer index = indexes.get(node);
@@ -174,7 +179,7 @@ public record PaperAlgorithm(
 
     /** Classifies a message as part of the election, of the announcement, or of failure detection. */
     @Override
-    public SystemRun.Purpose purposeOf(Object message) {
+    public SystemRun.Purpose classifyMessage(Object message) {
         return message instanceof CountedMessage counted
                 ? SystemRun.Purpose.valueOf(counted.purpose().name())
                 : SystemRun.Purpose.ELECTION;

@@ -16,7 +16,7 @@ import java.util.Set;
  */
 public interface SimulatedAlgorithm {
 
-    /** The name under which the election kernel runs on each node, next to any other kernels. */
+    /** The name of the election kernel among the parts of a node. A part is one of the kernels that the node runs. */
     String PART = "election";
 
     /** Returns the value of {@code cluster.algorithm} that selects this algorithm. */
@@ -34,22 +34,24 @@ public interface SimulatedAlgorithm {
     Program createProgram(Scenario scenario);
 
     /** Returns the category under which a message is counted. It is the same for all messages of one type. */
-    SystemRun.Purpose purposeOf(Object message);
+    SystemRun.Purpose classifyMessage(Object message);
 
     /**
-     * Returns how many node ids a message carries, which is used to compute the bit complexity. Returns 0 if the
-     * algorithm sends no ids.
+     * Returns how many node ids a message carries, or 0 if the algorithm sends no ids. The report uses this number to
+     * compute the bit complexity, that is, how many bits the algorithm sends.
      */
     int countCarriedIds(Object message);
 
     /**
-     * Returns the properties that the algorithm claims to have, each with the assumptions that it needs; see {@code
-     * docs/simulator/scenario-format.md} for the names. A property that is not listed is never claimed.
+     * Returns the properties that the algorithm guarantees, such as {@code one-leader-at-a-time}, each with the
+     * assumptions that it needs. The algorithm does not guarantee a property that is not listed. See {@code
+     * docs/simulator/scenario-format.md} for the names.
      */
     Map<String, Set<Assumption>> claims();
 
     /**
-     * Returns the claims in the given scenario, whose settings may make the algorithm rely on more than its paper does.
+     * Returns the properties that the algorithm guarantees in the given scenario. Some settings of a scenario make a
+     * property need more assumptions than {@link #claims()} lists.
      */
     default Map<String, Set<Assumption>> claims(Scenario scenario) {
         return claims();

@@ -18,16 +18,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The happens-before graph of a run (Lamport, 1978). Each event has up to two predecessors: the previous event on its
- * node, and the event that sent its message, started its timer or requested its write. The causal past of an event is
- * everything that can be reached along these edges.
+ * The happens-before graph of a run (Lamport, 1978). Events are identified by their number in the run. Each event has
+ * up to two predecessors: the previous event on its node, and the event that sent its message, started its timer or
+ * requested its write. The causal past of an event is everything that can be reached along these edges.
  *
- * <p>An event that leaves its node unchanged (same saved state, no timer started or stopped, nothing written), such as
- * the rejection of a message, precedes only the events caused by its own messages and requests. It is not a predecessor
- * of later events on its node, because they would have happened anyway.
+ * <p>Some events, such as the rejection of a message, leave their node unchanged: the saved state is the same, no timer
+ * is started or stopped, and nothing is written. Such an event is not a predecessor of later events on its node,
+ * because those would have happened anyway. It precedes only the events that its own messages and requests cause.
  *
  * <p>Faults and repairs, such as a partition, send no messages but may influence everything after them. So they belong
- * to every causal past that ends after them.
+ * to the causal past of every later event.
  */
 public final class CausalGraph implements Checker {
     private static final Pattern NODE = Pattern.compile("\\bn([0-9]{1,9})\\b");
@@ -43,15 +43,17 @@ public final class CausalGraph implements Checker {
     private int size;
 
     /**
-     * Creates an empty graph. For a violation of mutual exclusion, such as two leaders, the graph must know when each
-     * node acquired the exclusive role.
+     * Creates an empty graph. To explain a violation such as two leaders at once, the graph must know when each node
+     * acquired a role that only one node may have, such as the leadership.
      *
-     * @param holds tests whether a node's notification says that the node has acquired that role
+     * @param holds tests whether a notification that a node publishes says that the node has acquired that exclusive
+     *     role
      */
     public CausalGraph(Predicate<Notice> holds) {
         this.holds = holds;
     }
 
+    /** Adds the event that was just handled to the graph. */
     @Override
     public void after(Occurrence o, World where) {
         if (size == before.length) {
@@ -62,7 +64,7 @@ public final class CausalGraph implements Checker {
         if (o.node() != null && o.kind() != Occurrence.Kind.DROPPED) {
             previous = lastChange.get(o.node());
             last.put(o.node(), size);
-            if (changesNode(o, where)) {
+            if (recordStateAndDetectChange(o, where)) {
                 lastChange.put(o.node(), size);
             }
             if (o.notices().stream().anyMatch(holds)) {
@@ -75,8 +77,8 @@ public final class CausalGraph implements Checker {
         size++;
     }
 
-    /** Returns whether the event changed its node. */
-    private boolean changesNode(Occurrence o, World where) {
+    /** Returns whether the event changed its node, and stores the kernel's state for comparison with the next event. */
+    private boolean recordStateAndDetectChange(Occurrence o, World where) {
         if (o.part() == null) {
             return true;
         }

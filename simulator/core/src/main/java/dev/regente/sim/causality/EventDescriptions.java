@@ -22,7 +22,12 @@ final class EventDescriptions {
 
     private EventDescriptions() {}
 
-    /** The text of a message that is sent to one or more nodes, and the text that says whether it arrives. */
+    /**
+     * The description of a message that is sent to one or more nodes.
+     *
+     * @param content the message's type and fields
+     * @param fate what the network does with the message, such as ", which is lost"; empty for a normal delivery
+     */
     private record SentMessage(String content, String fate) {}
 
     static boolean willArrive(Occurrence.Fate fate) {
@@ -116,7 +121,7 @@ final class EventDescriptions {
         return open < 0 ? type : abbreviate(type + text.substring(open));
     }
 
-    /** Removes empty fields, and turns nanoseconds into seconds. */
+    /** Shortens the {@code toString()} text of a record: removes empty fields, and turns nanoseconds into seconds. */
     static String abbreviate(String record) {
         Matcher nanos = NANOS.matcher(EMPTY_FIELD.matcher(record).replaceAll(""));
         String text = nanos.replaceAll(

@@ -17,19 +17,20 @@ import java.util.TreeMap;
  * two runs.
  */
 public final class EventsByNode implements Checker {
-    /** The name that replaces a node's name for events that concern several nodes, such as a partition. */
+    /** The name that is used in place of a node's name for events that concern several nodes, such as a partition. */
     static final String WORLD = "the network";
 
     /**
-     * An event.
+     * A recorded event.
      *
      * @param number the index of the event in the run
+     * @param place the name of the node on which the event happened, or {@link #WORLD}
      * @param what the event and its effects, without times and without sent messages
-     * @param sent for each message sent: the receiver, and the message type followed by what the network did with the
-     *     message
+     * @param sent two strings for each message sent: the receiver, and a text with the message type and what the
+     *     network did with the message
      * @param peer the other node that took part; null for none
      * @param line the event formatted as a line of a trace
-     * @param cause the number of the event that caused it; -1 for none
+     * @param cause the number of the event that caused this event; -1 for none
      */
     record Entry(
             int number,
@@ -44,6 +45,7 @@ public final class EventsByNode implements Checker {
     private final List<Entry> all = new ArrayList<>();
     private final Map<String, List<Entry>> byPlace = new TreeMap<>();
 
+    /** Records the event that was just handled. */
     @Override
     public void after(Occurrence o, World world) {
         String place = o.node() == null ? WORLD : o.node().toString();

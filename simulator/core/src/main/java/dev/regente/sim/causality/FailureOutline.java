@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /**
  * Summarizes a failed run in a few numbered steps: its faults, its leader changes, and the events of the application.
- * Unlike {@link CausalStory}, it omits how leaders were elected, and includes events that did not causally precede the
+ * Unlike {@link ViolationExplainer}, it omits how leaders were elected, and includes events that did not causally precede the
  * violation, such as a crash or a message that never arrived.
  */
 public final class FailureOutline implements Checker {
@@ -43,6 +43,10 @@ public final class FailureOutline implements Checker {
     private final List<Step> steps = new ArrayList<>();
     private final Set<Long> applicationMessages = new TreeSet<>();
 
+    /**
+     * Adds the event that was just handled to the outline, if it is a fault, a leader change or an event of the
+     * application.
+     */
     @Override
     public void after(Occurrence o, World world) {
         switch (o.kind()) {
@@ -117,8 +121,9 @@ public final class FailureOutline implements Checker {
     }
 
     /**
-     * Returns the steps as numbered lines. If there are too many, it prefers later steps, and steps that mention the
-     * same values as the last notification that the application published.
+     * Returns the steps as numbered lines. If there are more than {@link #MAX_STEPS}, some are omitted. The method then
+     * prefers to keep later steps, and steps that mention the same values as the application's last notification,
+     * because the violation probably concerns those values.
      */
     public List<String> formatSteps() {
         Set<String> disputed = steps.stream()
@@ -146,7 +151,11 @@ public final class FailureOutline implements Checker {
         return lines;
     }
 
-    /** Ranks a step. If the outline is too long, the steps with the highest ranks are omitted first. */
+    /**
+     * Ranks a step. If the outline is too long, the steps with the highest ranks are omitted first.
+     *
+     * @param disputed the field values in the application's last notification
+     */
     private static int rankForOmission(Step step, Set<String> disputed) {
         boolean isRelated = !disputed.isEmpty() && step.values().containsAll(disputed);
         return switch (step.kind()) {

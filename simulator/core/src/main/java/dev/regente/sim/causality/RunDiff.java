@@ -12,8 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Finds where two runs differ, by comparing the causal order of their events and ignoring their times. Two events match
- * if they have the same description, their causes match, and so do all earlier events of their nodes.
+ * Finds where two simulated runs differ, by comparing the causal order of their events and ignoring their times. An
+ * event of one run matches an event of the other if both have the same description, their causes match, and all earlier
+ * events on the same node match.
  */
 public final class RunDiff {
     private final EventsByNode one;
@@ -63,17 +64,21 @@ public final class RunDiff {
      * The first difference between two runs.
      *
      * @param place the name of the node where the runs differ
-     * @param here the number of the event in the first run; -1 if the node has no more events there
-     * @param there the number of the event in the second run; -1 if the node has no more events there
+     * @param here the number of the differing event in the first run; -1 if the node has no more events in that run
+     * @param there the number of the differing event in the second run; -1 if the node has no more events in that run
      * @param lineHere the event of the first run as a line of a trace, or "(nothing more happens here)"
+     * @param lineThere the event of the second run, in the same format
      * @param same the number of events that match, summed over all nodes
      */
     public record Divergence(String place, int here, int there, String lineHere, String lineThere, int same) {}
 
-    /** An event that only one of the runs has. */
-    public record Single(int event, String line) {}
+    /** An event that only one of the runs has, with its number in that run and its line in the trace. */
+    public record UnmatchedEvent(int event, String line) {}
 
-    /** The first pair of events on a node that do not match; one is null if that run has no more events there. */
+    /**
+     * The first pair of events on a node that do not match: {@code here} is from the first run, and {@code there} from
+     * the second. Either is null if the node has no more events in that run.
+     */
     private record Mismatch(String place, Entry here, Entry there) {
         long atNanos() {
             return Math.min(
@@ -152,22 +157,24 @@ public final class RunDiff {
     }
 
     /** Returns the events that only the first run has, in their order. */
-    public List<Single> eventsOnlyInFirstRun() {
+    public List<UnmatchedEvent> eventsOnlyInFirstRun() {
         return findEventsOnlyIn(one, other);
     }
 
     /** Returns the events that only the second run has, in their order. */
-    public List<Single> eventsOnlyInSecondRun() {
+    public List<UnmatchedEvent> eventsOnlyInSecondRun() {
         return findEventsOnlyIn(other, one);
     }
 
-    private List<Single> findEventsOnlyIn(EventsByNode mine, EventsByNode theirs) {
+    private List<UnmatchedEvent> findEventsOnlyIn(EventsByNode mine, EventsByNode theirs) {
         List<Entry> only = new ArrayList<>();
         for (String place : common) {
             only.addAll(findSurplusEvents(comparableEntriesOf(mine, place), comparableEntriesOf(theirs, place)));
         }
         only.sort(Comparator.comparingInt(Entry::number));
-        return only.stream().map(each -> new Single(each.number(), each.line())).toList();
+        return only.stream()
+                .map(each -> new UnmatchedEvent(each.number(), each.line()))
+                .toList();
     }
 
     /** Returns the events that occur more often in the first list than in the second. */

@@ -1,2 +1,5 @@
-/** Causality in a run: happens-before, the causal past of a violation, and the comparison of two runs. */
+/**
+ * Explains simulated runs by cause and effect. The classes record which event caused which, list the events that led to
+ * a violation, and find where two runs differ.
+ */
 package dev.regente.sim.causality;

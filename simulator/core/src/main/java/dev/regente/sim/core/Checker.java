@@ -1,8 +1,9 @@
 package dev.regente.sim.core;
 
 /**
- * Observes a simulated run, usually to check a property and report its violations. It is called after every event, so
- * it should look only at the node concerned. Every run needs a new instance. A checker must not change anything.
+ * Observes a simulated run, usually to check a property and report its violations. A checker is called after every
+ * event, so to stay fast it should look only at the node on which the event happened. Every run needs a new instance. A
+ * checker must not change the simulation.
  */
 public interface Checker {
 

@@ -11,12 +11,13 @@ import java.util.Optional;
  * The only source of randomness in a simulated run. It draws each choice from a seed or repeats it from a recording,
  * and records it so that the run can be replayed.
  *
- * <p>Each choice has a label, which names its stream. With a seed, each stream has its own random generator, so that
- * one more fault, node or link does not change what the other streams draw. A choice is recorded as its distance from
- * the smallest allowed value; a choice with only one possible value is neither drawn nor recorded.
+ * <p>Each choice has a label that says what it is for, and all choices with one label form a stream. With a seed, each
+ * stream has its own random generator, so that one more fault, node or link does not change what the other streams
+ * draw. A choice is recorded as its offset from the smallest allowed value: a 7 from the range 5 to 9 is recorded as 2.
+ * A choice with only one possible value is neither drawn nor recorded.
  *
- * <p>Not thread-safe. Never throws because of a recording: a replay that no longer fits its recording continues with
- * the seed, and {@link #divergence} reports where it diverged.
+ * <p>If a replay asks for a choice that does not fit the recording, no exception is thrown. The run continues with
+ * choices drawn from the seed, and {@link #divergence} reports where it diverged. Not thread-safe.
  */
 public final class Choices {
     private final long seed;
@@ -45,30 +46,38 @@ public final class Choices {
         this.recording = record ? new Recording() : null;
     }
 
-    /** Draws all choices from a seed. */
+    /** Creates a source that draws all choices from a seed. */
     public static Choices seeded(long seed) {
         return new Choices(seed, null, true, false, null, true);
     }
 
-    /** Draws all choices from a seed and keeps no recording, which saves memory in long measurements. */
+    /**
+     * Creates a source that draws all choices from a seed and keeps no recording, which saves memory in long
+     * measurements.
+     */
     public static Choices unrecorded(long seed) {
         return new Choices(seed, null, true, false, null, false);
     }
 
-    /** Repeats a recording; {@link #divergence} says where the run no longer fits it. */
+    /**
+     * Creates a source that repeats a recording; {@link #divergence} says where the run no longer fits the recording.
+     */
     public static Choices replay(Recording recording) {
         return new Choices(0, recording, true, false, null, true);
     }
 
-    /** Repeats the first {@code length} choices of a recording, then draws from the seed as {@link #seeded} would. */
+    /**
+     * Creates a source that repeats the first {@code length} choices of a recording, and then draws from the seed as
+     * {@link #seeded} would.
+     */
     public static Choices prefix(Recording recording, int length, long seed) {
         return new Choices(seed, recording.prefix(length), true, false, null, true);
     }
 
     /**
-     * Takes the choices from a list of numbers, ignoring labels. Each number is reduced modulo the size of the range,
-     * and all choices are zero once the list ends. Zero is always the simplest choice, so a property-based testing tool
-     * that shortens the list and lowers its numbers simplifies the run.
+     * Creates a source that takes the choices from a list of numbers, ignoring labels. Each number is reduced modulo
+     * the size of the range, and all choices are zero once the list ends. Zero is always the simplest choice, so a
+     * property-based testing tool that shortens the list and lowers its numbers simplifies the run.
      */
     public static Choices ofInts(List<Integer> numbers) {
         Recording script = new Recording();
@@ -78,9 +87,10 @@ public final class Choices {
     }
 
     /**
-     * Repeats each stream independently of the others: a choice that one stream no longer makes does not shift the
-     * other streams. A number that is too large becomes the largest allowed one, and zeros follow the last number of a
-     * stream. Used to simplify a failing run.
+     * Creates a source that repeats the recorded choices of each stream independently of the other streams. If the run
+     * makes fewer choices in one stream, the other streams still get their recorded values. That helps to simplify a
+     * failing run. A recorded number that is too large is replaced by the largest allowed value, and a stream yields
+     * zeros after its last recorded number.
      *
      * @param offsets the recorded choices of each stream, by label; the map is not copied
      */
@@ -191,8 +201,11 @@ public final class Choices {
         }
 
         /**
-         * Chooses at most one of several unlikely outcomes: 0 for none, {@code i} for the i-th. With a seed, the i-th
-         * has a probability of {@code ppm[i - 1]} in a million. The recording has the outcome, not the number drawn.
+         * Chooses at most one of several unlikely outcomes, and returns its number, counted from 1, or 0 if none
+         * happens. For example, {@code rare(10_000, 20_000)} returns 1 with a probability of 1 %, 2 with 2 %, and
+         * otherwise 0. The recording stores the result, not the random number behind it.
+         *
+         * @param ppm the probability of each outcome, in parts per million
          */
         public int rare(int... ppm) {
             boolean possible = false;
@@ -213,7 +226,7 @@ public final class Choices {
                     which = drawn < 0 ? i + 1 : 0;
                 }
             } else if (which > 0 && ppm[(int) which - 1] == 0) {
-                which = 0; // the recording comes from a run in which this outcome was possible
+                which = 0; // the recorded outcome is impossible in this run, so choose none
             }
             return (int) recordChoice(which);
         }
@@ -278,7 +291,7 @@ public final class Choices {
         }
     }
 
-    /** A sequence of choices. Each is stored as its label and its distance from the smallest allowed value. */
+    /** A sequence of recorded choices. Each is stored as its label and its offset from the smallest allowed value. */
     public static final class Recording {
         private final List<String> labels = new ArrayList<>();
         private final Map<String, Integer> indices = new HashMap<>(); // looked up by name, never iterated
@@ -302,7 +315,12 @@ public final class Choices {
             return indices.getOrDefault(label, -1);
         }
 
-        /** Appends a choice. */
+        /**
+         * Appends a choice.
+         *
+         * @param label the index that {@link #label} returned
+         * @param offset the chosen value minus the smallest allowed value
+         */
         public void add(int label, long offset) {
             if (size == offsets.length) {
                 int capacity = Math.addExact(size, size);

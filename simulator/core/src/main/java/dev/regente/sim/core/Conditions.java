@@ -7,9 +7,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The network, clocks and disks of a simulation, before any scheduled fault.
+ * The conditions under which a simulation starts: its nodes, and how its network, clocks and disks behave until a
+ * scheduled fault changes them.
  *
- * @param nodes all nodes, in the order of configuration
+ * @param nodes all nodes, in the order in which they are configured
  * @param down the nodes that are down at the start
  */
 public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network, Clocks clocks, Storage storage) {
@@ -18,17 +19,19 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
     public static final int ALWAYS = 1_000_000;
 
     /**
-     * The behaviour of the network.
+     * The behaviour of the network. Probabilities are in parts per million (ppm).
      *
+     * @param latency how long a message normally takes
      * @param lossPpm probability that a message is lost
      * @param duplicatePpm probability that a message arrives twice
-     * @param stragglePpm probability that a message (or its second copy) is late by up to {@code stragglerNanos}
-     * @param reorder whether messages of one link may overtake each other; otherwise only late ones are overtaken
+     * @param stragglePpm probability that a message (or its second copy) is late
+     * @param stragglerNanos the longest extra delay of a late message
+     * @param reorder whether messages of one link may overtake each other; otherwise only late messages are overtaken
      * @param corruptPpm probability that a message arrives damaged; the receiver drops it because of its checksum
-     * @param topology which nodes have a link; messages between others are lost
-     * @param regions the latencies between regions, in place of {@code latency}
+     * @param topology which nodes have a link; messages between nodes without a link are lost
+     * @param regions the latencies between regions, which replace {@code latency} on those links
      * @param closeOvertakes whether peers may see a crashed node's connection close before they receive its last
-     *     messages, as in the simulator up to version 0.2; over TCP that cannot happen
+     *     messages. That cannot happen over TCP, but the simulator allowed it up to version 0.2
      * @param announcesConnections whether a ring of more than {@link Program#MOST_ANNOUNCED} nodes gets an event for
      *     each connection when it starts, as in the simulator up to version 0.5; otherwise such a ring starts with its
      *     connections already open
@@ -145,7 +148,7 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
                     announces);
         }
 
-        /** Returns the latencies of all links. */
+        /** Returns the default latency, followed by the latencies that are configured between regions. */
         public List<Latency> latencies() {
             return Stream.concat(
                             Stream.of(latency), regions.latencies().stream().map(Regions.Route::latency))
@@ -167,12 +170,13 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
     /**
      * The behaviour of the nodes' monotonic clocks.
      *
-     * @param driftPpb the largest error of a clock's rate, in parts per billion; drawn at every start of a node
-     * @param skewNanos the largest offset of a clock at its start, in either direction: clocks may show zero and
-     *     negative values
+     * @param driftPpb the largest error of a clock's rate, in parts per billion. A node's actual error is drawn each
+     *     time the node starts
+     * @param skewNanos the largest offset of a clock at its start, in either direction. A clock may therefore show zero
+     *     or a negative value
      */
     public record Clocks(long driftPpb, long skewNanos) {
-        /** Clocks that show virtual time. */
+        /** Clocks without drift or skew, which show exactly the simulated time. */
         public static final Clocks PERFECT = new Clocks(0, 0);
 
         /** Rejects negative bounds and a drift of 10 % or more. */
@@ -188,18 +192,16 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
     /**
      * The behaviour of the disks.
      *
-     * @param sync the duration of one fsync; writes requested meanwhile share the next one
-     * @param loseUnsynced whether a crash may lose writes that are not yet durable; otherwise it keeps them all
-     * @param tornWrites whether a crash may leave a partial record. Its checksum reveals it at the next start, and it
-     *     is dropped like a record that was never written
-     * @param inPlace whether a store that keeps only its last record overwrites it, instead of writing to two places on
-     *     the disk in turn; then a torn write destroys the previous record too
+     * @param sync the duration of one fsync. Writes that are requested during an fsync share the next fsync
+     * @param loseUnsynced whether a crash may lose writes that are not yet durable; otherwise they all survive
+     * @param tornWrites whether a crash may leave a partly written record. The node detects such a record by its
+     *     checksum at the next start, and drops it as if it was never written
+     * @param inPlace applies to stores that keep only their last record. If true, a new record overwrites the previous
+     *     one, so a torn write destroys both. If false, records are written to two places on the disk in turn, so the
+     *     previous record survives
      */
     public record Storage(Latency sync, boolean loseUnsynced, boolean tornWrites, boolean inPlace) {
-        /**
-         * Creates disks without torn writes, on which a store that keeps only its last record writes to two places in
-         * turn.
-         */
+        /** Creates disks with {@code tornWrites} and {@code inPlace} set to false. */
         public Storage(Latency sync, boolean loseUnsynced) {
             this(sync, loseUnsynced, false, false);
         }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A priority queue of future events, ordered by time and then by sequence number. It is a 4-ary heap that keeps its
- * keys in separate arrays for speed.
+ * A priority queue of future events, ordered by time and then by sequence number. It is a heap in which each entry has
+ * four children. For speed, the times and sequence numbers are kept in arrays of their own.
  */
 final class EventQueue {
     private long[] times = new long[256];
@@ -15,13 +15,13 @@ final class EventQueue {
     private int size;
     private long sequence;
     /**
-     * Whether the root was polled and its slot is still empty. The next item added takes the slot, which saves one pass
-     * through the heap.
+     * Whether {@link #poll} has taken the root of the heap, and nothing has replaced it yet. The next item that is
+     * added goes into the root's place, which saves one pass through the heap.
      */
     private boolean firstTaken;
 
     /** Returns a new sequence number; it orders events at the same time. */
-    long nextSequence() {
+    long allocateSequenceNumber() {
         return sequence++;
     }
 
@@ -57,7 +57,7 @@ final class EventQueue {
 
     /** Subtracts {@code nanos} from all times, and clears each item's reference to the event that caused it. */
     void shiftTimesBack(long nanos) {
-        for (int i = 0; i < size(); i++) {
+        for (int i = 0; i < restoreHeapAndGetSize(); i++) {
             times[i] -= nanos;
             items[i].time -= nanos;
             items[i].cause = -1;
@@ -65,7 +65,7 @@ final class EventQueue {
     }
 
     /** Returns the number of items. Refills the root first if it is still empty after {@link #poll}. */
-    int size() {
+    int restoreHeapAndGetSize() {
         if (firstTaken) {
             firstTaken = false;
             QueuedEvent last = items[--size];
@@ -79,7 +79,7 @@ final class EventQueue {
 
     /** Removes and returns the earliest item; null if none is due by {@code untilNanos}. */
     QueuedEvent poll(long untilNanos) {
-        if (size() == 0 || times[0] > untilNanos) {
+        if (restoreHeapAndGetSize() == 0 || times[0] > untilNanos) {
             return null;
         }
         firstTaken = true;
@@ -117,9 +117,12 @@ final class EventQueue {
         return time < times[other] || (time == times[other] && order < sequences[other]);
     }
 
-    /** Returns whether any item matches; false without a search if no item is due by {@code untilNanos}. */
+    /**
+     * Returns whether any item in the queue, whether due or not, matches {@code what}. As a shortcut, returns false
+     * without searching if no item at all is due by {@code untilNanos}.
+     */
     boolean anyMatch(long untilNanos, Predicate<QueuedEvent> what) {
-        for (int i = 0; i < size() && times[0] <= untilNanos; i++) {
+        for (int i = 0; i < restoreHeapAndGetSize() && times[0] <= untilNanos; i++) {
             if (what.test(items[i])) {
                 return true;
             }
@@ -129,7 +132,7 @@ final class EventQueue {
 
     /** Returns all items, in no particular order. */
     List<QueuedEvent> allItems() {
-        return List.of(Arrays.copyOf(items, size()));
+        return List.of(Arrays.copyOf(items, restoreHeapAndGetSize()));
     }
 
     /**

@@ -1,17 +1,17 @@
 package dev.regente.sim.core;
 
 /**
- * The hash of a whole run: time, node, kind and content of every event in order, what each event sent and published,
- * and at intervals the state of all kernels (protocol state machines). Equal fingerprints mean equal runs, on every
- * JVM.
+ * The hash of a whole simulated run. It covers the time, node, kind and content of every event in order, and what each
+ * event sent and published. At intervals it also takes in the state of all kernels (protocol state machines). Equal
+ * fingerprints mean equal runs, on every JVM.
  *
  * @param high the upper 64 bits of the hash
  * @param low the lower 64 bits of the hash
  */
 public record Fingerprint(long high, long low) {
     /**
-     * One letter for each kind of input to the hash, in the order of the bit flags below: time, node, kind,
-     * message, effects, state.
+     * The letters that select which kinds of input (ingredients) the hash covers: t for time, n for node, k for kind of
+     * event, m for message, d for effects, and s for state. They are in the order of the bit flags below.
      */
     public static final String INGREDIENTS = "tnkmds";
 
@@ -67,13 +67,13 @@ public record Fingerprint(long high, long low) {
     }
 
     /** A fingerprint that is updated during a run. */
-    static final class Rolling {
+    static final class FingerprintAccumulator {
         private long high = 0x7265L;
         private long low = 0x6765L;
         private final int selected;
-        private Rolling[] separate; // a fingerprint for each kind of input; null unless requested
+        private FingerprintAccumulator[] separate; // a fingerprint for each kind of input; null unless requested
 
-        Rolling(int ingredients) {
+        FingerprintAccumulator(int ingredients) {
             selected = ingredients;
         }
 
@@ -99,9 +99,9 @@ public record Fingerprint(long high, long low) {
 
         /** From now on, also computes a separate fingerprint for each kind of input. */
         void trackInputKindsSeparately() {
-            separate = new Rolling[INGREDIENTS.length()];
+            separate = new FingerprintAccumulator[INGREDIENTS.length()];
             for (int i = 0; i < separate.length; i++) {
-                separate[i] = new Rolling(1 << i);
+                separate[i] = new FingerprintAccumulator(1 << i);
             }
         }
 
@@ -120,7 +120,7 @@ public record Fingerprint(long high, long low) {
             return new Fingerprint(SplitMix64.mix(high), SplitMix64.mix(low ^ high));
         }
 
-        boolean hasSameValueAs(Rolling other) {
+        boolean hasSameValueAs(FingerprintAccumulator other) {
             return high == other.high && low == other.low;
         }
     }

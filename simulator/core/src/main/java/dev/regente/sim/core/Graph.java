@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An immutable undirected graph of the links between nodes. A node is identified by its index in the configuration,
- * from 0.
+ * An immutable undirected graph of the links between nodes. A node is identified by its position in the list of all
+ * nodes, counted from 0.
  */
 public final class Graph implements Topology {
     /** The neighbours of each node, in ascending order. */
@@ -15,7 +15,9 @@ public final class Graph implements Topology {
     /**
      * Creates a graph.
      *
-     * @param ends the two nodes of each link, one pair after the other; duplicate links are allowed
+     * @param size the number of nodes
+     * @param ends the two nodes of each link, one pair after the other: {@code 0, 1, 1, 2} links 0 with 1, and 1 with
+     *     2. Duplicate links are allowed
      */
     Graph(int size, int... ends) {
         int[] counts = new int[size];
@@ -35,7 +37,10 @@ public final class Graph implements Topology {
         }
     }
 
-    /** Returns this graph. It is already built, so the nodes and the seed are ignored. */
+    /**
+     * Returns this graph itself. Other topologies build a graph for the given nodes in this method, but this one is
+     * already built, so the nodes and the seed are ignored.
+     */
     @Override
     public Graph among(List<NodeId> nodes, long seed) {
         return this;

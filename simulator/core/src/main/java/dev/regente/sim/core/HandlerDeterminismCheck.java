@@ -32,7 +32,7 @@ final class HandlerDeterminismCheck {
 
     /** A call from a kernel to its host: a description of the call, and its payload or null. */
     record Effect(String what, Object content) {
-        boolean sameAs(Effect other) {
+        boolean isSameAs(Effect other) {
             return what.equals(other.what) && StableHash.of(content) == StableHash.of(other.content);
         }
 
@@ -42,7 +42,7 @@ final class HandlerDeterminismCheck {
         }
     }
 
-    /** A second kernel and its initial state. */
+    /** A second instance of a kernel, and the state that it had when it was created. */
     private record Twin(Program.Part<?> part, Value fresh) {}
 
     HandlerDeterminismCheck(SimulationEngine simulation, int ppm, Program program) {
@@ -76,8 +76,8 @@ final class HandlerDeterminismCheck {
     }
 
     /**
-     * Returns whether the event with the given number is handled twice. The sample does not use the run's recorded
-     * random choices, so the check does not change the run.
+     * Returns whether the event with the given number is handled twice. The decision is a hash of that number and
+     * consumes none of the run's random choices, so the check does not change the run.
      */
     boolean isSampled(long event) {
         return Math.floorMod(SplitMix64.mix(event), 1_000_000L) < ppm;
@@ -125,7 +125,7 @@ final class HandlerDeterminismCheck {
         for (int i = 0; i < Math.max(firstEffects.size(), replay.effects.size()); i++) {
             Effect one = i < firstEffects.size() ? firstEffects.get(i) : new Effect("nothing more", null);
             Effect other = i < replay.effects.size() ? replay.effects.get(i) : new Effect("nothing more", null);
-            if (!one.sameAs(other)) {
+            if (!one.isSameAs(other)) {
                 reportDifference(node, event, one.toString(), other.toString());
                 return;
             }

@@ -17,9 +17,9 @@ public interface HandlerObserver {
     };
 
     /**
-     * Called before a handler.
+     * Called just before a node's handler processes an event.
      *
-     * @param what describes the event; other threads may call it until {@link #end}
+     * @param what supplies a description of the event; other threads may call the supplier until {@link #end} is called
      */
     void begin(Supplier<String> what);
 
@@ -31,7 +31,11 @@ public interface HandlerObserver {
      * observed regardless of which code starts it. The browser build has no implementation.
      */
     interface Source {
-        /** Returns the observer for a run that executes entirely on the calling thread. */
+        /**
+         * Creates the observer for a simulated run that executes entirely on the calling thread.
+         *
+         * @param run a description of the run, such as its scenario and seed
+         */
         HandlerObserver of(String run);
     }
 

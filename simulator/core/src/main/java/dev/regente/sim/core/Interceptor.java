@@ -25,10 +25,12 @@ public interface Interceptor {
     }
 
     /**
-     * A decision.
+     * The interceptor's decision about one message.
      *
+     * @param action what happens to the message
      * @param nanos the extra delay, if the action is {@link Action#DELAY}
-     * @param by the id to pass to {@link Simulation#release}, if the action is {@link Action#HOLD}
+     * @param by the id under which the message is held back, if the action is {@link Action#HOLD}. Calling {@link
+     *     Simulation#release} with this id delivers the message
      */
     record Verdict(Action action, long nanos, int by) {
         /** Passes the message unchanged. */
@@ -40,12 +42,15 @@ public interface Interceptor {
         /** Sends the message twice. */
         public static final Verdict DUPLICATE = new Verdict(Action.DUPLICATE, 0, 0);
 
-        /** Delays the message by {@code nanos}; later ones may overtake it. */
+        /** Returns the decision to delay the message by {@code nanos}. Messages that are sent later may overtake it. */
         public static Verdict delay(long nanos) {
             return new Verdict(Action.DELAY, nanos, 0);
         }
 
-        /** Holds the message back until {@link Simulation#release} is called with the id {@code by}. */
+        /**
+         * Returns the decision to hold the message back until {@link Simulation#release} is called with the id {@code
+         * by}.
+         */
         public static Verdict hold(int by) {
             return new Verdict(Action.HOLD, 0, by);
         }

@@ -5,9 +5,10 @@ package dev.regente.sim.core;
 public interface Judge {
 
     /**
-     * Returns one line that explains why a violation of the given property does not fail the run, or null if it does
-     * fail the run. A violation with such an explanation is still reported, but only for information. The method is
-     * called once for each violation.
+     * Decides whether a violation of the given property is tolerated. A tolerated violation is still reported for
+     * information, but does not fail the run. This method is called once for each violation.
+     *
+     * @return one line that explains why the violation is tolerated, or null if the violation fails the run
      */
     String excuse(String property);
 }

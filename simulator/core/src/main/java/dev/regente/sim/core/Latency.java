@@ -5,16 +5,17 @@ import java.util.List;
 
 /**
  * A probability distribution of durations, such as network or disk latency. Samples are whole nanoseconds, and
- * {@link ExactMath} makes them identical on all platforms.
+ * {@link PortableStrictMath} makes them identical on all platforms.
  */
 public sealed interface Latency {
 
     /**
-     * The resolution of the uniform random number from which samples are computed: it has this many possible values.
+     * Samples are computed from a uniform random number. This constant is the number of different values that the
+     * random number can have.
      */
     long SHARES = 1L << 29;
 
-    /** Draws a duration, in nanoseconds. */
+    /** Draws a random duration from this distribution, in nanoseconds. The random numbers come from {@code stream}. */
     long draw(Choices.Stream stream);
 
     /** Returns a duration that at most 1 % of the samples exceed. */
@@ -23,7 +24,7 @@ public sealed interface Latency {
     /** Returns a practical upper bound, which samples almost never exceed. */
     long longestNanos();
 
-    /** Returns whether all draws are equal. */
+    /** Returns whether every sample has the same duration. */
     default boolean isConstant() {
         return false;
     }
@@ -71,7 +72,7 @@ public sealed interface Latency {
 
         @Override
         public long draw(Choices.Stream stream) {
-            return (long) (-ExactMath.log(drawUniformFraction(stream)) * meanNanos);
+            return (long) (-PortableStrictMath.log(drawUniformFraction(stream)) * meanNanos);
         }
 
         @Override
@@ -100,8 +101,8 @@ public sealed interface Latency {
 
         @Override
         public long draw(Choices.Stream stream) {
-            double sigma = ExactMath.log((double) p99Nanos / medianNanos) / P99_SIGMAS;
-            return (long) (medianNanos * ExactMath.exp(drawNormal(stream, sigma)));
+            double sigma = PortableStrictMath.log((double) p99Nanos / medianNanos) / P99_SIGMAS;
+            return (long) (medianNanos * PortableStrictMath.exp(drawNormal(stream, sigma)));
         }
 
         @Override
@@ -136,7 +137,10 @@ public sealed interface Latency {
         }
     }
 
-    /** Pareto distributed: at least {@code leastNanos}, with a heavier tail the smaller the shape is. */
+    /**
+     * Pareto distributed: every sample is at least {@code leastNanos}. The smaller {@code shape} is, the more often
+     * very long durations occur.
+     */
     record Pareto(long leastNanos, double shape) implements Latency {
         /** Rejects negative times, shapes above 1000, and shapes of at most 1, for which the mean would be infinite. */
         public Pareto {
@@ -162,13 +166,19 @@ public sealed interface Latency {
             return upperQuantileNanos(1.0 / SHARES);
         }
 
-        /** Returns the duration that the fraction {@code share} of all samples exceeds. */
+        /**
+         * Returns the duration that is exceeded by the fraction {@code share} of all samples. For example, 0.01 gives
+         * the 99th percentile.
+         */
         private long upperQuantileNanos(double share) {
-            return (long) (leastNanos * ExactMath.exp(-ExactMath.log(share) / shape));
+            return (long) (leastNanos * PortableStrictMath.exp(-PortableStrictMath.log(share) / shape));
         }
     }
 
-    /** One of these measured durations, all equally likely. */
+    /**
+     * A distribution that picks one duration from a list of measured durations. All entries of the list are equally
+     * likely.
+     */
     record Measured(List<Long> nanos) implements Latency {
         /** Rejects an empty list and negative times. */
         public Measured {
@@ -195,7 +205,12 @@ public sealed interface Latency {
         }
     }
 
-    /** Another distribution, with a constant added to each draw. */
+    /**
+     * A distribution that adds a constant to each sample of another distribution.
+     *
+     * @param byNanos the constant to add
+     * @param rest the other distribution
+     */
     record Shifted(long byNanos, Latency rest) implements Latency {
         @Override
         public long draw(Choices.Stream stream) {
@@ -223,9 +238,9 @@ public sealed interface Latency {
      * twice.
      */
     private static double drawNormal(Choices.Stream stream, double deviation) {
-        double radius = StrictMath.sqrt(-2 * ExactMath.log(drawUniformFraction(stream)));
+        double radius = StrictMath.sqrt(-2 * PortableStrictMath.log(drawUniformFraction(stream)));
         double angle = 2 * StrictMath.PI * (1 - drawUniformFraction(stream));
-        return deviation * radius * ExactMath.cos(angle);
+        return deviation * radius * PortableStrictMath.cos(angle);
     }
 
     /** Returns a constant duration. */

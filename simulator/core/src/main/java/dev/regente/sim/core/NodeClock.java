@@ -1,15 +1,18 @@
 package dev.regente.sim.core;
 
 /**
- * A node's monotonic clock: virtual time with an offset and a slightly wrong rate (drift). All arithmetic uses
- * integers, so results are the same on every platform.
+ * The monotonic clock of a simulated node. It differs from the simulation's own time (called virtual or true time) by a
+ * constant offset, and by running slightly too fast or too slowly (drift). All arithmetic uses integers, so results are
+ * the same on every platform.
  *
+ * @param offset the constant that is added to the virtual time, in nanoseconds
+ * @param driftPpb how much too fast the clock runs, in parts per billion; negative if it runs too slowly
  * @param nanosBeforeZero how long before the simulation's time zero the clock began to drift
  */
 record NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
     private static final long BILLION = 1_000_000_000L;
 
-    /** A clock that shows virtual time. */
+    /** A clock without offset and drift, which shows exactly the virtual time. */
     static final NodeClock PERFECT = new NodeClock(0, 0);
 
     NodeClock(long offset, long driftPpb) {
@@ -21,12 +24,18 @@ record NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
         return new NodeClock(offset + nanos, driftPpb, nanosBeforeZero);
     }
 
-    /** Returns the equivalent clock after the simulation has redefined the time {@code nanos} as time zero. */
+    /**
+     * Returns the clock to use when the simulation restarts its time count, so that the virtual time {@code nanos}
+     * becomes time zero. The returned clock continues from the value that this clock shows at that moment.
+     */
     NodeClock withTimeZeroAt(long nanos) {
         return driftPpb == 0 ? shiftedBy(nanos) : new NodeClock(offset, driftPpb, nanosBeforeZero + nanos);
     }
 
-    /** Returns a clock that shows the same value at {@code trueNanos} and has another drift from then on. */
+    /**
+     * Returns a clock that shows the same value as this clock at the virtual time {@code trueNanos}, and has the drift
+     * {@code otherDriftPpb} from then on.
+     */
     NodeClock withDrift(long trueNanos, long otherDriftPpb) {
         NodeClock other = new NodeClock(0, otherDriftPpb);
         return other.shiftedBy(toLocalNanos(trueNanos) - other.toLocalNanos(trueNanos));

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The nodes of a simulation, by id. */
+/** Holds all nodes of a simulation, and finds a node by its id. */
 final class NodeTable {
     private static final int MAX_LISTED = 20;
     private static final int SPARE_NUMBERS = 1_024;

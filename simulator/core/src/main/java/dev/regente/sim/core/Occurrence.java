@@ -9,14 +9,18 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One event of a simulated run together with its effects, as checkers see it. The engine reuses one object for all
- * events, so callers must copy what they want to keep.
+ * One event of a simulated run together with its effects, such as the messages that were sent. It is passed to the
+ * checkers, which verify the properties of the run. The simulation reuses one object for all events, so callers must
+ * copy what they want to keep.
  *
- * <p>A kernel is a protocol, written as a deterministic state machine.
+ * <p>Most events are handled by a kernel, which is a node's protocol, written as a deterministic state machine.
  */
 public final class Occurrence {
 
-    /** The kinds of events. Kernels handle those up to {@code ASKED}; the others concern nodes and the network. */
+    /**
+     * The kinds of events. The kinds from {@code STARTED} to {@code ASKED} are handled by a kernel. The remaining kinds
+     * report what happened to a node or to the network, and no kernel handles them.
+     */
     public enum Kind {
         STARTED,
         RECEIVED,
@@ -48,14 +52,16 @@ public final class Occurrence {
     public enum Fate {
         ON_ITS_WAY,
         LOST,
+        /** The message is delivered twice. */
         DOUBLED,
+        /** The network delays the message by a random extra time, so that later messages may overtake it. */
         STRAGGLES,
         CUT,
-        /** Later than usual, because a fault delayed this particular message. */
+        /** The message arrives later than usual, because a fault delayed this particular message. */
         DELAYED,
-        /** Held back by a fault until it is released. */
+        /** A fault holds the message back until the fault releases it. */
         HELD,
-        /** Arrives damaged; the receiver drops it because of its checksum. */
+        /** The message arrives damaged, and the receiver drops it because its checksum is wrong. */
         CORRUPTED;
 
         final long hash = StableHash.ofText(name());
@@ -78,7 +84,12 @@ public final class Occurrence {
      */
     public record Sent(NodeId to, Object message, String type, Fate fate, long number) {}
 
-    /** A record that was handed to the disk. */
+    /**
+     * A record that the kernel asked to write to the disk.
+     *
+     * @param store the name of the store (a file of records) to which the record is written
+     * @param ticket the number by which the kernel is later told that this write has succeeded or failed
+     */
     public record Written(String store, long ticket, dev.regente.election.kernel.Value record) {}
 
     long index;
@@ -138,7 +149,7 @@ public final class Occurrence {
         return kind;
     }
 
-    /** Returns the node concerned; null if there are several. */
+    /** Returns the node on which the event happened, or null if the event concerns several nodes. */
     public NodeId node() {
         return node;
     }
@@ -168,7 +179,10 @@ public final class Occurrence {
         return type;
     }
 
-    /** Returns the number under which the message received or dropped was sent; 0 otherwise. */
+    /**
+     * Returns the number that the received or dropped message was given when it was sent (see {@link Sent#number}).
+     * Returns 0 for events without a message.
+     */
     public long messageNumber() {
         return number;
     }
@@ -191,7 +205,10 @@ public final class Occurrence {
         return cause;
     }
 
-    /** Returns whether the kernel started a timer, or stopped a running one. */
+    /**
+     * Returns whether the kernel changed its timers during this event, by starting a timer or by stopping a running
+     * timer.
+     */
     public boolean retimed() {
         return retimed;
     }

@@ -17,10 +17,10 @@ final class ProcessLifecycle {
     }
 
     /**
-     * Starts a process on the given node; does nothing if one is running.
+     * Starts a process on the given node; does nothing if a process is already running there.
      *
-     * @param runsAs the id under which the process runs. It must be the {@code id} instance of a node, because it is
-     *     compared by reference
+     * @param runsAs the id under which the process runs, normally the node's own id. Pass the very object that is
+     *     stored in the field {@code id} of a node, because this id is later compared with {@code ==}
      */
     void start(SimNode node, NodeId runsAs) {
         if (node.up) {
@@ -40,7 +40,7 @@ final class ProcessLifecycle {
         for (SimKernelHost<?> part : node.parts) {
             if (node.up && node.incarnation == process) {
                 Event<?> event = new Event.Started<>(node.disk.restored(part.name), node.disk.identity());
-                engine.dispatch(part, node, Occurrence.Kind.STARTED, event, node.disk.identity(), -1);
+                engine.dispatchToKernel(part, node, Occurrence.Kind.STARTED, event, node.disk.identity(), -1);
             }
         }
         boolean startsConnected = engine.now == 0 && process == 1 && engine.program.startsConnected();
@@ -74,6 +74,12 @@ final class ProcessLifecycle {
         engine.stateHashes.enqueueMarkedNode(node);
     }
 
+    /**
+     * Stops the node's process, and records the stop as a crash.
+     *
+     * @param why the description of the crash for the trace
+     * @param silent whether the connections stay open, as after a power cut, so that peers do not see them close
+     */
     void stop(SimNode node, String why, boolean silent) {
         String torn = node.stop();
         engine.links.onProcessEnded(node, silent);
@@ -90,7 +96,10 @@ final class ProcessLifecycle {
         stop(node, "stopped by " + failure.getClass().getSimpleName(), false);
     }
 
-    /** Returns the first stack frame outside the JDK, whose frames differ between versions. */
+    /**
+     * Formats the first stack frame of the failure that is not in the JDK. Frames of the JDK are skipped because they
+     * differ between Java versions. Returns an empty string if there is no other frame.
+     */
     private static String formatFirstFrame(Throwable failure) {
         for (StackTraceElement frame : failure.getStackTrace()) {
             if (!frame.getClassName().startsWith("java.")
@@ -102,15 +111,17 @@ final class ProcessLifecycle {
     }
 
     /**
-     * Resumes a paused process. In a real process it depends on the event loop whether overdue timers or queued
-     * messages are handled first, so the order is drawn at random.
+     * Resumes a paused process, which then handles the events that it missed. A real process might handle either its
+     * overdue timers or its queued messages first, depending on its event loop, so the simulation chooses the order at
+     * random.
      */
     void resume(SimNode node) {
         node.paused = false;
         engine.recordEvent(Occurrence.Kind.RESUMED, node, "goes on");
         List<QueuedEvent> stalled = new ArrayList<>(node.stalled);
         node.stalled.clear();
-        // Events that a slow process had started to handle before the pause come first.
+        // A fault can make a node slow, so that each event takes time. Events that such a node had already begun to
+        // handle before the pause come first.
         stalled.sort(Comparator.comparing(item -> !item.served));
         int order = node.crashStream().choose(3);
         if (order > 0) {
@@ -120,7 +131,13 @@ final class ProcessLifecycle {
         stalled.forEach(item -> engine.queue.add(item, engine.now));
     }
 
-    /** Notifies all kernels of a process that its connection to a peer opened or closed. */
+    /**
+     * Notifies all kernels (protocol state machines) of the node {@code observer} that its connection to {@code peer}
+     * has opened or closed.
+     *
+     * @param up true if the connection has opened
+     * @param cause the number of the event that caused the change
+     */
     void notifyOfConnectionChange(SimNode observer, SimNode peer, boolean up, long cause) {
         int process = observer.incarnation;
         if (peer.runsAs.equals(observer.runsAs)) {
@@ -130,7 +147,7 @@ final class ProcessLifecycle {
             if (observer.up && observer.incarnation == process) {
                 Event<?> event = up ? new Event.LinkUp<>(peer.runsAs) : new Event.LinkDown<>(peer.runsAs);
                 Occurrence.Kind kind = up ? Occurrence.Kind.LINK_UP : Occurrence.Kind.LINK_DOWN;
-                engine.dispatch(part, observer, kind, event, peer.runsAs.number(), cause);
+                engine.dispatchToKernel(part, observer, kind, event, peer.runsAs.number(), cause);
             }
         }
     }

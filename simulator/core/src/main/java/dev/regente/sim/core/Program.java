@@ -16,33 +16,36 @@ public interface Program {
     int MESH = 1_000;
 
     /**
-     * The largest number of nodes for which a ring algorithm gets an event for each connection at start-up. A larger
-     * ring starts with its connections open, because these n² events would dominate the run.
+     * The largest number of nodes for which the nodes of a ring algorithm are notified of each connection that opens at
+     * start-up. A larger ring starts with its connections already open, because the n² notifications would make up most
+     * of the run.
      */
     int MOST_ANNOUNCED = 100;
 
     /**
-     * Creates the kernels of one process. Called once for each start of a node, and returns new objects each time, so
-     * that everything not on disk is lost. Messages of a part go to the part of the same name on the other node.
+     * Creates the kernels for one process of the given node. This method is called each time the node starts. It must
+     * return new objects each time, so that a restart loses everything that is not on disk. A message that a part sends
+     * is delivered to the part with the same name on the receiving node.
      */
     List<Part<?>> parts(NodeId node);
 
     /**
-     * Returns the requests that a notice (a notification that a part publishes) triggers for other parts of the same
-     * node. The requests are delivered later as separate events, in order, as through a queue between two threads; a
-     * crash in between loses them.
+     * Lets the parts of one node talk to each other. When the part named {@code part} publishes a notice (a
+     * notification), this method returns the requests that other parts of the same node must receive as a result. The
+     * requests are delivered later as separate events, in order, as through a queue between two threads. They are lost
+     * if the node crashes before then.
      */
     default List<Routed> route(NodeId node, String part, Notice notice) {
         return List.of();
     }
 
     /**
-     * Returns the peers with which the given node keeps a connection; its kernels are notified when one opens or
-     * closes. If a node lists another, the other must list it too; the node itself may be included. Messages can be
-     * sent between any two nodes.
+     * Returns the peers with which the given node keeps a connection. The node's kernels are notified when such a
+     * connection opens or closes. If the list of node A contains node B, the list of B must contain A. A list may
+     * include the node itself. The lists do not restrict messages, which can be sent between any two nodes.
      *
-     * <p>The default is all nodes, or none if there are more than {@value #MESH}, because a larger full mesh is too
-     * expensive.
+     * <p>The default is all nodes, or none if there are more than {@value #MESH}, because connecting all pairs of a
+     * larger cluster is too expensive.
      *
      * @param all all nodes, in the order of configuration
      */
@@ -59,20 +62,20 @@ public interface Program {
     }
 
     /**
-     * Returns whether the given node has a disk that outlives its process. Otherwise each process has a new, empty
-     * disk.
+     * Returns whether the given node keeps the contents of its disk when it restarts. If it does not, each of its
+     * processes starts with a new, empty disk.
      */
     default boolean keepsDisk(NodeId node) {
         return true;
     }
 
     /**
-     * Returns whether time passes as in textbooks:
+     * Returns whether the simulation follows two idealized timing rules that textbook algorithms assume:
      *
      * <ul>
-     *   <li>A message that arrives at the very instant of a timeout is in time.
-     *   <li>A connection opens without delay, so that peers do not skip a restarted node in an election because they
-     *       still consider it down.
+     * <li>A message that arrives at the very instant of a timeout is handled before the timeout.
+     * <li>A connection opens without delay. Otherwise peers could skip a restarted node in an election, because they
+     * would still consider it down.
      * </ul>
      */
     default boolean hasTextbookTiming() {
@@ -84,7 +87,10 @@ public interface Program {
         return false;
     }
 
-    /** Returns the name under which a message is counted and traced: the textbook name where there is one. */
+    /**
+     * Returns the type name under which a message appears in message counts and in traces. If textbooks have a name for
+     * this kind of message, implementations return that name.
+     */
     default String messageType(String part, Object message) {
         return message.getClass().getSimpleName();
     }
@@ -96,6 +102,11 @@ public interface Program {
      */
     record Part<M>(String name, Kernel<M> kernel) {}
 
-    /** A request, with the name of the part that receives it. */
+    /**
+     * A request from one part of a node to another part.
+     *
+     * @param part the name of the part that receives the request
+     * @param ask the request
+     */
     record Routed(String part, Ask ask) {}
 }

@@ -8,12 +8,14 @@ import java.util.function.LongConsumer;
  * A future event in the simulation's event queue: a message delivery, a timer, or another scheduled step. Events are
  * ordered by time, then by sequence number.
  *
- * <p>An incarnation number counts the starts of a node, and so identifies one of its processes.
+ * <p>Most events belong to one process of a node, and become obsolete when that process stops. The process is
+ * identified by the node's incarnation number, which counts how often the node has started. In an interactive run, the
+ * user picks which event happens next.
  */
 abstract class QueuedEvent {
     /**
-     * Marks an event that stays valid when the node's process stops. Other events hold the incarnation number of their
-     * process.
+     * The value of {@code process} for an event that stays valid when the node's process stops. For all other events,
+     * that field holds the incarnation number of their process.
      */
     private static final int ANY_PROCESS = -1;
 
@@ -24,8 +26,11 @@ abstract class QueuedEvent {
         ASK(true, true, false),
         DURABLE(true, true, false),
         PERSIST_FAILED(true, true, false),
+        /** The start of a node's process. */
         START(true, false, false),
+        /** The notification to a node that a connection has opened. */
         HINT_UP(true, false, false),
+        /** The notification to a node that a connection has closed. */
         HINT_DOWN(true, false, false),
         SYNC(false, false, false),
         RESUME(false, false, true),
@@ -34,7 +39,7 @@ abstract class QueuedEvent {
         final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
         /** Whether the event is postponed while its process is paused. */
         final boolean waitsForProcess;
-        /** Whether the event keeps a slow node busy for the node's simulated processing time. */
+        /** Whether handling the event takes simulated time on a node that a fault has made slow. */
         final boolean takesTime;
         /** Whether the event cannot happen before its due time, even if the user picks it in an interactive run. */
         final boolean isTimed;
@@ -57,7 +62,10 @@ abstract class QueuedEvent {
     long time;
     long sequence;
     boolean cancelled;
-    /** Whether a slow node has already spent its simulated processing time on this event. */
+    /**
+     * Whether the processing time for this event has already been accounted for. This matters only on a node that a
+     * fault has made slow.
+     */
     boolean served;
 
     private QueuedEvent(Kind kind, SimNode node, int process, long cause) {
@@ -100,9 +108,15 @@ abstract class QueuedEvent {
         final Traffic.Count count;
         final long hash;
         final long number;
-        /** The id that the sender uses if it runs under the id of another node, and otherwise null. */
+        /**
+         * The id under which the sending process runs, if a fault started that process with the id of another node.
+         * Normally null.
+         */
         NodeId sender;
-        /** Whether the message has reached the receiver's socket buffer, where a later cut no longer affects it. */
+        /**
+         * Whether the message has reached the receiver's socket buffer. From then on, cutting the link no longer loses
+         * the message.
+         */
         boolean arrived;
         /** Whether the user dropped the message in an interactive run. */
         boolean lost;
@@ -140,8 +154,8 @@ abstract class QueuedEvent {
         private final SimKernelHost<?> part;
         final SimKernelHost.Timer timer;
         /**
-         * Identifies the start of the timer that scheduled this event; the number changes whenever the timer is
-         * restarted.
+         * The number that the timer was given when it was started and this event was scheduled. Each restart gives the
+         * timer a new number, so comparing the two numbers shows whether this event is out of date.
          */
         long order;
 
@@ -176,7 +190,7 @@ abstract class QueuedEvent {
             timer.running = false;
             timer.spare = this;
             served = false;
-            engine.dispatch(part, node, Occurrence.Kind.TIMER, timer.fired, timer.hash, timer.cause);
+            engine.dispatchToKernel(part, node, Occurrence.Kind.TIMER, timer.fired, timer.hash, timer.cause);
         }
 
         @Override
@@ -201,8 +215,9 @@ abstract class QueuedEvent {
         /**
          * Creates a step.
          *
-         * @param about the request, or the id of the node at the other end of a connection; null for other kinds
-         * @param step the action, which receives the number of the causing event
+         * @param about what the step concerns: the request for the kind {@code ASK}, the id of the peer for a
+         *     connection change, and null for other kinds
+         * @param step the action to execute; its argument is the number of the event that caused the step
          */
         Step(Kind kind, SimNode node, Object about, long cause, LongConsumer step) {
             super(kind, node, node == null || !node.up ? ANY_PROCESS : node.incarnation, cause);

@@ -14,7 +14,7 @@ public record Regions(List<Region> regions, List<Route> latencies) {
     /** No regions, so every link has the network's default latency. */
     public static final Regions NONE = new Regions(List.of(), List.of());
 
-    /** The nodes in a region. */
+    /** A named region and the nodes that are located in it. */
     public record Region(String name, List<NodeId> nodes) {
         /** Makes a defensive copy. */
         public Region {
@@ -33,7 +33,10 @@ public record Regions(List<Region> regions, List<Route> latencies) {
         }
     }
 
-    /** Rejects nodes in two regions, unknown regions, and pairs of regions without a latency or with two. */
+    /**
+     * Validates the regions. Rejects a node that is in two regions, a route that names an unknown region, and a pair of
+     * regions that has no latency or more than one.
+     */
     public Regions {
         regions = List.copyOf(regions);
         latencies = List.copyOf(latencies);
@@ -74,7 +77,10 @@ public record Regions(List<Region> regions, List<Route> latencies) {
         return regions.isEmpty();
     }
 
-    /** Returns the latency from one region to another, or {@code within} if no route connects them. */
+    /**
+     * Returns the latency from the region {@code start} to the region {@code end}. If no route is listed for them, as
+     * is usual within one region, returns the default latency {@code within}.
+     */
     Latency latencyBetween(String start, String end, Latency within) {
         return latencies.stream()
                 .filter(route -> route.connects(start, end))

@@ -10,10 +10,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The simulated disk of one node, with the durable records and the unsynced writes of each store (a named file of
- * records). A crash keeps all durable records, and a randomly chosen prefix of the unsynced writes.
+ * The simulated disk of one node. It holds stores, which are named files of records. Each store has durable records,
+ * and writes that still wait for their fsync. A crash keeps all durable records, and a randomly chosen prefix of the
+ * unsynced writes.
  *
- * <p>A kernel is a protocol, written as a deterministic state machine.
+ * <p>Each store belongs to one of the node's kernels (protocols written as deterministic state machines). The parameter
+ * {@code part} is always the name of that kernel.
  */
 public final class SimDisk {
     private final Map<String, Store> stores = new TreeMap<>();
@@ -34,13 +36,13 @@ public final class SimDisk {
         return identity;
     }
 
-    /** Returns the durable records, which every restart finds, oldest first. */
+    /** Returns the durable records of the given store, oldest first. These records survive a restart. */
     public List<Value> durable(String part, String store) {
         Store found = stores.get(storeKey(part, store));
         return found == null ? List.of() : List.copyOf(found.durable);
     }
 
-    /** Returns the writes that are not durable yet, oldest first. */
+    /** Returns the records that were written to the given store but are not durable yet, oldest first. */
     public List<Value> unsynced(String part, String store) {
         Store found = stores.get(storeKey(part, store));
         List<Value> records = new ArrayList<>();
@@ -79,12 +81,13 @@ public final class SimDisk {
     }
 
     /**
-     * Applies a crash: each store keeps a random prefix of its unsynced writes, and the write after that prefix may be
-     * torn.
+     * Simulates what a crash does to the disk. Each store keeps a random prefix of its unsynced writes. The write after
+     * that prefix may be torn, which means that it was only partly written and is lost.
      *
-     * @return a description of the torn writes, to be appended to the word "crashes"; empty if there are none
+     * @return a description of the torn writes, which the caller appends to the description of the crash in the trace;
+     *     empty if there are none
      */
-    String crash(Conditions.Storage storage, Supplier<Choices.Stream> choices) {
+    String simulateCrash(Conditions.Storage storage, Supplier<Choices.Stream> choices) {
         StringBuilder torn = new StringBuilder();
         for (Store store : stores.values()) {
             store.makeDurable(store.drawSurvivingWriteCount(storage.loseUnsynced(), choices));
@@ -105,6 +108,7 @@ public final class SimDisk {
         return torn.toString();
     }
 
+    /** Erases all stores and gives the disk a new identity, as if the disk had been replaced. */
     void wipe(long newIdentity) {
         stores.clear();
         identity = newIdentity;
@@ -121,12 +125,14 @@ public final class SimDisk {
     }
 
     /**
-     * Restores the contents that the disk had at the given time.
+     * Restores the contents that the disk had at the given time, as if from a backup.
      *
-     * @param number the id by which the node can recognize the backup; 0 if the node cannot detect the restore
+     * @param number the id of the backup, from which the node can tell at its next start that its disk was restored; 0
+     *     if the node cannot detect the restore
      */
     void restoreStateAt(long nanos, long number) {
-        // A backup contains at least the first record, because an empty disk would look like a new one.
+        // Never go back to before the first record was written, because the node would take an empty disk for a new
+        // one.
         long first = stores.values().stream()
                 .filter(store -> !store.snapshots.isEmpty())
                 .mapToLong(store -> store.snapshots.get(0).nanos())
@@ -140,7 +146,12 @@ public final class SimDisk {
         return part + "/" + store;
     }
 
-    /** A write that waits for its fsync. */
+    /**
+     * A write that waits for its fsync.
+     *
+     * @param ticket the number by which the kernel is told that this write has succeeded or failed
+     * @param cause the number of the event in which the kernel requested the write
+     */
     record Write(long ticket, Value record, long cause) {}
 
     /** The state of a store from the time {@code nanos} on: its number of records, and the last of them. */
@@ -168,8 +179,9 @@ public final class SimDisk {
         }
 
         /**
-         * Draws how many unsynced writes reached the disk anyway. None survive after a failed write, because that write
-         * left a gap in the file.
+         * Decides at random how many of the unsynced writes have reached the disk when a crash or a disk failure
+         * happens. If {@code mayLose} is false, all of them have. After an earlier failed write none survive, because
+         * that write left a gap in the file.
          */
         int drawSurvivingWriteCount(boolean mayLose, Supplier<Choices.Stream> choices) {
             if (failed) {
@@ -178,7 +190,7 @@ public final class SimDisk {
             return mayLose && !unsynced.isEmpty() ? choices.get().choose(unsynced.size() + 1) : unsynced.size();
         }
 
-        /** Makes the oldest writes durable and returns them. */
+        /** Makes the oldest {@code count} unsynced writes durable, and returns them. */
         List<Write> makeDurable(int count) {
             List<Write> oldest = unsynced.subList(0, count);
             List<Write> kept = new ArrayList<>(oldest);

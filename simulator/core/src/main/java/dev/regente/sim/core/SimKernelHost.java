@@ -40,20 +40,31 @@ final class SimKernelHost<M> implements Host<M> {
     /** The list to which the effects of the current event are added; null if they are not logged. */
     List<HandlerDeterminismCheck.Effect> effectLog;
 
-    /** A timer that was started at least once. */
+    /**
+     * One named timer of the kernel. The object is created when the timer is first started, and is reused for restarts.
+     */
     static final class Timer {
         final String name;
         final long hash;
         final Event.TimerFired<Object> fired;
-        /** The timer's item in the queue. If the timer was restarted since, the item is rescheduled when it is due. */
+        /**
+         * The timer's entry in the event queue, or null. Restarting the timer for a later time leaves this entry in
+         * place; when the entry comes up, it is queued again for the new due time.
+         */
         QueuedEvent.Timeout queued;
-        /** The queue item from the timer's last firing, kept for reuse because most timers are restarted many times. */
+        /**
+         * The queue entry that was used when the timer last fired. It is reused to avoid an allocation, because most
+         * timers are restarted many times.
+         */
         QueuedEvent.Timeout spare;
 
         boolean running;
         long localDue;
         long due;
-        /** The sequence number of the timer's last start, which distinguishes the starts. */
+        /**
+         * The sequence number that the timer was given when it was last started. Every start gets a new number, so a
+         * queue entry from an earlier start can be recognized.
+         */
         long order;
         /** The number of the event that started the timer. */
         long cause = -1;
@@ -85,7 +96,7 @@ final class SimKernelHost<M> implements Host<M> {
      * type.
      */
     @SuppressWarnings("unchecked")
-    void handle(Event<?> event) {
+    void handleEvent(Event<?> event) {
         localNow = node.clock.toLocalNanos(simulation.now);
         handling = true;
         try {
@@ -97,20 +108,20 @@ final class SimKernelHost<M> implements Host<M> {
 
     @Override
     public long now() {
-        requireHandling();
+        requireInsideHandler();
         return localNow;
     }
 
     @Override
     public void send(NodeId to, M message) {
-        requireHandling();
+        requireInsideHandler();
         logEffect("send to ", to, message);
         simulation.links.send(node, this, to, message);
     }
 
     @Override
     public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
-        requireHandling();
+        requireInsideHandler();
         if (atMostNanos < atLeastNanos) {
             throw new IllegalArgumentException(
                     "timer " + timer + " from " + atLeastNanos + " to " + atMostNanos + " ns: an empty range");
@@ -132,9 +143,10 @@ final class SimKernelHost<M> implements Host<M> {
         started.running = true;
         started.localDue = localDue;
         started.due = Math.max(simulation.now, node.clock.toVirtualNanos(localDue));
-        started.order = simulation.queue.nextSequence();
+        started.order = simulation.queue.allocateSequenceNumber();
         if (started.queued != null && started.queued.time <= started.due) {
-            // The queued item is due earlier and is rescheduled then. This keeps frequently renewed timeouts cheap.
+            // The timer already has a queue entry with an earlier time. When that entry comes up, it is queued again
+            // for the new due time. This makes it cheap to restart a timeout often.
             return;
         }
         if (started.queued != null) {
@@ -174,7 +186,10 @@ final class SimKernelHost<M> implements Host<M> {
         running.forEach(timer -> scheduleTimer(timer, timer.localDue));
     }
 
-    /** Subtracts {@code nanos} from all times. */
+    /**
+     * Subtracts {@code nanos} from all stored virtual times. This is called when the simulation redefines the moment
+     * {@code nanos} as time zero.
+     */
     void shiftTimesBack(long nanos) {
         lastAskNanos -= nanos;
         for (Timer timer : allTimers()) {
@@ -190,15 +205,15 @@ final class SimKernelHost<M> implements Host<M> {
 
     @Override
     public void stopTimer(String timer) {
-        requireHandling();
+        requireInsideHandler();
         logEffect("stop timer ", timer, null);
         Timer stopped = timers == null ? null : timers.get(timer);
         if (stopped != null) {
             simulation.occurrence.retimed |= stopped.running;
             stopped.running = false;
             if (timers.size() > MIN_PURGE) {
-                // A kernel may stop thousands of timers before the first is due, and tracing scans all timers at every
-                // event, so stopped ones are removed.
+                // Remove the stopped timer from the map. A kernel may start and stop thousands of timers in a short
+                // time, and keeping them would slow down tracing, which scans all timers at every event.
                 timers.remove(timer);
                 recentTimer = null;
             }
@@ -217,7 +232,7 @@ final class SimKernelHost<M> implements Host<M> {
         if (timer == null) {
             if (timers.size() >= purgeAbove) {
                 timers.values()
-                        .removeIf(old -> !old.running && old.queued == null); // drop timers that were used only once
+                        .removeIf(old -> !old.running && old.queued == null); // drop timers that are no longer in use
                 purgeAbove = Math.max(MIN_PURGE, timers.size() * 2);
             }
             timer = new Timer(timerName);
@@ -229,7 +244,7 @@ final class SimKernelHost<M> implements Host<M> {
 
     @Override
     public long persist(String store, Value record) {
-        requireHandling();
+        requireInsideHandler();
         logEffect("persist in ", store, record);
         long ticket = ++tickets;
         node.addUnsyncedWrite(this, store, ticket, record);
@@ -239,7 +254,7 @@ final class SimKernelHost<M> implements Host<M> {
 
     @Override
     public int choose(String label, int n) {
-        requireHandling();
+        requireInsideHandler();
         if (n < 1) {
             throw new IllegalArgumentException("no choice " + label + " among " + n);
         }
@@ -260,14 +275,14 @@ final class SimKernelHost<M> implements Host<M> {
 
     @Override
     public void publish(Notice notice) {
-        requireHandling();
+        requireInsideHandler();
         logEffect("publish", "", notice);
         simulation.occurrence.notices.add(notice);
     }
 
     @Override
     public void explain(Explanation explanation) {
-        requireHandling();
+        requireInsideHandler();
         logEffect("explain", "", explanation);
         simulation.occurrence.explanations.add(explanation);
     }
@@ -291,7 +306,7 @@ final class SimKernelHost<M> implements Host<M> {
         return allTimers().size();
     }
 
-    private void requireHandling() {
+    private void requireInsideHandler() {
         if (!handling) {
             throw new IllegalStateException("the host of " + node.id + " is used outside its kernel's handler");
         }

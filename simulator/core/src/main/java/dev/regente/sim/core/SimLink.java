@@ -15,8 +15,8 @@ final class SimLink {
     int cuts;
     long lastArrival;
     /**
-     * The incarnation (the number of the process, counting restarts) of {@code to} that {@code from} is connected to; 0
-     * if there is no connection.
+     * The process of the node {@code to} that {@code from} is connected to, or 0 if there is no connection. The
+     * processes of a node are numbered from 1, and each restart gets the next number.
      */
     int connectedTo;
 
@@ -43,7 +43,8 @@ final class SimLink {
     }
 
     /**
-     * Returns the source of random choices for how soon {@code from} notices that the connection has opened or closed.
+     * Returns the source of the random choices that decide how long it takes the node {@code from} to notice that the
+     * connection has opened or closed.
      */
     Choices.Stream notificationStream(Choices choices) {
         if (hints == null) {
@@ -103,8 +104,8 @@ final class SimLink {
         }
 
         /**
-         * Returns the slot of the link to the node {@code to}, or the free slot where it belongs. The search ends
-         * because the table is never full.
+         * Returns the array index of the link to the node {@code to}. If there is no such link, returns the free index
+         * at which to insert it. The loop always ends, because the table is never full.
          */
         private static int findSlot(SimLink[] slots, SimNode to) {
             int mask = slots.length - 1;

@@ -9,22 +9,26 @@ import java.util.function.LongConsumer;
  * The simulated network. It decides what happens to each message, and tracks cut links and open connections. A
  * <i>hint</i> is the delayed notification that tells a node that a connection has opened or closed.
  *
- * <p>The oracle is a simulated failure detector that knows which nodes are down. An incarnation number counts the
- * starts of a node, and so identifies one of its processes.
+ * <p>Normally a node learns that a peer has stopped when their connection closes. A scenario can use an <i>oracle</i>
+ * instead: a simulated failure detector that knows which nodes are down, and sends the hints. Until a configured time,
+ * the oracle may also suspect running nodes by mistake.
+ *
+ * <p>An <i>incarnation</i> number counts the starts of a node, and so identifies one of its processes.
  */
 final class SimNetwork {
     private static final long MIN_HINT_NANOS = 100_000;
     private static final long MAX_HINT_NANOS = 5_000_000;
     private static final long MAX_LATE_HINT_NANOS = 2_000_000_000L;
     /**
-     * Used in place of an incarnation number in a {@code HINT_DOWN} about a node that has been down since the notified
-     * node started.
+     * A {@code HINT_DOWN} normally carries the incarnation number of the peer whose connection has closed. It carries
+     * this value instead if there never was a connection, because the peer was already down when the notified node
+     * started.
      */
     private static final int NEVER_CONNECTED = -1;
 
     private final SimulationEngine simulation;
     private final Choices choices;
-    /** Null if every node has a link to every other. */
+    /** The pairs of nodes that have a direct link; null if every node has a link to every other. */
     private final Graph graph;
 
     private final List<Held> held = new ArrayList<>();
@@ -46,10 +50,10 @@ final class SimNetwork {
     }
 
     boolean areConnected(SimNode a, SimNode b) {
-        return areLinked(a, b) && canDeliver(a, b) && canDeliver(b, a);
+        return areNeighborsInTopology(a, b) && canDeliver(a, b) && canDeliver(b, a);
     }
 
-    private boolean areLinked(SimNode from, SimNode to) {
+    private boolean areNeighborsInTopology(SimNode from, SimNode to) {
         return graph == null || graph.areLinked(from.index, to.index);
     }
 
@@ -72,7 +76,8 @@ final class SimNetwork {
         Interceptor.Verdict verdict =
                 interceptor == null ? Interceptor.Verdict.PASS : interceptor.sent(from.id, to, count.type, message);
         long number = ++lastNumber;
-        // a process under another node's id may address its own node; such messages are lost
+        // A fault can start a process under another node's id. That process may send a message to the id of the node on
+        // which it really runs; such a message is lost.
         Occurrence.Fate fate = target == from
                 ? Occurrence.Fate.LOST
                 : transmit(from.links.getOrCreate(from, target), part.name, message, number, count, verdict);
@@ -92,7 +97,7 @@ final class SimNetwork {
             held.add(new Held(verdict.by(), newMessage(link, part, message, number, count)));
             return Occurrence.Fate.HELD;
         }
-        if (link.cuts != 0 || !areLinked(link.from, link.to)) {
+        if (link.cuts != 0 || !areNeighborsInTopology(link.from, link.to)) {
             return Occurrence.Fate.CUT;
         }
         Conditions.Network network = simulation.network;
@@ -132,7 +137,9 @@ final class SimNetwork {
 
     private Occurrence.Fate drawFate(SimLink link, Conditions.Network network) {
         if (network.isFaultFree()) {
-            return Occurrence.Fate.ON_ITS_WAY; // skip the draw, so that very large clusters need no stream per link
+            return Occurrence.Fate
+                    .ON_ITS_WAY; // Drawing no random number here saves a very large cluster the memory for one random
+            // stream per link.
         }
         Choices.Stream transit = link.transitStream(choices);
         return switch (transit.rare(network.lossPpm(), network.duplicatePpm(), network.stragglePpm())) {
@@ -154,7 +161,10 @@ final class SimNetwork {
         return latency.draw(link.transitStream(choices));
     }
 
-    /** Creates a copy of the message being sent, not scheduled yet. */
+    /**
+     * Creates the delivery event for the message that is being sent. The caller adds the event to the queue or holds it
+     * back.
+     */
     private QueuedEvent.Message newMessage(
             SimLink link, String part, Object message, long number, Traffic.Count count) {
         return new QueuedEvent.Message(link, part, message, count, lastHash, number, simulation.currentEvent);
@@ -203,7 +213,10 @@ final class SimNetwork {
         return waiting.size() - held.size();
     }
 
-    /** Cuts one direction of a link. Unless the cut is silent, each end may notice it, which is decided at random. */
+    /**
+     * Cuts one direction of a link. If {@code silent} is true, neither node notices the cut. Otherwise it is decided at
+     * random, for each of the two nodes, whether and when it sees the connection close.
+     */
     void cut(SimNode from, SimNode to, boolean silent) {
         from.links.getOrCreate(from, to).cuts++;
         if (!silent) {
@@ -212,8 +225,11 @@ final class SimNetwork {
         }
     }
 
-    /** Removes one cut of a direction. */
-    void heal(SimNode from, SimNode to) {
+    /**
+     * Undoes one call of {@link #cut} for the given direction. The link works again when all of its cuts have been
+     * undone.
+     */
+    void healCut(SimNode from, SimNode to) {
         SimLink link = from.links.getOrCreate(from, to);
         link.cuts = Math.max(0, link.cuts - 1);
         reconnect(from, to, simulation.events);
@@ -247,8 +263,8 @@ final class SimNetwork {
     }
 
     /**
-     * Schedules a notification at both ends if the nodes can connect. If the oracle is in use and {@code b} is down,
-     * tells {@code a} that {@code b} is down instead.
+     * Opens a connection between two nodes if they can connect, by scheduling a {@code HINT_UP} for each of them. If
+     * the oracle is in use and {@code b} is down, schedules a {@code HINT_DOWN} for {@code a} instead.
      */
     void reconnect(SimNode a, SimNode b, long cause) {
         if (canConnect(a, b)) {
@@ -329,7 +345,10 @@ final class SimNetwork {
         simulation.queue.add(new QueuedEvent.Step(kind, link.from, link.to.id, cause, hint), simulation.now + delay);
     }
 
-    /** Reports a new connection, unless it is impossible by now or already known. */
+    /**
+     * Tells the node {@code link.from} that its connection to {@code link.to} has opened. Does nothing if the nodes can
+     * no longer connect, or if the node already knows of the connection.
+     */
     private void deliverHintUp(SimLink link, long cause) {
         if (!canConnect(link.from, link.to) || link.connectedTo == link.to.incarnation) {
             return;
@@ -348,7 +367,10 @@ final class SimNetwork {
         }
     }
 
-    /** Reports a lost connection, unless the node already knows. Schedules a reconnection if one is possible. */
+    /**
+     * Tells the node {@code link.from} that its connection to {@code link.to} has closed, unless the node already
+     * knows. Schedules a reconnection if the nodes can connect.
+     */
     private void deliverHintDown(SimLink link, long incarnation, long cause) {
         boolean neverConnected = incarnation == NEVER_CONNECTED && link.connectedTo == 0 && !link.to.up;
         if (!neverConnected && (link.connectedTo == 0 || link.connectedTo != incarnation)) {

@@ -11,7 +11,8 @@ import java.util.function.LongConsumer;
 /**
  * A simulated machine: its clock, its disk, and the process that runs on it, if any.
  *
- * <p>A kernel is a protocol, written as a deterministic state machine.
+ * <p>The process consists of one or more kernels (protocols written as deterministic state machines), which are also
+ * called its parts.
  */
 final class SimNode {
     private static final long MIN_ASK_NANOS = 1_000;
@@ -31,7 +32,8 @@ final class SimNode {
     private Choices.Stream syncStream;
     private Choices.Stream clockStream;
     /**
-     * The id under which the node's process runs: the node's own id, unless a fault assigned the id of another node.
+     * The id under which the node's process runs. This is the node's own id, unless a fault has started the process
+     * with the id of another node, as a copied configuration file would.
      */
     NodeId runsAs;
 
@@ -42,7 +44,7 @@ final class SimNode {
     boolean diskFails;
     long serviceNanos;
     long busyUntil;
-    Long faultDriftPpb; // the drift of the clock if a fault set it; kept across restarts
+    Long faultDriftPpb; // the clock's drift, if a fault has set it, and otherwise null; survives restarts
     private String region;
     private int wipes;
     private int copies;
@@ -133,7 +135,10 @@ final class SimNode {
         return new NodeClock(skew, faultDriftPpb == null ? drift : faultDriftPpb);
     }
 
-    /** Starts a new process, with new kernels and a new offset and rate of the clock. */
+    /**
+     * Starts a new process that runs under the id {@code as}. The process gets new kernels, and a clock with a newly
+     * drawn offset and drift.
+     */
     void start(NodeId as) {
         runsAs = as;
         clock = newClock();
@@ -158,11 +163,11 @@ final class SimNode {
     }
 
     /**
-     * Stops the process and discards its timers and queued events; unsynced writes may be lost. Returns a description
-     * of the torn writes.
+     * Stops the process and discards its timers and queued events; unsynced writes may be lost. Returns a text for the
+     * trace that lists the writes that the stop left half-written (torn), or an empty string if there are none.
      */
     String stop() {
-        String torn = disk.crash(simulation.conditions.storage(), this::crashStream);
+        String torn = disk.simulateCrash(simulation.conditions.storage(), this::crashStream);
         up = false;
         paused = false;
         for (QueuedEvent item : stalled) {
@@ -192,7 +197,10 @@ final class SimNode {
         disk.restoreStateAt(nanos, silent ? 0 : number);
     }
 
-    /** Replaces the clock. Running timers keep their due times on the node's clock. */
+    /**
+     * Replaces the clock, and reschedules the running timers so that each still fires when the node's clock shows the
+     * timer's due time.
+     */
     void setClock(NodeClock other) {
         clock = other;
         parts.forEach(SimKernelHost::rescheduleTimers);
@@ -232,8 +240,8 @@ final class SimNode {
         part.lastAskNanos = Math.max(part.lastAskNanos, simulation.now + delayNanos);
         Ask ask = routed.ask();
         Event<?> event = new Event.Asked<>(ask);
-        LongConsumer deliver =
-                cause -> simulation.dispatch(part, this, Occurrence.Kind.ASKED, event, StableHash.of(ask), cause);
+        LongConsumer deliver = cause ->
+                simulation.dispatchToKernel(part, this, Occurrence.Kind.ASKED, event, StableHash.of(ask), cause);
         simulation.queue.add(
                 new QueuedEvent.Step(QueuedEvent.Kind.ASK, this, ask, simulation.currentEvent, deliver),
                 part.lastAskNanos);
@@ -246,7 +254,10 @@ final class SimNode {
         hasNewWrites = true;
     }
 
-    /** Starts one fsync for everything that the current event wrote. */
+    /**
+     * Starts an fsync for each store (file) of the given kernel that has unsynced writes and no fsync in progress. Does
+     * nothing unless the current event wrote something.
+     */
     void startFsync(SimKernelHost<?> part) {
         if (!hasNewWrites) {
             return;
@@ -270,7 +281,10 @@ final class SimNode {
                 () -> onFsyncFinished(part, store));
     }
 
-    /** Handles the end of an fsync: reports its writes, and starts the next one if more are waiting. */
+    /**
+     * Completes an fsync: tells the kernel whether each write became durable or failed. After a successful fsync,
+     * starts the next fsync if more writes are waiting.
+     */
     private void onFsyncFinished(SimKernelHost<?> part, SimDisk.Store store) {
         store.syncing = false;
         if (diskFails || store.failed) {
@@ -293,7 +307,7 @@ final class SimNode {
         Occurrence.Kind seen = failed ? Occurrence.Kind.PERSIST_FAILED : Occurrence.Kind.DURABLE;
         Event<?> event =
                 failed ? new Event.PersistFailed<>(ticket, "simulated disk failure") : new Event.Durable<>(ticket);
-        LongConsumer report = cause -> simulation.dispatch(part, this, seen, event, ticket, cause);
+        LongConsumer report = cause -> simulation.dispatchToKernel(part, this, seen, event, ticket, cause);
         simulation.queue.add(new QueuedEvent.Step(kind, this, null, write.cause(), report), simulation.now);
     }
 }

@@ -11,14 +11,16 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * A deterministic discrete-event simulation of one run of a distributed program. Time is virtual, in nanoseconds from
- * zero, and events are handled in order of time and then of scheduling. It is single-threaded and never blocks.
+ * A deterministic discrete-event simulation of one run of a distributed program. Time is virtual, and is counted in
+ * nanoseconds from zero. Events are handled in the order of their times; events with the same time are handled in the
+ * order in which they were scheduled. The simulation is single-threaded and never blocks.
  *
- * <p>Configure it, add checkers, schedule faults and requests, then call {@link #run}. An exception in a kernel (a
- * node's deterministic state machine) is reported as a violation and stops that node; only a bug in a checker or in the
- * caller makes a method throw.
+ * <p>To use it, configure it, add checkers (which verify properties after each event), schedule faults and requests,
+ * and then call {@link #run}.
  *
- * <p>Each node runs one or more named kernels, which are also called parts.
+ * <p>Each node runs one or more named kernels (deterministic state machines), which are also called parts. An exception
+ * in a kernel is reported as a violation and stops that node. The methods of this class throw only because of a bug in
+ * a checker or in the caller.
  */
 public final class Simulation implements World {
     final SimulationEngine engine;
@@ -44,7 +46,9 @@ public final class Simulation implements World {
         return this;
     }
 
-    /** Sets which broken properties fail the run; by default all do. */
+    /**
+     * Sets the policy that decides which violated properties fail the run. By default every violation fails the run.
+     */
     public Simulation judge(Judge judge) {
         engine.violations.judge = judge;
         return this;
@@ -66,35 +70,40 @@ public final class Simulation implements World {
     }
 
     /**
-     * Selects the kinds of input from which the run's fingerprint (a hash of all its events) is computed. This can show
-     * that a change to the program has left, for example, the messages unchanged.
+     * Selects which aspects of each event go into the run's fingerprint, which is a hash of the whole run. For example,
+     * a fingerprint of only the messages can show that a change to the program has left its messages unchanged.
      *
-     * @param letters some of {@code tnkmds}: time, node, kind of event, message (or timer or request), effects, state
+     * @param letters one letter for each aspect to include: {@code t} for the time, {@code n} for the node, {@code k}
+     *     for the kind of event, {@code m} for the message, timer or request, {@code d} for the effects, and {@code s}
+     *     for the state
      */
     public Simulation ingredients(String letters) {
         if (engine.events > 0) {
             throw new IllegalStateException("ingredients() must be called before the first event of the run");
         }
-        engine.fingerprint = new Fingerprint.Rolling(Fingerprint.parseInputKinds(letters));
+        engine.fingerprint = new Fingerprint.FingerprintAccumulator(Fingerprint.parseInputKinds(letters));
         return this;
     }
 
     /** Turns the fingerprint off. In a browser, computing it takes most of the run time. */
     public Simulation withoutFingerprint() {
         engine.hashed = false;
-        engine.fingerprint = new Fingerprint.Rolling(0);
+        engine.fingerprint = new Fingerprint.FingerprintAccumulator(0);
         return this;
     }
 
-    /** Makes the run also compute a separate fingerprint for each kind of input; see {@link #apart}. */
+    /**
+     * Makes the run also compute a separate fingerprint for each aspect of the events (time, node, message and so on).
+     * {@link #apart} returns these fingerprints.
+     */
     public Simulation ingredientsApart() {
         engine.fingerprint.trackInputKindsSeparately();
         return this;
     }
 
     /**
-     * Returns a separate fingerprint for each kind of input, in the order of {@link Fingerprint#INGREDIENTS}. Requires
-     * an earlier call of {@link #ingredientsApart}.
+     * Returns a separate fingerprint for each aspect of the events (time, node, message and so on), in the order of
+     * {@link Fingerprint#INGREDIENTS}. Requires an earlier call of {@link #ingredientsApart}.
      */
     public List<Fingerprint> apart() {
         List<Fingerprint> each = new ArrayList<>();
@@ -104,24 +113,28 @@ public final class Simulation implements World {
         return each;
     }
 
-    /** Hashes the state of a node after each of its events instead of at intervals, which slows the run down. */
+    /**
+     * Adds a node's state to the fingerprint after each of the node's events, instead of only at intervals. This slows
+     * the run down.
+     */
     public Simulation stateAfterEveryEvent() {
         engine.stateHashes.every = 1;
         return this;
     }
 
-    /** Sets the observer of all handler calls. */
+    /** Sets the observer that is called before and after each event is handled. */
     public Simulation handlersObservedBy(HandlerObserver whom) {
         engine.observer = whom;
         return this;
     }
 
     /**
-     * Checks determinism by handling a sample of the events a second time, with a second kernel in the same saved
-     * state. A difference is reported as the violation {@code handler-twin}. The run itself does not change.
+     * Turns on a check that the kernels are deterministic. For a sample of the events, a second kernel is given the
+     * same state and handles the same event. If the two kernels behave differently, the violation {@code handler-twin}
+     * is reported. The check does not change the run itself.
      *
-     * @param ppm the share of events, in parts per million; at most 500,000
-     * @param again a separate instance of the same program
+     * @param ppm the share of events to check, in parts per million; at most 500,000
+     * @param again a separate instance of the same program, which creates the second kernels
      */
     public Simulation handlersTwice(int ppm, Program again) {
         engine.handlerTwin = ppm == 0 ? null : new HandlerDeterminismCheck(engine, ppm, again);
@@ -132,10 +145,13 @@ public final class Simulation implements World {
     }
 
     /**
-     * Lets the nodes reach a steady state before time zero: runs with a fault-free network until the condition holds at
-     * a whole millisecond. That moment becomes time zero; clocks, disks, timers and connections stay as they are. At
-     * time zero each process repeats the last notification of each kind that it has published, in an event of the kind
-     * STARTED. Must be called before checkers are added.
+     * Lets the nodes reach a steady state, such as an elected leader, before the run proper begins. The simulation runs
+     * with a fault-free network, and tests the condition once per virtual millisecond. The moment at which the
+     * condition holds becomes time zero; clocks, disks, timers and connections stay as they are.
+     *
+     * <p>This method must be called before checkers are added. So that checkers still learn the initial state, each
+     * process gets an event of the kind STARTED at time zero, which repeats the last notification of each kind that the
+     * process has published.
      *
      * @param mostNanos the longest virtual time to wait for the condition
      * @return whether the condition became true; if it did not, this simulation must be discarded
@@ -146,8 +162,8 @@ public final class Simulation implements World {
                     "settle() must be called before the first event and before any checker is added");
         }
         engine.network = Conditions.Network.CALM;
-        engine.fingerprint = new Fingerprint.Rolling(0); // the fingerprint begins at time zero
-        boolean settled = SteadyStateSetup.run(engine, condition, mostNanos);
+        engine.fingerprint = new Fingerprint.FingerprintAccumulator(0); // the fingerprint begins at time zero
+        boolean settled = SteadyStateSetup.runUntilSteady(engine, condition, mostNanos);
         engine.network = engine.conditions.network();
         return settled;
     }
@@ -167,17 +183,20 @@ public final class Simulation implements World {
 
     /** Handles the next event due by the given moment. Returns false if there is none, or the run was stopped. */
     public boolean step(long untilNanos) {
-        return engine.step(untilNanos);
+        return engine.handleNextEvent(untilNanos);
     }
 
-    // ---- the next event, chosen by the caller
+    // ---- interactive runs, in which the caller chooses the next event
 
-    /** Returns the number of queued items; some may be obsolete. */
+    /** Returns the number of entries in the event queue. This includes obsolete entries, such as stopped timers. */
     public int waiting() {
-        return engine.queue.size();
+        return engine.queue.restoreHeapAndGetSize();
     }
 
-    /** Returns the events that wait to happen, earliest first. This is slow, because it sorts the whole queue. */
+    /**
+     * Returns the scheduled events that have not happened yet, earliest first. This is slow, because it sorts the whole
+     * queue.
+     */
     public List<Waiting> waitingList() {
         return waiting.listWaitingEvents();
     }
@@ -232,7 +251,10 @@ public final class Simulation implements World {
 
     // ---- faults and requests
 
-    /** Schedules an action at a moment of virtual time, before everything scheduled later for the same moment. */
+    /**
+     * Schedules an action for the virtual time {@code nanos}, or for now if that time has passed. Actions for the same
+     * time run in the order in which they were scheduled.
+     */
     public void at(long nanos, Consumer<Simulation> action) {
         engine.schedule(QueuedEvent.Kind.ACTION, null, Math.max(now(), nanos), () -> action.accept(this));
     }
@@ -253,7 +275,7 @@ public final class Simulation implements World {
      * Delivers a request to the node's kernel named {@code part} without a delay. Does nothing if the node is
      * down.
      */
-    public void askNow(NodeId id, String part, Ask ask) {
+    public void deliverRequestNow(NodeId id, String part, Ask ask) {
         SimNode node = engine.nodes.getOrThrow(id);
         if (node.up) {
             node.deliverRequest(new Program.Routed(part, ask), 0);
@@ -297,7 +319,10 @@ public final class Simulation implements World {
         }
     }
 
-    /** Makes all disks keep a history of their contents from now on, for {@link #returnDisk}. */
+    /**
+     * Makes all disks keep a history of their contents from now on, so that {@link #returnDisk} can restore an older
+     * state.
+     */
     public void keepDiskHistory() {
         engine.nodes.all.forEach(node -> node.disk.startKeepingHistory(this::now));
     }
@@ -332,7 +357,8 @@ public final class Simulation implements World {
     }
 
     /**
-     * Cuts one direction of a link; messages in transit are lost. Cuts add up, and each needs its own {@link #heal}.
+     * Cuts one direction of a link; messages in transit are lost. If the same direction is cut several times, {@link
+     * #heal} must be called as many times before it works again.
      */
     public void cut(NodeId from, NodeId to) {
         cut(from, to, false);
@@ -346,18 +372,24 @@ public final class Simulation implements World {
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "cut " + from + "->" + to);
     }
 
-    /** Removes one cut of a direction. */
+    /** Undoes one call of {@link #cut(NodeId, NodeId)} for the given direction. */
     public void heal(NodeId from, NodeId to) {
-        engine.links.heal(engine.nodes.getOrThrow(from), engine.nodes.getOrThrow(to));
+        engine.links.healCut(engine.nodes.getOrThrow(from), engine.nodes.getOrThrow(to));
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "healed " + from + "->" + to);
     }
 
-    /** Cuts both directions between nodes that share no group; a node in no group keeps all its links. */
+    /**
+     * Partitions the network: cuts both directions between any two listed nodes that are not in a common group. A node
+     * that is in no group keeps all its links.
+     */
     public void partition(List<List<NodeId>> groups) {
         partition(groups, false);
     }
 
-    /** Cuts like {@link #partition(List)}; a silent partition closes no connection. */
+    /**
+     * Partitions the network like {@link #partition(List)}. If {@code silent} is true, messages are lost but no
+     * connection closes.
+     */
     public void partition(List<List<NodeId>> groups, boolean silent) {
         forEachLinkBetweenGroups(groups, (from, to) -> engine.links.cut(from, to, silent));
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "partition " + groups);
@@ -365,7 +397,7 @@ public final class Simulation implements World {
 
     /** Undoes {@link #partition}. */
     public void healPartition(List<List<NodeId>> groups) {
-        forEachLinkBetweenGroups(groups, engine.links::heal);
+        forEachLinkBetweenGroups(groups, engine.links::healCut);
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "healed partition " + groups);
     }
 
@@ -419,7 +451,10 @@ public final class Simulation implements World {
         engine.recordEvent(Occurrence.Kind.NODE, node, "clock jumps ahead by " + Trace.seconds(nanos) + " s");
     }
 
-    /** Changes the rate of the given node's clock from now on, across restarts, even beyond the configured bound. */
+    /**
+     * Makes the given node's clock run too fast by {@code driftPpb} parts per billion from now on, or too slowly if the
+     * number is negative. The drift survives restarts, and may exceed the bound that is configured for the run.
+     */
     public void driftClock(NodeId id, long driftPpb) {
         SimNode node = engine.nodes.getOrThrow(id);
         node.faultDriftPpb = driftPpb;
@@ -446,8 +481,8 @@ public final class Simulation implements World {
     }
 
     /**
-     * Makes every fsync of this process fail until the node restarts. It is decided at random whether the affected
-     * writes reach the disk.
+     * Makes every fsync on the given node fail until the node restarts. It is decided at random whether the affected
+     * writes reach the disk nevertheless.
      */
     public void failDisk(NodeId id) {
         engine.nodes.getOrThrow(id).diskFails = true;
@@ -498,7 +533,7 @@ public final class Simulation implements World {
 
     /** Returns the violations so far, in order. */
     public List<Violation> violations() {
-        return engine.violations.all();
+        return engine.violations.failingViolations();
     }
 
     /**
@@ -509,7 +544,7 @@ public final class Simulation implements World {
         return engine.violations.findings();
     }
 
-    // ---- what checkers see
+    // ---- the methods of World, through which checkers inspect the run
 
     @Override
     public long now() {

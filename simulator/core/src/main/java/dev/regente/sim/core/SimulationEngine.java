@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The event loop of a {@link Simulation}. Start reading at {@link #step}: it takes the next item from the queue, checks
+ * The event loop of a {@link Simulation}. Start reading at {@link #handleNextEvent}: it takes the next item from the queue, checks
  * that it is still valid, lets a kernel (a node's deterministic state machine) handle the event, and calls the
  * checkers, which verify properties of the run.
  *
@@ -19,7 +19,10 @@ import java.util.function.Supplier;
  * happened.
  */
 final class SimulationEngine {
-    /** Added to the sequence number of a timer, so that it fires after all other events of the same instant. */
+    /**
+     * With textbook timing, this is added to the sequence number of a timer, so that the timer fires after all other
+     * events that have the same time.
+     */
     private static final long LAST_OF_INSTANT = 1L << 48;
 
     final World world;
@@ -36,17 +39,18 @@ final class SimulationEngine {
     final EventQueue queue = new EventQueue();
     private final Supplier<String> eventDescription = this::describeCurrentEvent;
     Traffic traffic = new Traffic();
-    Fingerprint.Rolling fingerprint = new Fingerprint.Rolling(Fingerprint.ALL);
-    /** Whether the run gets a fingerprint. */
+    Fingerprint.FingerprintAccumulator fingerprint = new Fingerprint.FingerprintAccumulator(Fingerprint.ALL);
+    /** Whether the fingerprint of the run is computed. */
     boolean hashed = true;
 
-    /** See {@link Program#hasTextbookTiming}. */
+    /** Whether the idealized timing rules of textbook algorithms apply; see {@link Program#hasTextbookTiming}. */
     final boolean hasTextbookTiming;
 
     HandlerDeterminismCheck handlerTwin;
     HandlerObserver observer = HandlerObserver.NONE;
     /**
-     * The current network: the configured one, or a fault-free one while the initial state is set up before time zero.
+     * The network conditions now in force. These are the configured conditions, except while the initial state is set
+     * up before time zero, when the network has no faults.
      */
     Conditions.Network network;
 
@@ -90,7 +94,7 @@ final class SimulationEngine {
     /**
      * Handles the next event that is due by {@code untilNanos}. Returns false if there is none, or the run was stopped.
      */
-    boolean step(long untilNanos) {
+    boolean handleNextEvent(long untilNanos) {
         long before = events;
         while (events == before) {
             QueuedEvent item = violations.shouldEndRun() ? null : queue.poll(untilNanos);
@@ -105,7 +109,7 @@ final class SimulationEngine {
                 continue;
             }
             now = item.time;
-            handle(item);
+            handleEvent(item);
             boolean planned = item.node == null;
             if (planned && events == before && ++actionsWithoutEvent >= eventLimit) {
                 reportViolation(
@@ -130,7 +134,7 @@ final class SimulationEngine {
     }
 
     /** Executes an item of the queue, unless it is obsolete or must be postponed. */
-    void handle(QueuedEvent item) {
+    void handleEvent(QueuedEvent item) {
         observer.begin(eventDescription);
         try {
             boolean due = !item.isObsolete()
@@ -143,7 +147,10 @@ final class SimulationEngine {
         }
     }
 
-    /** Postpones an item if its process is paused, or slow and busy. Returns true if the item was postponed. */
+    /**
+     * Postpones an item if its process is paused, or if a fault has made the process slow, so that each event takes
+     * time. Returns true if the item was postponed.
+     */
     private boolean postponeIfPausedOrBusy(QueuedEvent item) {
         SimNode node = item.node;
         if (node == null) {
@@ -168,7 +175,8 @@ final class SimulationEngine {
             return true;
         }
         if ((node.serviceNanos > 0 || now < node.busyUntil) && !item.served && item.kind.takesTime) {
-            // a slow process handles its items one by one, and each takes effect when its service time is over
+            // A slow process handles one item at a time. The item is queued again for the moment at which the process
+            // has finished working on it, and takes effect only then.
             item.served = true;
             node.busyUntil = Math.max(now, node.busyUntil) + node.serviceNanos;
             queue.add(item, node.busyUntil);
@@ -186,11 +194,15 @@ final class SimulationEngine {
         violations.add(new Violation(property, now, node, detail));
     }
 
-    /** Delivers a message, or drops it. */
+    /**
+     * Passes an arriving message to the receiving kernel. Drops the message instead if the receiver is not running, the
+     * link is cut, the message is damaged, or the user has dropped it.
+     */
     void deliverOrDrop(QueuedEvent.Message message) {
         SimNode node = message.node;
         NodeId from = message.sender == null ? message.link.from.id : message.sender;
-        boolean hasOwnId = node.runsUnderOwnId(); // a message to a process under another id is dropped
+        boolean hasOwnId =
+                node.runsUnderOwnId(); // a process that a fault started under another node's id receives nothing
         SimKernelHost<?> part = node.up && hasOwnId ? node.findKernelHost(message.part) : null;
         boolean isCut = !message.arrived && message.link.cuts != 0;
         if (part == null || isCut || message.corrupt || message.lost) {
@@ -212,17 +224,18 @@ final class SimulationEngine {
         occurrence.number = message.number;
         fingerprint.mix(Fingerprint.MESSAGE, message.hash + from.number());
         if (occurrence.event != null) {
-            handle(part, node);
+            handleEvent(part, node);
         }
         finishEvent();
     }
 
     /** Records an event, passes it to a kernel, and calls the checkers. */
-    void dispatch(SimKernelHost<?> part, SimNode node, Occurrence.Kind kind, Event<?> event, long hash, long cause) {
+    void dispatchToKernel(
+            SimKernelHost<?> part, SimNode node, Occurrence.Kind kind, Event<?> event, long hash, long cause) {
         beginEvent(kind, node, part.name, part.nameHash, cause);
         occurrence.event = event;
         fingerprint.mix(Fingerprint.MESSAGE, hash);
-        handle(part, node);
+        handleEvent(part, node);
         finishEvent();
     }
 
@@ -243,14 +256,18 @@ final class SimulationEngine {
         fingerprint.mix(Fingerprint.NODE, partHash + (node == null ? 0 : node.id.number()));
     }
 
-    private void handle(SimKernelHost<?> part, SimNode node) {
+    /**
+     * Lets the given kernel handle the current event, and adds the event's effects to the fingerprint. An exception
+     * from the kernel is stored in {@code occurrence}, and is reported by {@link #finishEvent}.
+     */
+    private void handleEvent(SimKernelHost<?> part, SimNode node) {
         stateHashes.markChanged(node);
         HandlerDeterminismCheck twin = handlerTwin != null && handlerTwin.isSampled(events) ? handlerTwin : null;
         if (twin != null) {
             twin.beforeHandler(part);
         }
         try {
-            part.handle(occurrence.event);
+            part.handleEvent(occurrence.event);
             node.startFsync(part);
             for (int i = 0; i < occurrence.notices.size(); i++) {
                 Notice notice = occurrence.notices.get(i);
@@ -285,7 +302,9 @@ final class SimulationEngine {
         stateHashes.afterEvent(events);
     }
 
-    /** Describes the current event; called by other threads. */
+    /**
+     * Describes the current event for the observer of handler calls, which may call this method from another thread.
+     */
     private String describeCurrentEvent() {
         NodeId node = occurrence.node;
         SimNode where = node == null ? null : nodes.find(node);
@@ -303,7 +322,7 @@ final class SimulationEngine {
         nodes.all.forEach(node -> node.shiftTimesBack(before));
         stateHashes.clear();
         traffic = new Traffic();
-        fingerprint = new Fingerprint.Rolling(hashed ? Fingerprint.ALL : 0);
+        fingerprint = new Fingerprint.FingerprintAccumulator(hashed ? Fingerprint.ALL : 0);
         now = 0;
         events = 0;
         actionsWithoutEvent = 0;

@@ -5,7 +5,7 @@ package dev.regente.sim.core;
  * a seed gives the same run on every JDK.
  */
 public final class SplitMix64 {
-    /** The increment of the state for each number. */
+    /** The constant that the generator adds to its state before it produces each number. */
     public static final long GAMMA = 0x9E3779B97F4A7C15L;
 
     private SplitMix64() {}

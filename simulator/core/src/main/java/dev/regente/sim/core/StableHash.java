@@ -15,14 +15,20 @@ import java.util.function.Function;
 
 /**
  * Computes a 64-bit hash of an object's content that is the same in every JVM. {@code hashCode} cannot be used for
- * this, because that of an enum constant differs between launches. Supports records, enums, numbers, strings, lists,
- * sets, maps, arrays and {@link Value}; other objects are hashed by their {@code toString()}.
+ * this, because the hash code of an enum constant differs from one JVM launch to the next. Supports records, enums,
+ * numbers, strings, lists, sets, maps, arrays and {@link Value}; other objects are hashed by their {@code toString()}.
  */
 public final class StableHash {
-    /** A copy-on-write cache of the known record classes. An entry that is lost in a race is simply computed again. */
-    private static volatile Map<Class<?>, Shape> shapes = Map.of();
+    /**
+     * Caches, for each record class, how to hash its records. The map is replaced by a copy on each change. If two
+     * threads do so at once and an entry is lost, that entry is simply computed again.
+     */
+    private static volatile Map<Class<?>, RecordHasher> shapes = Map.of();
 
-    /** Loaded once, because each search for a service reads all jars. */
+    /**
+     * The installed record readers. They are loaded only once, because each search by the service loader reads all
+     * jars.
+     */
     private static volatile List<RecordReader> readers = List.of();
 
     private StableHash() {}
@@ -39,19 +45,19 @@ public final class StableHash {
             return SplitMix64.mix(id.number() + 0x4E6FL);
         }
         if (value instanceof Number || value instanceof Boolean || value instanceof Character) {
-            return ofScalar(value);
+            return hashScalar(value);
         }
         if (value instanceof Enum<?> constant) {
             return ofText(constant.name());
         }
         if (value instanceof Record) {
-            Shape shape = shapes.get(value.getClass());
-            return (shape == null ? computeAndCacheShape(value.getClass()) : shape).hash(value);
+            RecordHasher shape = shapes.get(value.getClass());
+            return (shape == null ? createAndCacheRecordHasher(value.getClass()) : shape).hash(value);
         }
         if (value instanceof Value.Bytes bytes) {
             return of(bytes.toArray());
         }
-        return ofComposite(value);
+        return hashComposite(value);
     }
 
     /** Returns the hash of a text. */
@@ -67,7 +73,7 @@ public final class StableHash {
         return SplitMix64.mix(hash * 31 + next);
     }
 
-    private static long ofScalar(Object value) {
+    private static long hashScalar(Object value) {
         if (value instanceof Double || value instanceof Float) {
             return SplitMix64.mix(Double.doubleToLongBits(((Number) value).doubleValue()));
         }
@@ -77,7 +83,7 @@ public final class StableHash {
         return ofText(value.toString());
     }
 
-    private static long ofComposite(Object value) {
+    private static long hashComposite(Object value) {
         long hash = 0x7365L;
         if (value instanceof List<?> list) {
             for (int i = 0; i < list.size(); i++) {
@@ -110,7 +116,7 @@ public final class StableHash {
         return ofText(value.toString());
     }
 
-    private static List<RecordReader> readers() {
+    private static List<RecordReader> getOrLoadReaders() {
         if (readers.isEmpty()) {
             List<RecordReader> found = new ArrayList<>();
             for (RecordReader each : ServiceLoader.load(RecordReader.class, RecordReader.class.getClassLoader())) {
@@ -121,10 +127,10 @@ public final class StableHash {
         return readers;
     }
 
-    private static Shape computeAndCacheShape(Class<?> type) {
+    private static RecordHasher createAndCacheRecordHasher(Class<?> type) {
         Function<Object, Object[]> reader = null;
         String name = type.getSimpleName();
-        for (RecordReader each : readers()) {
+        for (RecordReader each : getOrLoadReaders()) {
             Function<Object, Object[]> found = each.findComponentReader(type);
             reader = found != null && (reader == null || !each.supportsAllRecords()) ? found : reader;
             name = Objects.requireNonNullElse(each.formerName(type), name);
@@ -133,15 +139,20 @@ public final class StableHash {
             throw new IllegalStateException("cannot hash the record " + type.getName()
                     + ", because no RecordReader supports it; add the Maven artifact \"simulator\" to the class path");
         }
-        Shape shape = new Shape(ofText(name), reader);
-        Map<Class<?>, Shape> more = new HashMap<>(shapes);
+        RecordHasher shape = new RecordHasher(ofText(name), reader);
+        Map<Class<?>, RecordHasher> more = new HashMap<>(shapes);
         more.put(type, shape);
         shapes = more;
         return shape;
     }
 
-    /** The hash of a record's name, and the reader of its components. */
-    private record Shape(long name, Function<Object, Object[]> reader) {
+    /**
+     * What is needed to hash the records of one class.
+     *
+     * @param name the hash of the class name
+     * @param reader returns the values of a record's components
+     */
+    private record RecordHasher(long name, Function<Object, Object[]> reader) {
         long hash(Object record) {
             long hash = name;
             for (Object value : reader.apply(record)) {

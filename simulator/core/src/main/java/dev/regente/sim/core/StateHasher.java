@@ -16,7 +16,11 @@ import java.util.TreeMap;
 final class StateHasher {
     private static final int DEFAULT_INTERVAL = 1024;
     private static final int MAX_AT_ONCE = 128;
-    /** The state fields that were added after earlier releases recorded their runs, by the name of the state. */
+    /**
+     * The fields that were added to a kernel's saved state after earlier releases had recorded fingerprints of their
+     * runs. The key is the record name of the saved state. These fields are not hashed, so that the recorded
+     * fingerprints still match.
+     */
     private static final Map<String, Set<String>> LATER_FIELDS = Map.of(
             "election",
             Set.of(Deadlines.FIELD),
@@ -31,7 +35,7 @@ final class StateHasher {
         this.engine = engine;
     }
 
-    /** Marks a node that handles an event, so that its state is hashed again. */
+    /** Notes that the node is handling an event and may change its state, so that the state must be hashed again. */
     void markChanged(SimNode node) {
         if (!node.needsHash) {
             node.needsHash = true;
@@ -44,7 +48,12 @@ final class StateHasher {
         changedNodes.add(node);
     }
 
-    /** Hashes the states of changed nodes if the interval has passed. {@code events} is the number of events so far. */
+    /**
+     * Hashes the states of changed nodes, once in every {@code every} events. One call hashes at most {@code
+     * MAX_AT_ONCE} nodes.
+     *
+     * @param events the number of events so far
+     */
     void afterEvent(long events) {
         if (events % every == 0) {
             for (int i = 0; i < MAX_AT_ONCE && !changedNodes.isEmpty(); i++) {
@@ -70,7 +79,7 @@ final class StateHasher {
         }
         for (SimKernelHost<?> part : node.parts) {
             try {
-                engine.fingerprint.mixHashOf(Fingerprint.STATE, removeFieldsAddedSinceRelease(part.kernel.save()));
+                engine.fingerprint.mixHashOf(Fingerprint.STATE, withoutNewerFields(part.kernel.save()));
             } catch (RuntimeException e) {
                 engine.reportViolation("kernel-threw", node.id, "save() of " + part.name + ": " + e);
             }
@@ -78,10 +87,11 @@ final class StateHasher {
     }
 
     /**
-     * Removes the fields that earlier releases did not have, so that their recorded fingerprints still match. Nothing
-     * is lost, because these fields are determined by the events, which are hashed anyway.
+     * Returns the given state without the fields that earlier releases did not have, so that the fingerprints recorded
+     * by those releases still match. The fingerprint is no weaker for it, because the values of these fields follow
+     * from the events, which are hashed anyway.
      */
-    private static Value removeFieldsAddedSinceRelease(Value state) {
+    private static Value withoutNewerFields(Value state) {
         if (!(state instanceof Value.Rec rec) || !LATER_FIELDS.containsKey(rec.name())) {
             return state;
         }

@@ -25,18 +25,19 @@ final class SteadyStateSetup implements Checker {
     }
 
     /**
-     * Runs until the condition holds at a whole millisecond. Returns false if that does not happen within {@code
-     * mostNanos}.
+     * Runs the simulation until the condition holds, testing it once per virtual millisecond, and then makes that
+     * moment time zero. Returns false if the condition does not hold within {@code mostNanos}, or if a violation occurs
+     * before then.
      */
-    static boolean run(SimulationEngine engine, Predicate<World> condition, long mostNanos) {
+    static boolean runUntilSteady(SimulationEngine engine, Predicate<World> condition, long mostNanos) {
         SteadyStateSetup settling = new SteadyStateSetup(engine);
         engine.checkers.add(settling);
         try {
             for (long now = MILLI; now <= mostNanos; now += MILLI) {
-                while (engine.step(now)) {
+                while (engine.handleNextEvent(now)) {
                     // each step is one event
                 }
-                if (!engine.violations.all().isEmpty()) {
+                if (!engine.violations.failingViolations().isEmpty()) {
                     return false;
                 }
                 engine.now = Math.max(engine.now, now);

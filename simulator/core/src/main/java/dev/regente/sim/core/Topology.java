@@ -33,8 +33,8 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
     }
 
     /**
-     * A grid whose opposite sides are joined, so that each node has four neighbours. The numbers of rows and columns
-     * are as close as possible.
+     * A grid whose opposite sides are joined, so that each node has four neighbours. The grid is as nearly square as
+     * the number of nodes allows.
      */
     record Torus() implements Topology {
         private static final int SHORTEST = 3;
@@ -78,8 +78,9 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
     }
 
     /**
-     * A random connected graph: in random order, each node gets a link to a random earlier one; then random pairs get
-     * links, until nodes have {@code degree} neighbours on average.
+     * A random connected graph. The nodes are shuffled, and each node is linked to a random node that comes before it,
+     * which connects the graph. Then links between random pairs are added until the nodes have {@code degree}
+     * neighbours on average.
      */
     record Random(int degree) implements Topology {
         @Override
@@ -113,7 +114,7 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
         }
     }
 
-    /** A link, which goes both ways. */
+    /** A two-way link between two nodes. */
     record Link(NodeId one, NodeId other) {}
 
     /** A topology with exactly the listed links. */

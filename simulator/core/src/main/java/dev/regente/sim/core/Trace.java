@@ -13,7 +13,7 @@ public final class Trace implements Checker {
 
     private final Consumer<String> sink;
 
-    /** Passes each line to the sink as the event happens. */
+    /** Creates a trace that passes the line of each event to {@code sink} as soon as the event has happened. */
     public Trace(Consumer<String> sink) {
         this.sink = sink;
     }
@@ -80,7 +80,10 @@ public final class Trace implements Checker {
         return otherwise;
     }
 
-    /** Formats a message as its type name followed by its content, without repeating the name. */
+    /**
+     * Formats a message as its type name followed by its content. If the message's own text already begins with the
+     * type name, the name is not added again.
+     */
     public static String content(String type, Object message) {
         String text = message.toString();
         if (text.startsWith(type)) {

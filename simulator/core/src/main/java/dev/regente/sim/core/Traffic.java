@@ -24,7 +24,9 @@ public final class Traffic {
         return next;
     }
 
-    @SuppressWarnings("ReferenceEquality") // a shortcut: if the references differ, the map is consulted
+    @SuppressWarnings(
+            "ReferenceEquality") // Returns the counters for the given message type, and creates them if the type is
+    // new.
     Count getOrCreateCount(String type) {
         if (recent != null && recent.type == type) {
             return recent;

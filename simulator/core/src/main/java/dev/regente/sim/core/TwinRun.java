@@ -14,9 +14,10 @@ public final class TwinRun {
      * The first event at which the two runs differ.
      *
      * @param index the number of the event
-     * @param one the event in the first run, as a line of trace
-     * @param other the event in the second run
-     * @param stream the label of the last random choice before that event in the first run
+     * @param one the event in the first run, formatted as a line of the trace
+     * @param other the event in the second run, formatted in the same way
+     * @param stream the name of the random stream from which the first run last drew a number; it shows what that
+     *     random choice was for
      */
     public record Difference(long index, String one, String other, String stream) {
         @Override
@@ -28,13 +29,17 @@ public final class TwinRun {
         }
     }
 
-    /** Compares two simulations created by {@code setUp}. Returns empty if they are identical. */
+    /**
+     * Creates two simulations with {@code setUp}, runs both up to the virtual time {@code untilNanos}, and returns
+     * their first difference. Returns empty if the runs are identical.
+     */
     public static Optional<Difference> compare(Supplier<Simulation> setUp, long untilNanos) {
         Optional<Difference> found = compare(setUp.get(), setUp.get(), untilNanos);
         if (found.isEmpty()) {
             return found;
         }
-        // States are hashed only at intervals, so repeat both runs with a hash after every event to find the exact one.
+        // The nodes' states are normally hashed only at intervals, so the runs may have diverged earlier than was
+        // noticed. Repeat both runs with a hash after every event, to find the exact event.
         Simulation one = setUp.get().stateAfterEveryEvent();
         Simulation other = setUp.get().stateAfterEveryEvent();
         Optional<Difference> earlier = compare(one, other, untilNanos);
@@ -61,7 +66,10 @@ public final class TwinRun {
         }
     }
 
-    /** Returns the last event as a line of trace, with the state after it. */
+    /**
+     * Formats the simulation's last event as a line of the trace. If a kernel (a node's state machine) handled the
+     * event and its node is still up, the kernel's state after the event is appended.
+     */
     public static String last(Simulation simulation) {
         Occurrence last = simulation.last();
         String line = Trace.line(last);

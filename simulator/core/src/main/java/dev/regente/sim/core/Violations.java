@@ -3,7 +3,10 @@ package dev.regente.sim.core;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The broken properties of a run: violations, which fail it, and findings, which are only reported. */
+/**
+ * Collects the properties that were violated in a simulated run. A violation normally fails the run. A violation that
+ * is tolerated under the run's conditions is stored as a finding instead, and is only reported.
+ */
 final class Violations {
     private static final int MAX_FINDINGS = 100;
 
@@ -12,6 +15,7 @@ final class Violations {
     int limit = 1;
     Judge judge;
 
+    /** Stores a violation, or stores it as a finding if {@code judge} gives a reason to tolerate it. */
     void add(Violation violation) {
         String excuse = judge == null ? null : judge.excuse(violation.property());
         if (excuse == null) {
@@ -33,7 +37,8 @@ final class Violations {
         return all.size() >= limit;
     }
 
-    List<Violation> all() {
+    /** Returns the violations that fail the run; findings are not included. */
+    List<Violation> failingViolations() {
         return List.copyOf(all);
     }
 

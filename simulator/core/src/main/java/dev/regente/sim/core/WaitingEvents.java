@@ -34,12 +34,15 @@ final class WaitingEvents {
     List<Waiting> listStalledEvents() {
         List<Waiting> all = new ArrayList<>();
         engine.nodes.all.forEach(node ->
-                node.stalled.stream().filter(WaitingEvents::isStalled).forEach(item -> all.add(item.describe())));
+                node.stalled.stream().filter(WaitingEvents::isStillValid).forEach(item -> all.add(item.describe())));
         all.addAll(engine.links.listHeldMessages());
         return all;
     }
 
-    /** Returns the message or request with the given id; null if there is none. */
+    /**
+     * Returns the message or request that the event with the given id would deliver. Returns null if there is no such
+     * event, or if the event delivers neither.
+     */
     Object findContent(long id) {
         List<QueuedEvent> all = new ArrayList<>(queue.allItems());
         all.removeIf(item -> !isWaiting(item));
@@ -61,7 +64,7 @@ final class WaitingEvents {
             timeout.order = timeout.timer.order;
         }
         engine.now = item.kind.isTimed ? Math.max(engine.now, item.dueTime()) : engine.now;
-        engine.handle(item);
+        engine.handleEvent(item);
         return true;
     }
 
@@ -98,7 +101,8 @@ final class WaitingEvents {
         engine.processes.resume(node);
     }
 
-    private static boolean isStalled(QueuedEvent item) {
+    /** Returns whether an event that waits for a paused process is still valid, and should therefore be listed. */
+    private static boolean isStillValid(QueuedEvent item) {
         // A timer that expired during the pause is listed, unless it has been restarted or stopped.
         return !item.cancelled && (!(item instanceof QueuedEvent.Timeout timeout) || timeout.isCurrent());
     }

@@ -5,10 +5,11 @@ import dev.regente.election.kernel.NodeId;
 import java.util.List;
 
 /**
- * A global view of a simulated run, for checkers and workloads. It shows all nodes at once, which no simulated node can
- * see.
+ * A view of the whole state of a simulated run. It shows all nodes at once, which no simulated node can see. It is used
+ * by checkers, which verify the properties of the run, and by workloads, which simulate the application.
  *
- * <p>A kernel is a protocol, written as a deterministic state machine.
+ * <p>Each node runs one or more kernels (protocols written as deterministic state machines). The parameter {@code part}
+ * is the name of such a kernel.
  */
 public interface World {
 
@@ -24,10 +25,16 @@ public interface World {
     /** Returns whether the process on the given node is paused. */
     boolean isPaused(NodeId node);
 
-    /** Returns how often a process has been started on the given node: 1 for the first process, 0 before it. */
+    /**
+     * Returns how often a process has been started on the given node: 0 if the node has never started, 1 after its
+     * first start, and so on.
+     */
     int incarnation(NodeId node);
 
-    /** Returns whether messages can pass in the given direction, that is, whether no fault has cut it. */
+    /**
+     * Returns whether messages can pass from the node {@code from} to the node {@code to}, that is, whether no fault
+     * has cut this direction of their link.
+     */
     boolean passes(NodeId from, NodeId to);
 
     /** Returns whether the two nodes have a link, and no fault cuts it in either direction. */
@@ -35,7 +42,10 @@ public interface World {
         return passes(one, other) && passes(other, one);
     }
 
-    /** Returns the node's kernel with the name {@code part}. If the node is down, returns that of its last process. */
+    /**
+     * Returns the node's kernel with the name {@code part}. If the node is down, returns the kernel of the process that
+     * last ran on the node.
+     */
     Kernel<?> kernel(NodeId node, String part);
 
     /** Returns the node's kernel with the name {@code part}, cast to {@code type}. */

@@ -13,8 +13,9 @@ import java.util.TreeSet;
 
 /**
  * Tracks disturbances of the cluster (faults, restarts and application requests), and which nodes are healthy enough to
- * lead. These are the preconditions of the liveness guarantee L1 in {@code docs/concepts/guarantees.md}. Other checkers
- * query this tracker, so it must observe each event before they do.
+ * lead. The election guarantees a leader only once disturbances have ended and some node is able to lead (guarantee L1
+ * in {@code docs/concepts/guarantees.md}). The checkers of such guarantees query this tracker, so it must observe each
+ * event before they do.
  *
  * <p>A kernel is a protocol, written as a deterministic state machine.
  */
@@ -66,24 +67,30 @@ final class DisturbanceTracker implements Checker {
         lastNanos = Math.max(lastNanos, now);
     }
 
-    /** Returns the number of faults of nodes and links, and of requests by applications. */
+    /** Returns how many disturbances there have been so far. */
     long disturbanceCount() {
         return count;
     }
 
-    /** Returns when the last disturbance happened or ends. */
+    /**
+     * Returns the virtual time of the last disturbance. A request to step down for some time counts as a disturbance
+     * until that time is over, so the result may lie in the future.
+     */
     long lastDisturbanceNanos() {
         return lastNanos;
     }
 
-    /** Returns the highest minimum term (term floor) that an application has requested. */
+    /**
+     * Returns the highest minimum term that an application has requested, or 0 if there was no such request. With such
+     * a request, an application tells the election to raise its term to at least the given number.
+     */
     long highestRequestedMinTerm() {
         return highestFloor;
     }
 
     /**
-     * Returns whether {@code other} would now answer a request from {@code node}, however slow the disk of
-     * {@code other} is.
+     * Returns whether {@code other} could now answer a request from {@code node}: it is a different node that is
+     * running, not paused, and connected to {@code node}. A slow disk on {@code other} does not matter here.
      */
     boolean canAnswer(NodeId node, NodeId other, World world) {
         return !other.equals(node) && world.isUp(other) && !world.isPaused(other) && world.connected(node, other);
@@ -100,7 +107,10 @@ final class DisturbanceTracker implements Checker {
         return linked >= world.nodes().size() / 2 + 1;
     }
 
-    /** Returns whether the other node is healthy and messages pass in both directions. */
+    /**
+     * Returns whether the node {@code other} is healthy, and messages pass in both directions between it and {@code
+     * node}.
+     */
     boolean isHealthyAndConnected(NodeId node, NodeId other, World world) {
         return isHealthy(other, world) && world.connected(node, other);
     }
@@ -126,6 +136,7 @@ final class DisturbanceTracker implements Checker {
                 && reachesMajority(node, world);
     }
 
+    /** Returns whether the node is undisturbed, may vote, and has had no storage failure. */
     private boolean isHealthy(NodeId node, World world) {
         return isUndisturbed(node, world)
                 && world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel
@@ -133,6 +144,9 @@ final class DisturbanceTracker implements Checker {
                 && !kernel.hasStorageFailed();
     }
 
+    /**
+     * Returns whether the node is running, is neither paused nor slowed down by a fault, and has never lost its disk.
+     */
     private boolean isUndisturbed(NodeId node, World world) {
         return world.isUp(node) && !world.isPaused(node) && !slow.contains(node) && !wiped.contains(node);
     }

@@ -52,7 +52,11 @@ public final class ElectionChecks implements Checker {
     private final Set<NodeId> warned = new TreeSet<>();
     private long newestOfAll;
 
-    /** Creates the checks for the safety level {@code leased}, or for {@code tokens} if the argument is false. */
+    /**
+     * Creates the checks.
+     *
+     * @param leased true for the safety level {@code leased}, false for the level {@code tokens}
+     */
     public ElectionChecks(boolean leased) {
         this.leased = leased;
     }
@@ -97,7 +101,7 @@ public final class ElectionChecks implements Checker {
             }
         }
         if (leased && extended) {
-            checkOnlyLeader(node, world);
+            checkNoOtherLeader(node, world);
         }
     }
 
@@ -124,7 +128,7 @@ public final class ElectionChecks implements Checker {
                     "paired-notices", node, "elected with token " + token + " while it still holds token " + before);
         }
         if (token == 0) {
-            return; // an algorithm without terms
+            return; // an algorithm without terms always reports the token 0, so there is nothing to check
         }
         String holder = node + " (its process no. " + world.incarnation(node) + ")";
         String other = holders.putIfAbsent(token, holder);
@@ -142,7 +146,7 @@ public final class ElectionChecks implements Checker {
         newestOfAll = Math.max(newestOfAll, token);
     }
 
-    private void checkOnlyLeader(NodeId node, World world) {
+    private void checkNoOtherLeader(NodeId node, World world) {
         if (!isLeaderNow(node, world)) {
             return;
         }
@@ -154,8 +158,9 @@ public final class ElectionChecks implements Checker {
     }
 
     /**
-     * Returns whether {@code isLeader()} of the given node would return true now. A paused process counts too: its
-     * first call after the pause must not return true while another node leads.
+     * Returns whether {@code isLeader()} of the given node would return true now. The question is also asked of a
+     * paused process, because that process could resume at any moment, and its {@code isLeader()} must not return true
+     * then while another node leads.
      */
     static boolean isLeaderNow(NodeId node, World world) {
         if (!world.isUp(node)) {
@@ -171,15 +176,15 @@ public final class ElectionChecks implements Checker {
     }
 
     /**
-     * Returns the leader that all running nodes agree on, provided that it holds a token and leads. Otherwise returns
-     * null.
+     * Returns the node that all running nodes name as their leader, provided that this node really is the leader now.
+     * Returns null if there is no such node.
      */
-    public static NodeId agreedLeader(World world) {
-        return agreedLeader(world, world.nodes());
+    public static NodeId findAgreedLeader(World world) {
+        return findAgreedLeader(world, world.nodes());
     }
 
-    /** Returns the agreed leader like {@link #agreedLeader(World)}, considering only the given nodes. */
-    public static NodeId agreedLeader(World world, List<NodeId> nodes) {
+    /** Returns the agreed leader like {@link #findAgreedLeader(World)}, considering only the given nodes. */
+    public static NodeId findAgreedLeader(World world, List<NodeId> nodes) {
         NodeId agreed = null;
         for (NodeId node : nodes) {
             Kernel<?> kernel = world.isUp(node) ? world.kernel(node, ElectionProgram.PART) : null;

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The simulated system {@code election}: every node runs a leader election, either the library's own or a published
- * algorithm.
+ * The simulated system that a scenario selects with the name {@code election}. In it, every node runs a leader
+ * election: either the library's own protocol or an algorithm from the literature.
  */
 public final class ElectionSystem implements SystemUnderTest {
     /**
@@ -32,7 +32,7 @@ public final class ElectionSystem implements SystemUnderTest {
 
     private final Set<Rule> removed;
 
-    /** Creates the system with all rules of the library. */
+    /** Creates the system with all rules of the library's protocol enabled. */
     public ElectionSystem() {
         this(Set.of());
     }
@@ -59,8 +59,8 @@ public final class ElectionSystem implements SystemUnderTest {
     public SystemRun open(Scenario scenario) {
         Optional<SimulatedAlgorithm> published = AlgorithmCatalog.find(scenario.cluster());
         return published.isPresent()
-                ? new AlgorithmRun(published.get(), scenario)
-                : new ElectionLibraryRun(scenario, removed);
+                ? new AlgorithmSystemRun(published.get(), scenario)
+                : new ElectionLibrarySystemRun(scenario, removed);
     }
 
     @Override
@@ -97,7 +97,8 @@ public final class ElectionSystem implements SystemUnderTest {
                     case "manual" -> PreemptionPolicy.manual();
                     default -> PreemptionPolicy.sticky();
                 };
-        // The algorithm "random" does not rank nodes and draws its own delays, so its nominations are never staggered.
+        // Staggering makes nodes wait according to their rank before they start an election. The algorithm "random"
+        // does not rank nodes and draws its own delays, so it is never staggered.
         boolean staggers = cluster.staggers() && !cluster.algorithm().equals(NominationAlgorithm.RANDOM.scenarioName());
         try {
             return ElectionSettings.of(

@@ -60,8 +60,9 @@ final class FollowedWithinBoundCheck implements Checker {
     private boolean hasAcceptedLeader(NodeId node, World world) {
         ElectionKernel kernel = world.kernel(node, ElectionProgram.PART, ElectionKernel.class);
         TermRecord record = kernel.termRecord();
-        // After a restart, a former candidate's record names the node itself as leader, although the node has not
-        // followed any leader.
+        // The term alone does not prove that the node follows the leader: a former candidate that has restarted reads
+        // the term of its own campaign from its stored record. In that case the record names the node itself as the
+        // leader.
         boolean wasCandidate = kernel.acknowledgedTerm() == record.ackedTerm() && node.equals(record.ackedLeader());
         return kernel.acknowledgedTerm() >= token && !wasCandidate;
     }

@@ -42,11 +42,12 @@ final class InitialLeaderSetup {
     }
 
     /**
-     * Makes the other nodes eligible again once all of them follow the leader. Returns true on a later call, when they
-     * have processed that change and time zero can begin.
+     * Moves the setup on by one step, and returns whether it is complete. This method is called once per virtual
+     * millisecond. When all nodes first agree on the initial leader, it allows the other nodes to be candidates again.
+     * It returns true only at a later call, when those nodes have processed that change.
      */
     private boolean advanceSetup(Simulation simulation) {
-        if (!leader.equals(ElectionChecks.agreedLeader(simulation))) {
+        if (!leader.equals(ElectionChecks.findAgreedLeader(simulation))) {
             return false;
         }
         boolean known = othersEligible;

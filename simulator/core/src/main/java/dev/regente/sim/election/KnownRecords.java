@@ -26,14 +26,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Lists the components of every record that the built-in algorithms use, so that runs can be hashed without reflection,
- * which the browser build lacks.
+ * Reads the components of the Java records that the built-in algorithms use, such as their messages, so that the
+ * simulator can hash them. Every record is listed here by hand, because reflection is not available when the simulator
+ * is compiled for the browser.
  */
 public final class KnownRecords implements RecordReader {
     // never iterated: its order is undefined
     private final Map<Class<?>, Function<Object, Object[]>> readers = new HashMap<>();
 
-    /** Called by the service loader. */
+    /** Registers a reader for each record class. The service loader calls this constructor. */
     public KnownRecords() {
         // saved states, disk writes, and the reasons given for decisions
         registerReader(Value.Num.class, r -> arrayOf(r.value()));
@@ -108,8 +109,9 @@ public final class KnownRecords implements RecordReader {
         registerReader(ElectionMessage.Heir.class, r -> arrayOf(r.node(), r.boot(), r.term()));
         registerReader(ElectionMessage.Resigned.class, r -> arrayOf(r.term(), r.heir()));
         registerReader(ElectionMessage.Marked.class, r -> arrayOf(r.configuration(), r.body()));
-        // The message's membership history and disk identity are not hashed, because they follow from earlier events,
-        // and runs recorded by release 0.3 lack them.
+        // The membership history and the disk identity in this message are left out of the hash, so that runs recorded
+        // by release 0.3, which lacks them, keep their hashes. Both values follow from earlier events, which are hashed
+        // anyway.
         registerReader(ElectionMessage.NewMembers.class, r -> arrayOf(r.members()));
         registerReader(Configuration.class, r -> arrayOf(r.term(), r.version(), r.members()));
         registerReader(Configuration.Id.class, r -> arrayOf(r.term(), r.version()));

@@ -8,8 +8,10 @@ import dev.regente.sim.core.World;
 /**
  * Checks the liveness property {@code leader-within-bound} (guarantee L1 in {@code docs/concepts/guarantees.md}): if an
  * eligible node has working two-way links with a majority, and nothing disturbs the cluster, some node becomes the
- * leader within {@code boundNanos}. Unlike {@code agreed-leader}, this property assumes nothing about the other nodes:
- * they may be cut off forever, in one direction or in both.
+ * leader within {@code boundNanos}.
+ *
+ * <p>The nodes outside that majority may stay cut off forever, in one direction or in both. In this the check differs
+ * from the property {@code agreed-leader}, which applies only when all running nodes are connected.
  */
 public final class LeaderWithinBoundCheck implements Checker {
     private final DisturbanceTracker disturbances;

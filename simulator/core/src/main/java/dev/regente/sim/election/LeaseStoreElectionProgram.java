@@ -11,14 +11,13 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A simulated program in which one node is the lease store (the register) and all others are candidates that compete
- * for its lease.
- *
- * <p>A kernel is a protocol, written as a deterministic state machine.
+ * A simulated program in which one node plays the lease store, and all other nodes are candidates that compete for its
+ * lease. Each node runs one kernel, which is a protocol written as a deterministic state machine.
  *
  * @param settings the settings of each candidate
  * @param register the node that simulates the lease store
- * @param removed the protocol rules that all candidates disable; empty for the real protocol
+ * @param removed the protocol rules that all candidates disable, to demonstrate why the rules are needed; empty for the
+ *     real protocol
  * @param nomination the algorithm that chooses which candidate tries to take the lease
  */
 public record LeaseStoreElectionProgram(

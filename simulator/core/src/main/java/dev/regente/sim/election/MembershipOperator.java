@@ -21,9 +21,10 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * A simulated operator who carries out the membership changes of {@link Fault.Members}. Like the library's command for
- * changing members, the operator repeatedly asks the current leader for the next step: a new node first joins as an
- * observer (a member without a vote), voters change one at a time, and a leader that is to leave transfers leadership.
+ * A simulated human operator who changes the cluster's voters when a scenario asks for it with a {@link Fault.Members}.
+ * Like the library's command for changing members, the operator repeatedly asks the current leader to take the next
+ * step of the change. A new node first joins as an observer (a member without a vote). Voters are added or removed one
+ * at a time. If the leader itself must be removed, it first transfers leadership.
  */
 public final class MembershipOperator {
     private static final long PAUSE_NANOS = 5_000_000;
@@ -39,9 +40,10 @@ public final class MembershipOperator {
     /**
      * Creates an operator with no change in progress.
      *
-     * @param inOneStep whether to change all voters at once, which nodes refuse unless the protocol rule "one voter at
-     *     a time" is disabled
-     * @param mayChange tests whether the application on a given leader currently allows a given new membership
+     * @param inOneStep whether to change all voters at once. The nodes refuse such a change unless the protocol rule
+     *     "one voter at a time" is disabled
+     * @param mayChange takes the leader and a proposed member list, and returns whether the application on the leader
+     *     currently allows that change
      */
     public MembershipOperator(Scenario scenario, boolean inOneStep, BiPredicate<NodeId, Roster> mayChange) {
         this.initialVoters = scenario.firstVoters();
@@ -88,8 +90,8 @@ public final class MembershipOperator {
     }
 
     /**
-     * Returns whether the given node was once the only voter. With an old or empty disk, it could then form a majority
-     * alone although the cluster now has other voters.
+     * Returns whether the given node was once the only voter. If such a node later starts with an old or empty disk, it
+     * may believe that it is still the only voter and elect itself, although the cluster now has other voters.
      */
     boolean wasOnlyVoter(NodeId node) {
         return onlyVoters.contains(node);
@@ -141,7 +143,10 @@ public final class MembershipOperator {
         }
     }
 
-    /** Returns the member list after the next step; null if the leader must transfer leadership first. */
+    /**
+     * Returns the member list that the next step of the change must produce. Returns null if the only remaining step is
+     * to remove the leader, which must transfer leadership first.
+     */
     private List<Member> nextMembers(Configuration present, NodeId leader) {
         if (present == null) {
             return initialVoters.stream()

@@ -24,12 +24,13 @@ import java.util.stream.Stream;
 
 /**
  * The library's algorithms for nomination, that is, for choosing the node that tries to become the leader next.
- * Scenarios select them by name. At the safety level {@code classic}, no majority confirms the leader.
+ * Scenarios select them by name.
  *
- * <p>A kernel is a protocol, written as a deterministic state machine.
+ * <p>Normally the nominated node must then be confirmed by a majority. At the safety level {@code classic} there is no
+ * such confirmation, and the algorithm alone elects the leader.
  */
 public enum NominationAlgorithm {
-    /** Nominates the highest node that answers. */
+    /** Nominates the highest-ranked node that answers. */
     BULLY,
     /**
      * Sends a message around the ring, and nominates the highest-ranked node that the message visits. At the level
@@ -37,8 +38,8 @@ public enum NominationAlgorithm {
      */
     RING,
     /**
-     * Nominates the node that draws the shortest delay. It is a baseline for comparison, and not available at the level
-     * {@code classic}.
+     * Lets each node wait for a random time, and nominates the node whose wait ends first. This algorithm serves as a
+     * baseline for comparing the others, and is not available at the level {@code classic}.
      */
     RANDOM;
 
@@ -52,11 +53,11 @@ public enum NominationAlgorithm {
     }
 
     /**
-     * Creates the kernel of one node at level {@code classic}.
+     * Creates the kernel (the protocol's state machine) that one node runs at the safety level {@code classic}.
      *
      * @param initial the node that is the leader when the run starts, or null if there is none
      * @param starters which nodes hold an election when their process starts
-     * @param hopNanos how long a node of a ring waits for its successor; 0 for a quarter of the timeout
+     * @param hopNanos how long a node of a ring waits for its successor to answer; 0 selects a quarter of the timeout
      */
     Kernel<ElectionMessage> createClassicKernel(
             ElectionSettings settings, NodeId initial, Starters starters, long hopNanos) {
@@ -73,11 +74,11 @@ public enum NominationAlgorithm {
         };
     }
 
-    private static ClassicBully.First chooseFirstElectionMode(boolean given, boolean starts) {
+    private static ClassicBully.FirstElectionTiming chooseFirstElectionMode(boolean given, boolean starts) {
         if (!given) {
-            return ClassicBully.First.WHEN_CONNECTED;
+            return ClassicBully.FirstElectionTiming.WHEN_CONNECTED;
         }
-        return starts ? ClassicBully.First.AT_ONCE : ClassicBully.First.AFTER_OTHERS;
+        return starts ? ClassicBully.FirstElectionTiming.AT_ONCE : ClassicBully.FirstElectionTiming.AFTER_OTHERS;
     }
 
     /** Returns the algorithm that has the given name in scenario files. */
@@ -88,7 +89,7 @@ public enum NominationAlgorithm {
         if (found < 0) {
             List<String> all = Stream.concat(
                             Stream.concat(names.stream(), Stream.of(ElectionSystem.DATABASE)),
-                            AlgorithmCatalog.all().stream().map(SimulatedAlgorithm::name))
+                            AlgorithmCatalog.listBuiltInAlgorithms().stream().map(SimulatedAlgorithm::name))
                     .toList();
             throw new ScenarioException("there is no algorithm \"" + algorithm + "\" (cluster.algorithm)"
                     + SpellingSuggestions.formatSuggestion(algorithm, all) + " (known: " + String.join(", ", all)

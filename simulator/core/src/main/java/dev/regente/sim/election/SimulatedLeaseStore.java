@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A simulated lease store (the register): a node that holds one database row and changes it by compare-and-set. It
- * answers a request only after the row is durable. After a failed write it answers no requests until it is restarted.
+ * A simulated lease store: a node that holds one database row, and changes the row by compare-and-set. The row records
+ * which node holds the lease. The store answers a request only after the row is durable on its disk. After a failed
+ * write it answers no requests until it is restarted.
  */
 public final class SimulatedLeaseStore implements Kernel<ElectionMessage> {
     private static final String STORE = "row";
@@ -117,7 +118,10 @@ public final class SimulatedLeaseStore implements Kernel<ElectionMessage> {
         }
     }
 
-    /** Publishes which node the lease store records as leader, so that the viewer and the checkers can show it. */
+    /**
+     * Publishes which node the row records as the leader, if that has changed. The simulator uses this notification to
+     * display and to check the run.
+     */
     private void publishHolder(Host<ElectionMessage> host) {
         if (!Objects.equals(published, row.holder())) {
             published = row.holder();

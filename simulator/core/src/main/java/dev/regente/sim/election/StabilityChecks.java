@@ -19,24 +19,30 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks that the election is stable while nothing disturbs it. The rules R8 and R9 are in
- * {@code docs/internals/protocol/confirmation.md}.
+ * Checks that the election is stable while nothing disturbs it. A disturbance is a fault, a restart or a request by the
+ * application. The rules R8 and R9 are in {@code docs/internals/protocol/confirmation.md}.
  *
  * <ul>
- *   <li>{@code no-votes-when-cut-off} (R9): a node is cut off if it lacks working two-way links with a majority. After
- *       a grace period, such a node requests no votes, so that terms do not grow. One request is allowed for each
- *       leadership transfer to the node (R8), because a transfer skips the pre-vote and the old leader cannot know the
- *       links of its successor.
- *   <li>{@code terms-bounded} (checked, like the following properties, only if messages arrive in time): the highest
- *       term grows with the number of disturbances (faults, restarts and application requests), not with time.
- *   <li>{@code leader-changes-bounded}: the same holds for the number of leader changes.
- *   <li>{@code undisturbed-lead} (safety level {@code leased}): once {@code boundNanos} has passed without a
- *       disturbance, leadership ends only by a transfer to the preferred leader (the node with the highest priority,
- *       then the highest id) after that node has come back.
+ * <li>{@code no-votes-when-cut-off} (R9): a node that lacks working two-way links with a majority stops requesting
+ * votes after a grace period, so that terms do not grow. As an exception, the node may request votes once after each
+ * leadership transfer to it (R8), because a transfer skips the pre-vote and the old leader cannot know whether its
+ * successor is cut off.
+ * <li>{@code terms-bounded}: the highest term stays below a limit that depends on the number of disturbances, and not
+ * on how long the run lasts.
+ * <li>{@code leader-changes-bounded}: the number of leader changes stays below such a limit too.
+ * <li>{@code undisturbed-lead} (only at the safety level {@code leased}): once {@code boundNanos} has passed without a
+ * disturbance, a leader keeps its leadership. The only exception is a transfer to the preferred leader (the node with
+ * the highest priority, then the highest id) after that node has come back.
  * </ul>
+ *
+ * <p>The last three properties are checked only if the network delivers messages in time.
  */
 public final class StabilityChecks implements Checker {
-    /** The allowed numbers of terms and leader changes: a base amount, plus an amount for each disturbance. */
+    /**
+     * The number of terms that a run without disturbances may use. Each disturbance allows {@code
+     * TERMS_PER_DISTURBANCE} more. The two {@code CHANGES} constants limit the number of leader changes in the same
+     * way.
+     */
     static final long TERMS_AT_REST = 12;
 
     static final long TERMS_PER_DISTURBANCE = 8;
@@ -50,8 +56,8 @@ public final class StabilityChecks implements Checker {
     private final boolean leased;
 
     /**
-     * For each node, the last time at which each other node could answer it; {@code Long.MAX_VALUE} while the other
-     * node still can.
+     * Maps a node and one of its peers to the last time at which the peer was able to answer that node. The value is
+     * {@code Long.MAX_VALUE} if the peer can answer now.
      */
     private final Map<NodeId, Map<NodeId, Long>> answeredNanos = new TreeMap<>();
 
@@ -159,8 +165,9 @@ public final class StabilityChecks implements Checker {
     }
 
     /**
-     * Reports a vote request from a node that is cut off from a majority. It counts all nodes that were reachable at
-     * some time in the grace period, because one link may break just as another heals.
+     * Reports a violation if a node requests votes although it is cut off from a majority. Every peer that the node
+     * could reach at some time in the grace period counts as reachable, because one link may break just as another
+     * heals.
      */
     private void checkVoteRequest(NodeId node, long term, World world) {
         Long before = votedTerm.put(node, term);

@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /**
- * Tracks which of an algorithm's {@link Assumption assumptions} a run has broken, such as "no message is lost", and the
- * first reason for each.
+ * Tracks which {@link Assumption assumptions} a simulated run has broken, such as "no message is lost". An algorithm
+ * guarantees its properties only while its assumptions hold. For each broken assumption, the tracker keeps the first
+ * reason why it was broken.
  */
 public final class Assumptions implements Checker {
     private final Map<Assumption, String> broken = new EnumMap<>(Assumption.class);
@@ -41,7 +42,7 @@ public final class Assumptions implements Checker {
                         "the database may need more than a quarter of the lease for an answer");
             }
         } else {
-            checkMajorityTimes(scenario, scenario.cluster().heartbeatNanos() + roundTrip);
+            markBrokenIfMajorityTooSlow(scenario, scenario.cluster().heartbeatNanos() + roundTrip);
         }
         if (network.reorder() && !network.latencies().stream().allMatch(Latency::isConstant)) {
             markBroken(Assumption.FIFO, "messages may arrive out of order");
@@ -72,10 +73,13 @@ public final class Assumptions implements Checker {
     }
 
     /**
-     * Checks the timing assumptions under which an election by majority is guaranteed to produce a leader (guarantee L1
-     * in {@code docs/concepts/guarantees.md}).
+     * Marks {@code ANSWERS_IN_TIME} as broken if the network or the disks are too slow for the configured timeout and
+     * lease. An election by majority is then not guaranteed to produce a leader (guarantee L1 in {@code
+     * docs/concepts/guarantees.md}).
+     *
+     * @param answeredNanos the heartbeat interval plus the time for a round trip
      */
-    private void checkMajorityTimes(Scenario scenario, long answeredNanos) {
+    private void markBrokenIfMajorityTooSlow(Scenario scenario, long answeredNanos) {
         Scenario.Cluster cluster = scenario.cluster();
         if (answeredNanos > cluster.timeoutNanos()) {
             markBroken(Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the timeout");

@@ -26,6 +26,7 @@ public final class Expectations implements Checker {
      * The result of one expectation.
      *
      * @param text the expectation in words
+     * @param held whether the run met the expectation
      */
     public record Result(String text, boolean held) {}
 
@@ -41,9 +42,10 @@ public final class Expectations implements Checker {
         abstract void check(World world);
 
         /**
-         * Called when a process has started. Nodes that restart at the same instant start one after the other, so
-         * {@code agreed-leader} (all running nodes follow one leader) may have been true only until the next of them
-         * started. Such a result is discarded.
+         * Called when a process has started. Some expectations then take back a success of the condition {@code
+         * agreed-leader} (all running nodes follow one leader) that they recorded at this same instant. The reason is
+         * that nodes which restart at the same instant are started one after the other, so the condition may have been
+         * true only because some of them had not started yet.
          */
         void onProcessStarted(long nanos) {}
 
@@ -53,7 +55,8 @@ public final class Expectations implements Checker {
         }
 
         /**
-         * Returns whether a longer run could still meet this expectation. Called only while it is undecided and unmet.
+         * Returns whether a longer run could still meet this expectation. Called only for an expectation that is
+         * undecided, and that would be unmet if the run ended now.
          */
         boolean canStillBeMet() {
             return true;
@@ -87,13 +90,13 @@ public final class Expectations implements Checker {
         goals.eventually().forEach(each -> add(new Eventually(each)));
         goals.leadsTo().forEach(each -> add(new LeadsTo(each)));
         goals.leaderAt()
-                .forEach(each -> all.add(new Moment(each.toString(), each.atNanos(), world -> {
+                .forEach(each -> all.add(new HoldsAtTime(each.toString(), each.atNanos(), world -> {
                     List<NodeId> leaders = view.leaders(world);
                     return each.node() == null ? leaders.isEmpty() : leaders.equals(List.of(each.node()));
                 })));
         goals.holdsAt()
-                .forEach(each -> all.add(
-                        new Moment(each.toString(), each.atNanos(), world -> propositions.holds(each.what(), world))));
+                .forEach(each -> all.add(new HoldsAtTime(
+                        each.toString(), each.atNanos(), world -> propositions.holds(each.what(), world))));
     }
 
     private void add(Expectation each) {
@@ -106,10 +109,10 @@ public final class Expectations implements Checker {
         return names;
     }
 
-    /** Schedules the checks at fixed moments. */
+    /** Schedules the checks of those expectations that apply at a fixed time, such as "node 3 leads at 5 s". */
     public void scheduleTimedChecks(Simulation simulation) {
         for (Expectation each : all) {
-            if (each instanceof Moment moment) {
+            if (each instanceof HoldsAtTime moment) {
                 simulation.at(moment.atNanos, moment::check);
             }
         }
@@ -128,8 +131,8 @@ public final class Expectations implements Checker {
     }
 
     /**
-     * Returns the results. An undecided expectation is judged as if nothing more happened. If a violation has ended the
-     * run early, expectations that a longer run could have met are left out.
+     * Returns the result of each expectation. An expectation that is still undecided is judged as if the run ended now.
+     * If a violation has ended the run early, expectations that a longer run could have met are left out.
      */
     public List<Result> results(Simulation simulation) {
         boolean endedEarly = !simulation.violations().isEmpty() && simulation.now() < untilNanos;
@@ -144,7 +147,7 @@ public final class Expectations implements Checker {
     }
 
     private boolean isTrue(Proposition what, World world) {
-        return propositions.isDefined(what, world) && propositions.holds(what, world);
+        return propositions.canEvaluate(what, world) && propositions.holds(what, world);
     }
 
     private final class Always extends Expectation {
@@ -157,7 +160,7 @@ public final class Expectations implements Checker {
 
         @Override
         void check(World world) {
-            if (propositions.isDefined(what, world) && !propositions.holds(what, world)) {
+            if (propositions.canEvaluate(what, world) && !propositions.holds(what, world)) {
                 held = false;
                 if (!what.isCheck()) { // otherwise a checker has already reported it, with more detail
                     world.violation(what.toString(), null, "must always hold");
@@ -197,8 +200,8 @@ public final class Expectations implements Checker {
     }
 
     /**
-     * An expectation whose time limit restarts after each fault: even if the condition has already come true, it must
-     * come true again after a later fault.
+     * Expects a condition to become true within a time limit after the last fault. Each new fault restarts the time
+     * limit, and the condition must then be true again after that fault, even if it was true before.
      */
     private final class Eventually extends Expectation {
         private final Expect.Eventually goal;
@@ -242,6 +245,7 @@ public final class Expectations implements Checker {
         }
     }
 
+    /** Expects that whenever one condition is true, a second condition becomes true within a time limit. */
     private final class LeadsTo extends Expectation {
         private final Expect.LeadsTo goal;
         private long since = NEVER;
@@ -268,11 +272,12 @@ public final class Expectations implements Checker {
         }
     }
 
-    private static final class Moment extends Expectation {
+    /** Expects a condition to be true at one fixed time. */
+    private static final class HoldsAtTime extends Expectation {
         private final long atNanos;
         private final Predicate<World> what;
 
-        Moment(String text, long atNanos, Predicate<World> what) {
+        HoldsAtTime(String text, long atNanos, Predicate<World> what) {
             super(text);
             this.atNanos = atNanos;
             this.what = what;

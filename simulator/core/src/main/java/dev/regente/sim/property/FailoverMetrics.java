@@ -10,9 +10,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Measures the first failover of a run: the time from the crash of the leader to the first suspicion, to the next
- * leader, and to the moment at which all running nodes agree on that leader. It also counts false suspicions, which are
- * suspicions of running nodes. It must observe each event after the {@link LeaderView}.
+ * Measures the first failover of a simulated run. Starting from the crash of the leader, it measures the time until a
+ * node first suspects the leader, until the next leader is elected, and until all running nodes agree on a leader. It
+ * also counts false suspicions, which are suspicions of running nodes.
+ *
+ * <p>This checker reads the current leader from a {@link LeaderView}, so it must be added to the simulation after that
+ * view.
  */
 public final class FailoverMetrics implements Checker {
     private static final long NEVER = -1;
@@ -25,7 +28,10 @@ public final class FailoverMetrics implements Checker {
     private long electedNanos = NEVER;
     private long agreedNanos = NEVER;
     private long falseSuspicions;
-    /** Whether the nodes publish their suspicions. */
+    /**
+     * Whether the algorithm publishes a notification when a node suspects another. If it does not, false suspicions
+     * cannot be counted.
+     */
     private boolean namesSuspects;
 
     private long elections;
@@ -35,8 +41,9 @@ public final class FailoverMetrics implements Checker {
     /**
      * Creates a checker that reads the leaders from {@code view}, and starts measuring at {@code fromNanos}.
      *
-     * @param namesSuspects whether the algorithm is known to publish its suspicions; if false, false suspicions are
-     *     reported only once a node has published a suspicion
+     * @param namesSuspects whether the algorithm is known to publish a notification when a node suspects another. If
+     *     false, the report gives null for the number of false suspicions, unless such a notification appears during
+     *     the run
      */
     public FailoverMetrics(LeaderView view, long fromNanos, boolean namesSuspects) {
         this.view = view;
@@ -80,10 +87,11 @@ public final class FailoverMetrics implements Checker {
     }
 
     /**
-     * Returns the figures for the report: the counts, and the times in milliseconds after the crash, which are null for
-     * steps that did not happen.
+     * Returns the measurements for the run's report: the numbers of false suspicions and of leader changes, and the
+     * times from the crash to each stage of the failover, in milliseconds. The time is null for a stage that was not
+     * reached.
      */
-    public Map<String, Object> report() {
+    public Map<String, Object> buildReport() {
         Map<String, Object> report = new TreeMap<>();
         report.put("timeToDetectMillis", millisAfterCrash(detectedNanos));
         report.put("timeToElectMillis", millisAfterCrash(electedNanos));

@@ -49,8 +49,8 @@ public final class LeaderView implements Checker {
     private Double agreedAtMillis;
     private long reportFromNanos;
     /**
-     * The leader on which all nodes agreed during the warm-up, the initial period that the report ignores; null once
-     * they no longer agree on that leader.
+     * The leader on which all nodes already agreed before measuring began. The report does not count this agreement.
+     * The field becomes null once the nodes no longer agree.
      */
     private NodeId agreedBefore;
 
@@ -82,8 +82,9 @@ public final class LeaderView implements Checker {
     }
 
     /**
-     * Returns whether some nodes have yet to handle their start event at time zero. They start simultaneously, so a
-     * state in between reflects only the order in which they are listed and must not be judged.
+     * Returns whether some nodes have yet to handle their start event at time zero. The nodes are meant to start
+     * simultaneously, but the simulator starts them one after the other. Checkers must therefore ignore the state of
+     * the cluster until all have started.
      */
     boolean areNodesStillStarting(World world) {
         return !notStarted.isEmpty() && world.now() == 0;
@@ -169,7 +170,7 @@ public final class LeaderView implements Checker {
         }
     }
 
-    /** Returns the leader that the given running node follows; null for none. */
+    /** Returns the leader that the given node follows, or null if the node is down or follows no leader. */
     public NodeId follows(NodeId node) {
         PublishedView view = views.get(node);
         return view == null ? null : view.leader;
@@ -188,7 +189,10 @@ public final class LeaderView implements Checker {
         return leadsUntilLocal(node) == NO_END;
     }
 
-    /** Returns the time on the node's own clock at which its leadership ends unless it is extended. */
+    /**
+     * Returns the time on the node's own clock at which its leadership ends unless it is extended. Returns {@code
+     * Long.MAX_VALUE} if the leadership has no expiry time, and {@code Long.MIN_VALUE} if the node is not elected.
+     */
     public long leadsUntilLocal(NodeId node) {
         PublishedView view = views.get(node);
         return view == null || !view.elected ? Long.MIN_VALUE : view.untilNanos;
@@ -203,8 +207,8 @@ public final class LeaderView implements Checker {
     }
 
     /**
-     * Returns the number of the last election that the given node won, counting all elections of the run from 1; 0 if
-     * it never led.
+     * Returns the serial number of the last election that the node's current process won. All elections of the run are
+     * numbered from 1. Returns 0 if the node is down or its process has never led.
      */
     public int leadNumber(NodeId node) {
         PublishedView view = views.get(node);
@@ -222,12 +226,18 @@ public final class LeaderView implements Checker {
         return leaders;
     }
 
-    /** Returns the nodes that were elected and not revoked, even if their lease has ended since. */
+    /**
+     * Returns the nodes that have published that they were elected, and have not yet published that their leadership
+     * was revoked. This includes nodes whose lease has expired in the meantime.
+     */
     public Set<NodeId> electedNodes() {
         return electedNodes;
     }
 
-    /** Returns the leader that all running nodes follow and that leads; null if there is none. */
+    /**
+     * Returns the node that all running nodes follow, provided that this node also considers itself the leader. Returns
+     * null if there is no such node.
+     */
     public NodeId agreedLeader(World world) {
         if (followers.size() != 1 || areNodesStillStarting(world)) {
             return null;
@@ -237,8 +247,8 @@ public final class LeaderView implements Checker {
     }
 
     /**
-     * Returns the current leader; null if there is none. If several nodes lead, returns the one with the most
-     * followers, and in a tie the one elected last.
+     * Returns the current leader, or null if there is none. If several nodes consider themselves the leader, returns
+     * the node with the most followers; among equals, the node that was elected last.
      */
     public NodeId leader(World world) {
         return leaders(world).stream()

@@ -15,8 +15,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Evaluates the {@link Proposition propositions} of a scenario, such as {@code leads(5)}, against the current state of
- * a run. It must observe each event after the {@link LeaderView}.
+ * Evaluates the {@link Proposition propositions} of a scenario against the current state of a simulated run. A
+ * proposition is a condition such as {@code leads(5)}, which means that node 5 is the leader.
+ *
+ * <p>This checker reads the leaders from a {@link LeaderView}, so it must be added to the simulation after that view.
  */
 public final class PropositionEvaluator implements Checker {
     private static final Set<String> ABOUT_EVENTS =
@@ -51,7 +53,12 @@ public final class PropositionEvaluator implements Checker {
         broken.add(property);
     }
 
-    /** Records a write by a node that was not the latest leader. */
+    /**
+     * Records a stale write, which is a write to the simulated shared resource by a leader that has since been
+     * replaced.
+     *
+     * @param accepted whether the resource accepted the write
+     */
     public void recordStaleWrite(boolean accepted) {
         if (accepted) {
             staleAccepted++;
@@ -66,10 +73,11 @@ public final class PropositionEvaluator implements Checker {
     }
 
     /**
-     * Returns whether a proposition can be evaluated now. A proposition about the state is undefined until all nodes
-     * have handled their start at time zero.
+     * Returns whether a proposition can be evaluated now. A proposition about the cluster's state cannot be evaluated
+     * while the nodes are still being started at time zero. A proposition about an event or about a checked property
+     * can always be evaluated.
      */
-    boolean isDefined(Proposition what, World world) {
+    boolean canEvaluate(Proposition what, World world) {
         return !view.areNodesStillStarting(world) || what.isCheck() || ABOUT_EVENTS.contains(what.name());
     }
 

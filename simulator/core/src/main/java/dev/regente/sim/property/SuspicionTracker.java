@@ -38,7 +38,10 @@ final class SuspicionTracker implements Checker {
         }
     }
 
-    /** Returns whether {@code node} has suspected {@code other} and has not trusted it again since. */
+    /**
+     * Returns whether {@code node} currently suspects {@code other}: it has published a suspicion of {@code other}, and
+     * has not withdrawn that suspicion.
+     */
     boolean suspects(NodeId node, NodeId other) {
         return suspects.getOrDefault(node, Set.of()).contains(other);
     }

@@ -1,2 +1,5 @@
-/** Evaluates a run: propositions, assumptions, expectations, and the verdict on broken properties. */
+/**
+ * Evaluates a simulated run: which conditions of the scenario are true, which assumptions of the algorithm were broken,
+ * whether the scenario's expectations were met, and whether a violated property fails the run.
+ */
 package dev.regente.sim.property;

@@ -31,7 +31,8 @@ final class AgreedLeaderCheck implements Checker {
         long faultEnd = lastFaultEnd.getAsLong();
         long boundNanos = bound.getAsLong();
         if (o.kind() == Occurrence.Kind.STARTED && world.now() == agreedAfter) {
-            // The last fault ends with this process start, so the new process must also agree on the leader.
+            // A node has started at the very instant at which agreement was recorded, as when a restart ends the last
+            // fault. That agreement did not include the new process, so it must be reached again.
             agreedAfter = -1;
         }
         if (boundNanos == 0 || decided || world.now() < faultEnd || agreedAfter == faultEnd) {

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Intermediate hashes of a recorded run, used to locate where and how a replay diverges from the recording.
+ * Hashes that were taken at intervals while a simulated run was recorded. If a replay of the run behaves differently,
+ * they show at which event and in which aspect it diverges. A fingerprint is a hash of all events of a run so far.
  *
- * @param apart a separate fingerprint (hash) of each aspect of the run's events (their times, their nodes and so on),
- *     in the order of {@link Fingerprint#INGREDIENTS}; empty if not recorded
+ * @param apart a separate fingerprint for each aspect of the run's events (their times, their nodes and so on), in the
+ *     order of {@link Fingerprint#INGREDIENTS}; empty if not recorded
  * @param every the number of events between two hashes
- * @param hashes the run's fingerprint after each interval; the last one is taken after the last event
+ * @param hashes the lowest 32 bits of the run's fingerprint after each interval; the last hash is taken after the last
+ *     event
  */
 public record IntermediateHashes(List<Fingerprint> apart, int every, List<Integer> hashes) {
     /** The value for a run that was recorded without intermediate hashes. */
@@ -63,8 +65,8 @@ public record IntermediateHashes(List<Fingerprint> apart, int every, List<Intege
         }
 
         /**
-         * Describes the first event at which this run differs from {@code recorded}, as exactly as the interval between
-         * the recorded hashes allows.
+         * Describes the first event at which this run differs from {@code recorded}. If the recording does not have a
+         * hash for every event, the description gives a range of events. Returns empty if all recorded hashes match.
          */
         public Optional<String> describeFirstDifference(IntermediateHashes recorded) {
             for (int i = 0; i < recorded.hashes().size(); i++) {
@@ -88,7 +90,7 @@ public record IntermediateHashes(List<Fingerprint> apart, int every, List<Intege
      * Describes in one sentence which aspects of the events (times, nodes and so on) differ between this recording and
      * the run {@code now}. The result is empty if either run lacks the separate fingerprints.
      */
-    public Optional<String> describeDifferingInputs(IntermediateHashes now) {
+    public Optional<String> describeDifferingAspects(IntermediateHashes now) {
         if (apart.isEmpty() || now.apart.isEmpty()) {
             return Optional.empty();
         }

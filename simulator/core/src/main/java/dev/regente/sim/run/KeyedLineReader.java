@@ -3,8 +3,8 @@ package dev.regente.sim.run;
 import java.util.List;
 
 /**
- * Reads the lines of a recorded run or of a counterexample, one after the other. Each error message includes the line
- * number.
+ * Reads a text whose lines begin with a key, such as {@code choices 12}, one line after the other. The simulator's
+ * files for recorded runs and for counterexamples have this form. Each error message includes the line number.
  */
 public final class KeyedLineReader {
     private final List<String> lines;
@@ -34,7 +34,7 @@ public final class KeyedLineReader {
         return parseNumber(readValue(key));
     }
 
-    /** Parses a number from the line read last. */
+    /** Parses {@code text} as a number. If it is not a number, the error message names the line that was read last. */
     int parseNumber(String text) {
         try {
             return Integer.parseInt(text);

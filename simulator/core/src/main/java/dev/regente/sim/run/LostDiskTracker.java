@@ -17,13 +17,17 @@ import java.util.TreeSet;
 final class LostDiskTracker {
 
     private enum Loss {
+        /** The disk was wiped. */
         EMPTY,
         /**
-         * Restored from a backup for the first time. This is safe, because the node skips more terms than it can have
-         * forgotten.
+         * The disk was restored from a backup for the first time. This is safe: a node that notices a restore raises
+         * its term by a large step, beyond any term that it may have forgotten.
          */
         FIRST_COPY,
-        /** Restored from a backup again. The node may skip to a term that it already used after the earlier restore. */
+        /**
+         * The disk was restored from a backup once more. This is not safe, because raising its term again may bring the
+         * node to a term that it already used after the earlier restore.
+         */
         LATER_COPY
     }
 
@@ -38,8 +42,8 @@ final class LostDiskTracker {
     }
 
     /**
-     * Forgets the losses of nodes that can vote again. Call it before each fault, because the fault may stop such a
-     * node, and only a running node can be queried.
+     * Stops tracking the nodes that have recovered from their disk loss and can vote again. Call this method before
+     * each fault, because the fault may stop such a node, and only a running node can be asked whether it may vote.
      */
     void forgetRecoveredNodes(World world) {
         for (NodeId node : List.copyOf(losses.keySet())) {
@@ -49,11 +53,14 @@ final class LostDiskTracker {
         }
     }
 
-    /** Records that the disks of the given nodes are wiped. Running nodes keep their disks. */
+    /**
+     * Records that a fault wipes the disks of the given nodes. Only nodes that are down count as having lost their
+     * disks, because a wipe has no effect on a running node.
+     */
     void recordWipe(List<NodeId> nodes, World world) {
         assumptions.markBroken(Assumption.NO_DISK_LOSS, "a disk was lost");
         nodes.stream().filter(node -> !world.isUp(node)).forEach(node -> losses.put(node, Loss.EMPTY));
-        checkVoterDiskAssumptions(nodes, world);
+        markBrokenDiskAssumptions(nodes, world);
     }
 
     /** Records that the disks of the given nodes are restored from older copies. */
@@ -63,12 +70,12 @@ final class LostDiskTracker {
             Loss loss = everRestored.add(node) ? Loss.FIRST_COPY : Loss.LATER_COPY;
             losses.merge(node, loss, (before, now) -> before == Loss.EMPTY ? before : now);
         }
-        checkVoterDiskAssumptions(nodes, world);
+        markBrokenDiskAssumptions(nodes, world);
     }
 
-    private void checkVoterDiskAssumptions(List<NodeId> hit, World world) {
-        // A former sole voter can become leader without asking any peer, so it may contradict the votes that were lost
-        // with its disk.
+    private void markBrokenDiskAssumptions(List<NodeId> hit, World world) {
+        // A node that was once the only voter may, with an old or empty disk, elect itself without asking any peer. It
+        // may then contradict the votes that were lost with its disk.
         if (hit.stream().anyMatch(system::wasOnlyVoter)) {
             assumptions.markBroken(
                     Assumption.HONEST_DISK,

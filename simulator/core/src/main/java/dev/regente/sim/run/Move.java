@@ -10,12 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A step that the user takes in an interactive run, such as reordering an event, dropping a message, crashing a process
- * or cutting a link. Between moves the run continues automatically. The text form {@code 12 happen 345} means: after 12
- * events, execute the waiting event with the id 345.
+ * A manual step (a move) that the user takes in an interactive simulation, such as executing an event out of order,
+ * dropping a message, crashing a process or cutting a link. Between moves the run continues automatically. The text
+ * form {@code 12 happen 345} means: after 12 events, execute the waiting event with the id 345.
  *
  * @param atEvents the number of events after which the move is applied
- * @param what the id of the waiting event, or the number of the node
+ * @param what the id of the waiting event, or the number of the node, to which the action applies
  * @param other the node at the other end of the link, or a duration in nanoseconds, or 0 if the action needs neither
  */
 public record Move(long atEvents, Action action, long what, long other) {
@@ -57,23 +57,26 @@ public record Move(long atEvents, Action action, long what, long other) {
         }
     }
 
-    /** Applies the move. One that is no longer possible, such as the crash of a node that is down, has no effect. */
+    /**
+     * Applies the move to the simulation. A move that is no longer possible, such as the crash of a node that is down,
+     * has no effect.
+     */
     public void apply(Simulation simulation, SystemRun system) {
         switch (action) {
             case HAPPEN -> simulation.happen(what);
             case LOSE -> simulation.lose(what);
             case DELAY -> simulation.delay(what, other);
-            case CRASH -> simulation.crash(node(what), false);
-            case RESTART -> simulation.restart(node(what));
-            case PAUSE -> simulation.pause(node(what), other);
-            case RESUME -> simulation.resume(node(what));
+            case CRASH -> simulation.crash(toNodeId(what), false);
+            case RESTART -> simulation.restart(toNodeId(what));
+            case PAUSE -> simulation.pause(toNodeId(what), other);
+            case RESUME -> simulation.resume(toNodeId(what));
             case CUT -> {
-                simulation.cut(node(what), node(other));
-                simulation.cut(node(other), node(what));
+                simulation.cut(toNodeId(what), toNodeId(other));
+                simulation.cut(toNodeId(other), toNodeId(what));
             }
             case HEAL -> {
-                removeAllCuts(simulation, node(what), node(other));
-                removeAllCuts(simulation, node(other), node(what));
+                removeAllCuts(simulation, toNodeId(what), toNodeId(other));
+                removeAllCuts(simulation, toNodeId(other), toNodeId(what));
             }
             case JOIN, LEAVE -> changeVoters(simulation, system);
         }
@@ -82,14 +85,14 @@ public record Move(long atEvents, Action action, long what, long other) {
     private void changeVoters(Simulation simulation, SystemRun system) {
         if (system.changesMembers()) {
             Set<NodeId> voters = new TreeSet<>(system.voters(simulation));
-            boolean isNew = action == Action.JOIN ? voters.add(node(what)) : voters.remove(node(what));
+            boolean isNew = action == Action.JOIN ? voters.add(toNodeId(what)) : voters.remove(toNodeId(what));
             if (isNew && !voters.isEmpty()) {
                 system.changeMembers(simulation, List.copyOf(voters));
             }
         }
     }
 
-    private static NodeId node(long number) {
+    private static NodeId toNodeId(long number) {
         return NodeId.of(Math.toIntExact(number));
     }
 
@@ -100,7 +103,10 @@ public record Move(long atEvents, Action action, long what, long other) {
         }
     }
 
-    /** Runs up to the moment of this move and applies it. */
+    /**
+     * Runs the simulation until it has handled {@code atEvents} events, but not beyond the time {@code untilNanos}, and
+     * then applies this move.
+     */
     void runAndApply(Simulation simulation, SystemRun system, long untilNanos) {
         while (simulation.events() < atEvents && simulation.step(untilNanos)) {
             // each step is one event

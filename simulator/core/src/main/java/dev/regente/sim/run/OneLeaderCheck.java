@@ -8,8 +8,8 @@ import dev.regente.sim.property.LeaderView;
 import java.util.List;
 
 /**
- * Checks the safety property {@code one-leader-at-a-time} (guarantee S2 in {@code docs/concepts/guarantees.md}). It
- * reports a split brain once when it begins, and not again while it lasts.
+ * Checks that no two nodes are the leader at the same time. This is the safety property {@code one-leader-at-a-time}
+ * (guarantee S2 in {@code docs/concepts/guarantees.md}). Each split brain is reported only once, when it begins.
  */
 final class OneLeaderCheck implements Checker {
     private final LeaderView view;

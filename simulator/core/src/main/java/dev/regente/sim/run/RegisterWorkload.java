@@ -15,26 +15,37 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Simulates the workload {@code register}, which shows whether fencing stops writes from a deposed leader. Clients
- * write to a shared register (a single stored value) through a node that believes it is the leader. The node checks
- * that it leads, works for a moment, and then writes; a pause in between delays the write, a crash loses it. With
- * fencing, the register compares the token of the write with the largest one seen and refuses a smaller one. If the
- * election algorithm has no fencing tokens, the register accepts all writes.
+ * Simulates the workload {@code register}, which shows whether fencing stops writes from a leader that has been
+ * replaced.
  *
- * <p>A write is stale if the register has accepted a write from a leader that was elected later. Clients reach every
- * node, whatever the links between the nodes do; if several nodes lead, each client picks one of them at random.
+ * <p>Clients write to a shared register (a single stored value) through a node that believes it is the leader. The node
+ * checks that it leads, works for a moment, and then writes. If the node is paused between the check and the write, the
+ * write is late; if it crashes, the write is lost. Clients can reach every node, even when the links between the nodes
+ * are cut. If several nodes lead, each client picks one of them at random.
+ *
+ * <p>A write is stale if the register has already accepted a write from a leader that was elected later. With fencing,
+ * the register refuses a write whose token is smaller than the largest token that it has seen. If the election
+ * algorithm has no fencing tokens, the register accepts all writes.
  */
 final class RegisterWorkload implements Checker {
     private static final long MICRO = 1_000;
     private static final long MILLI = 1_000_000;
 
     /**
-     * A current leader: when its leadership ends unless another event changes it, and whether the register would accept
-     * its writes.
+     * The state of a node that currently leads.
+     *
+     * @param untilNanos the virtual time at which its leadership ends, unless an event extends or ends it before then
+     * @param writable whether the node is not paused and the register would accept its writes
      */
-    private record Lead(long untilNanos, boolean writable) {}
+    private record CurrentLeader(long untilNanos, boolean writable) {}
 
-    /** A write that a node has begun. */
+    /**
+     * A write that a node has begun.
+     *
+     * @param token the node's fencing token
+     * @param lead the serial number of the election that the node won; a leader that was elected later has a larger
+     *     number
+     */
     private record Write(long token, int lead) {}
 
     private final Simulation simulation;
@@ -51,7 +62,7 @@ final class RegisterWorkload implements Checker {
     private long availableNanos;
     private long splitNanos;
     private long lastUpdateNanos;
-    private final List<Lead> leads = new ArrayList<>();
+    private final List<CurrentLeader> leads = new ArrayList<>();
 
     RegisterWorkload(Simulation simulation, LeaderView view, PropositionEvaluator propositions, Scenario scenario) {
         this.simulation = simulation;
@@ -61,7 +72,7 @@ final class RegisterWorkload implements Checker {
         this.lastUpdateNanos = scenario.warmUpNanos();
     }
 
-    void schedule() {
+    void scheduleClients() {
         int clients = Math.max(1, scenario.workload().clients());
         long mean = clients * 1_000L * MILLI / Math.max(1, scenario.workload().perSecond());
         for (int i = 0; i < clients; i++) {
@@ -94,16 +105,16 @@ final class RegisterWorkload implements Checker {
 
     /** Schedules an action in a node's process. A pause of the process delays the action, and a crash cancels it. */
     private void scheduleOnNode(long nanos, NodeId node, int incarnation, Runnable action) {
-        simulation.at(simulation.now() + nanos, s -> runUnlessPaused(node, incarnation, action));
+        simulation.at(simulation.now() + nanos, s -> runOrDeferUntilResumed(node, incarnation, action));
     }
 
-    private void runUnlessPaused(NodeId node, int incarnation, Runnable action) {
+    private void runOrDeferUntilResumed(NodeId node, int incarnation, Runnable action) {
         if (!simulation.isUp(node) || simulation.incarnation(node) != incarnation) {
             return;
         }
         if (simulation.isPaused(node)) {
             stalled.computeIfAbsent(node, id -> new ArrayList<>())
-                    .add(() -> runUnlessPaused(node, incarnation, action));
+                    .add(() -> runOrDeferUntilResumed(node, incarnation, action));
         } else {
             action.run();
         }
@@ -112,11 +123,11 @@ final class RegisterWorkload implements Checker {
     private void writeIfLeader(NodeId node, int incarnation, long work) {
         if (view.leads(node, simulation)) {
             Write write = new Write(view.token(node), view.leadNumber(node));
-            scheduleOnNode(work, node, incarnation, () -> write(write));
+            scheduleOnNode(work, node, incarnation, () -> applyWriteToRegister(write));
         }
     }
 
-    private void write(Write write) {
+    private void applyWriteToRegister(Write write) {
         boolean stale = write.lead() < newestLead;
         boolean isAccepted = acceptsToken(write.token());
         if (isAccepted) {
@@ -146,8 +157,10 @@ final class RegisterWorkload implements Checker {
     }
 
     /**
-     * Adds the time since the last event, or since the end of the warm-up, to the total times of availability and of
-     * split brain. Between events, leadership can end only because a lease expires.
+     * Updates two totals: for how long some leader was able to write (availability), and for how long two nodes led at
+     * once (split brain). It accounts for the time since the previous event; time in the warm-up, the initial period
+     * that is not measured, is left out. The leaders at the previous event are enough to compute this, because between
+     * events a leadership can end only by the expiry of its lease.
      */
     private void updateTotals(World world) {
         long now = world.now();
@@ -155,7 +168,7 @@ final class RegisterWorkload implements Checker {
             long first = lastUpdateNanos;
             long second = lastUpdateNanos;
             long writable = lastUpdateNanos;
-            for (Lead lead : leads) {
+            for (CurrentLeader lead : leads) {
                 long end = Math.max(lastUpdateNanos, Math.min(now, lead.untilNanos()));
                 second = Math.max(second, Math.min(first, end));
                 first = Math.max(first, end);
@@ -168,7 +181,7 @@ final class RegisterWorkload implements Checker {
         leads.clear();
         for (NodeId node : view.leaders(world)) {
             long local = view.leadsUntilLocal(node);
-            leads.add(new Lead(
+            leads.add(new CurrentLeader(
                     local == Long.MAX_VALUE ? local : world.trueNanos(node, local),
                     !world.isPaused(node) && acceptsToken(view.token(node))));
         }
@@ -179,7 +192,7 @@ final class RegisterWorkload implements Checker {
     }
 
     /** Returns the figures for the report. */
-    Map<String, Object> report(World world) {
+    Map<String, Object> buildReport(World world) {
         updateTotals(world);
         Map<String, Object> report = new TreeMap<>();
         long measured = world.now() - scenario.warmUpNanos();

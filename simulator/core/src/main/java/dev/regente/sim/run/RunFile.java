@@ -13,36 +13,44 @@ import java.util.List;
 import java.util.zip.CRC32;
 
 /**
- * A recorded run and its text format, the {@code .run} file. It contains the scenario, every random choice and the
- * result, so the run can be replayed exactly on another machine. A file has at most 256 MB, and consists of these
- * sections, in lines that end in a line feed:
+ * A recorded simulation run and its text format, the {@code .run} file. It contains the scenario, every random choice
+ * and the result, so the run can be replayed exactly on another machine. A file has at most 256 MB. Its lines end in a
+ * line feed, and form these sections:
  *
  * <ul>
- *   <li>{@code regente-run 4}: the version of the format. Older versions imply older behaviour. Up to version 2, a
- *       connection could close before its last messages arrived. Up to version 3, nodes did not wait in order of rank
- *       before starting an election, the sales system's replicated log resent entries after fixed times, a ring of more
- *       than 100 nodes had an event for each connection, and {@code cluster.legacy-textbook} applied
- *   <li>{@code regente}: optional; the version of the program that recorded it
- *   <li>{@code jdk}, {@code system}: the Java version that recorded the run, and the simulated system
- *   <li>{@code digest}, {@code fingerprint}: the SHA-256 of the scenario, and the hash of the whole run
- *   <li>{@code violation}: the first violation, or {@code none}
- *   <li>{@code ingredients}, {@code trail EVERY COUNT}: optional; separate hashes of the times, nodes, event kinds,
- *       messages, effects and states, followed by an intermediate hash after every {@code EVERY} events
- *   <li>{@code moves N}: optional; manual steps in {@code sim serve}, such as {@code 201 lose 3512}: after 201 events
- *       the waiting event 3512, a message, is lost
- *   <li>{@code scenario LINES}: the scenario as canonical YAML
- *   <li>{@code labels COUNT}: the names of the random streams from which the choices were drawn
- *   <li>{@code choices COUNT}: base64 of two numbers for each choice: the index of its label, and its distance from the
- *       smallest value. Each number is a varint: seven bits per byte, lowest first, with the eighth bit set in all
- *       bytes but the last
- *   <li>{@code end}: CRC-32 of everything before it
+ * <li>{@code regente-run 4}: the version of the format
+ * <li>{@code regente}: optional; the version of the program that recorded the run
+ * <li>{@code jdk}, {@code system}: the Java version that recorded the run, and the name of the simulated system
+ * <li>{@code digest}, {@code fingerprint}: the SHA-256 of the scenario, and the hash of the whole run
+ * <li>{@code violation}: the first violation, or {@code none}
+ * <li>{@code ingredients}: optional; separate hashes of the run's times, nodes, event kinds, messages, effects and
+ * states
+ * <li>{@code trail EVERY COUNT}: present together with {@code ingredients}; {@code COUNT} intermediate hashes, one
+ * after every {@code EVERY} events
+ * <li>{@code moves N}: optional; the manual steps that a user took in an interactive run. For example, {@code 201 lose
+ * 3512} means that after 201 events the message with the event id 3512 is lost
+ * <li>{@code scenario LINES}: the scenario as canonical YAML
+ * <li>{@code labels COUNT}: the names of the random streams from which the choices were drawn
+ * <li>{@code choices COUNT}: the random choices, in base64. Each choice consists of two numbers: the index of its
+ * label, and the chosen value minus the smallest value that could have been chosen. Each number is a varint: seven bits
+ * per byte, lowest first, with the eighth bit set in all bytes but the last
+ * <li>{@code end}: the CRC-32 of everything before this line
  * </ul>
  *
- * @param violation the first violation as text; {@code none} if everything held
+ * <p>A file in an older format is replayed with the behaviour that the simulator had at that time:
+ *
+ * <ul>
+ * <li>In formats 1 and 2, a connection can close before its last messages have arrived.
+ * <li>In formats 1 to 3, nodes do not wait in order of rank before they start an election, and the sales system's
+ * replicated log resends entries after fixed times. A ring of more than 100 nodes gets an event for each connection
+ * that opens, and the scenario option {@code cluster.legacy-textbook} applies.
+ * </ul>
+ *
+ * @param violation the first violation as text; {@code none} if the run passed
  * @param trail intermediate hashes that show where a replay diverges
- * @param program the version of the program that recorded it, with its commit; null if unknown
- * @param jdk the Java version that recorded it
- * @param moves the manual steps; none in an automatic run
+ * @param program the version of the program that recorded the run, with its commit; null if unknown
+ * @param jdk the Java version that recorded the run
+ * @param moves the manual steps; empty in an automatic run
  */
 public record RunFile(
         Scenario scenario,
@@ -53,7 +61,7 @@ public record RunFile(
         String program,
         String jdk,
         List<Move> moves) {
-    /** The beginning of the first line. */
+    /** The text with which every {@code .run} file begins; the version of the format follows it. */
     public static final String NAME = "regente-run ";
 
     private static final String NEWEST = NAME + "4";
@@ -78,8 +86,8 @@ public record RunFile(
     }
 
     /**
-     * Returns the version of the running program with its commit, which the {@code regente} command sets. Returns null
-     * in other programs.
+     * Returns the version of the running program, including its commit. The {@code regente} command stores the version
+     * in a system property; in any other program the result is null.
      */
     public static String currentProgramVersion() {
         return System.getProperty("regente.version");
@@ -137,14 +145,14 @@ public record RunFile(
     }
 
     /** Returns the text of the {@code .run} file. */
-    public String write() {
+    public String toText() {
         StringBuilder out = new StringBuilder(4096);
         int format = oldestSufficientFormat();
         out.append(NAME).append(format).append('\n');
         if (program != null) {
             out.append("regente ").append(program).append('\n');
         }
-        Scenario written = withImpliedKeys(scenario, format, false);
+        Scenario written = adjustScenarioForFormat(scenario, format, false);
         out.append("jdk ").append(jdk).append('\n');
         out.append("system ").append(scenario.system()).append('\n');
         out.append("digest ").append(written.digest()).append('\n');
@@ -181,7 +189,8 @@ public record RunFile(
     }
 
     /**
-     * Returns the oldest format that can hold this run, so that a file of an earlier release is written as it was read.
+     * Returns the oldest version of the format that can represent this run. Writing in that version means that a file
+     * from an earlier release stays the same when it is read and written again.
      */
     private int oldestSufficientFormat() {
         if (scenario.cluster().staggers()
@@ -201,10 +210,13 @@ public record RunFile(
     }
 
     /**
-     * Adjusts the scenario keys whose values an older format implies. When reading ({@code implied} is true), they get
-     * the old behaviour. When writing, they get their defaults, so that the file omits them.
+     * Returns a copy of the scenario, adjusted for the given version of the format. Files in older formats do not
+     * contain certain options, because the format's version alone selects their old behaviour.
+     *
+     * @param implied true when reading a file: these options are set to the old behaviour. False when writing a file:
+     *     these options are set to their defaults, so that they are left out of the file
      */
-    private static Scenario withImpliedKeys(Scenario scenario, int format, boolean implied) {
+    private static Scenario adjustScenarioForFormat(Scenario scenario, int format, boolean implied) {
         Scenario.Cluster today = scenario.cluster().withLegacyTextbook(false);
         Scenario.Cluster older = today.withStagger(!implied)
                 .withFixedResend(implied)
@@ -254,7 +266,7 @@ public record RunFile(
         out.write((int) rest);
     }
 
-    /** Parses the result of {@link #write}. Windows line endings are accepted. */
+    /** Parses the result of {@link #toText}. Windows line endings are accepted. */
     public static RunFile parse(String given) {
         String text = given.replace("\r\n", "\n");
         String first = text.split("\n", 2)[0];
@@ -302,7 +314,7 @@ public record RunFile(
         int size = lines.readNumber("choices");
         byte[] packed = Base64.getDecoder().decode(String.join("", lines.readRemainingLines()));
         return new RunFile(
-                withImpliedKeys(scenario, format, true),
+                adjustScenarioForFormat(scenario, format, true),
                 decodeChoices(labels, size, packed),
                 fingerprint,
                 violation,

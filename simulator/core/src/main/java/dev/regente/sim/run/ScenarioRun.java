@@ -10,9 +10,9 @@ import dev.regente.sim.core.Traffic;
 import dev.regente.sim.core.TwinRun;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.property.Assumptions;
-import dev.regente.sim.property.ClaimsJudge;
 import dev.regente.sim.property.Expectations;
 import dev.regente.sim.property.FailoverMetrics;
+import dev.regente.sim.property.GuaranteeViolationPolicy;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.property.PropositionEvaluator;
 import dev.regente.sim.scenario.Fault;
@@ -57,9 +57,14 @@ public final class ScenarioRun {
     /**
      * The result of a run.
      *
-     * @param report the measurements of the run, such as the final leader and the time to elect it
+     * @param fingerprint the hash of the whole run; null if it was not computed
+     * @param events the number of events
+     * @param virtualNanos the virtual time at which the run ended
+     * @param findings the violations that were only reported, and did not fail the run
+     * @param traffic the message counts
      * @param purposes the purpose of each message type
-     * @param missedFaults the faults of the scenario that did not happen; none if a violation ended the run early
+     * @param report the measurements of the run, such as the final leader and the time to elect it
+     * @param missedFaults the faults of the scenario that did not happen; empty if a violation ended the run early
      */
     public record Outcome(
             Scenario scenario,
@@ -98,7 +103,10 @@ public final class ScenarioRun {
         return system;
     }
 
-    /** Opens the system for a new run of this scenario. */
+    /**
+     * Creates the simulated system's setup for one new run of this scenario, which supplies the nodes' program, the
+     * checkers and the workload.
+     */
     public SystemRun open() {
         return system.open(scenario);
     }
@@ -138,19 +146,26 @@ public final class ScenarioRun {
         return run(new PreparedRun(choices, true), List.of(), more, mostEvents);
     }
 
-    /** Runs with the given choices and manual steps, in this order. */
+    /**
+     * Runs with the given choices, and applies the manual steps {@code moves} in their order. The checkers in {@code
+     * more} are called after all others.
+     */
     public Outcome run(Choices choices, List<Move> moves, List<? extends Checker> more) {
         return run(new PreparedRun(choices, true), moves, more, Long.MAX_VALUE);
     }
 
     /**
-     * Runs with the scenario's seed and without a fingerprint, and lets the caller add checkers and faults. To record
-     * the run, repeat it with these faults in its scenario.
+     * Runs with the scenario's seed, and lets the caller inject faults while the run is in progress. The run is not
+     * recorded and has no fingerprint. To record it, add the injected faults to the scenario and run that scenario.
+     *
+     * @param setUp is called before the run starts, with an object through which the caller can add checkers and faults
      */
-    public Outcome runLive(Consumer<LiveFaultInjector> setUp) {
+    public Outcome runWithFaultInjector(Consumer<LiveFaultInjector> setUp) {
         PreparedRun run = new PreparedRun(Choices.unrecorded(scenario.seed()), false);
         setUp.accept(new LiveFaultInjector(
-                run.simulation, () -> run.systemRun.leader(run.simulation), run.scheduledFaults::add));
+                run.simulation,
+                () -> run.systemRun.leader(run.simulation),
+                run.scheduledFaults::scheduleAdditionalFault));
         return run(run, List.of(), List.of(), Long.MAX_VALUE);
     }
 
@@ -178,10 +193,10 @@ public final class ScenarioRun {
         simulation.traffic().byType().keySet().forEach(type -> purposes.put(type, run.systemRun.purpose(type)));
         Map<String, Object> report = new TreeMap<>(run.systemRun.report(simulation));
         if (run.systemRun.claims().isPresent()) {
-            report.putAll(run.failOver.report());
+            report.putAll(run.failOver.buildReport());
         }
         if (run.register != null) {
-            report.putAll(run.register.report(simulation));
+            report.putAll(run.register.buildReport(simulation));
         }
         return new Outcome(
                 scenario,
@@ -223,13 +238,16 @@ public final class ScenarioRun {
     }
 
     /**
-     * A run that is set up but not started: its simulation, its system, and a supplier of the expectations' results as
-     * they stand at the time of the call.
+     * A run that is set up but not started, so that the caller can execute it step by step.
+     *
+     * @param system the simulated system's setup for this run
+     * @param expectations supplies the results of the scenario's expectations, as they stand when it is called
      */
     public record Begun(Simulation simulation, SystemRun system, Supplier<List<Expectations.Result>> expectations) {}
 
     /**
-     * Sets up a run, for callers that also need its system or its expectations.
+     * Sets up a run like {@link #prepare}, but returns the simulated system and the results of the expectations
+     * together with the simulation.
      *
      * @param hashed whether to compute a fingerprint of the run
      */
@@ -245,7 +263,7 @@ public final class ScenarioRun {
         final LeaderView view = systemRun.leaderView();
         final FailoverMetrics failOver = new FailoverMetrics(view, scenario.warmUpNanos(), systemRun.namesSuspects());
         final PropositionEvaluator propositions = new PropositionEvaluator(view);
-        final ScheduledFaults scheduledFaults;
+        final FaultScheduler scheduledFaults;
         final Assumptions assumptions = new Assumptions(scenario);
         final Expectations expectations;
         final RegisterWorkload register;
@@ -285,14 +303,15 @@ public final class ScenarioRun {
                 view.reportFrom(scenario.warmUpNanos());
                 simulation.at(scenario.warmUpNanos(), Simulation::restartTraffic);
             }
-            scheduledFaults = new ScheduledFaults(simulation, systemRun, propositions, assumptions);
+            scheduledFaults = new FaultScheduler(simulation, systemRun, propositions, assumptions);
             expectations = new Expectations(scenario, propositions, view, scheduledFaults::lastFaultEndNanos);
             register = scenario.workload().app().equals(REGISTER)
                     ? new RegisterWorkload(simulation, view, propositions, scenario)
                     : null;
             simulation.watch(view).watch(failOver).watch(propositions).watch(assumptions);
             systemRun.claims().ifPresent(claims -> {
-                simulation.judge(new ClaimsJudge(claims, expectations.invariantNames(), assumptions, propositions));
+                simulation.judge(
+                        new GuaranteeViolationPolicy(claims, expectations.invariantNames(), assumptions, propositions));
                 simulation.watch(new OneLeaderCheck(view));
             });
             systemRun.checkers().forEach(simulation::watch);
@@ -308,7 +327,7 @@ public final class ScenarioRun {
             simulation.watch(expectations);
             systemRun.workload(simulation);
             if (register != null) {
-                register.schedule();
+                register.scheduleClients();
                 simulation.watch(register);
             }
         }

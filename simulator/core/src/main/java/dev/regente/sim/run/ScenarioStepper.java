@@ -44,12 +44,15 @@ public final class ScenarioStepper {
         labels = NodeLabels.of(scenario);
     }
 
-    /** Returns the numbers (labels) under which the nodes of this run are shown. */
+    /** Returns the mapping from the nodes' internal ids to the numbers that the user sees. */
     public NodeLabels labels() {
         return labels;
     }
 
-    /** Handles the next event; returns false at the end of the run, where checkers may still find violations. */
+    /**
+     * Handles the next event and returns true. If no event is left, runs the checkers' final checks, which may still
+     * find violations, and returns false.
+     */
     public boolean step() {
         choicesBefore = choices().recording().size();
         if (isOver || !simulation.step(untilNanos)) {
@@ -81,7 +84,7 @@ public final class ScenarioStepper {
         newViolations = List.copyOf(now);
     }
 
-    /** Returns the last event; valid until the next step. */
+    /** Returns the last event. The next step reuses the returned object. */
     public Occurrence lastEvent() {
         return simulation.last();
     }
@@ -96,7 +99,10 @@ public final class ScenarioStepper {
         return isOver ? expectations.get() : List.of();
     }
 
-    /** Returns whether nothing was violated so far and, after the end, all expectations were met. */
+    /**
+     * Returns whether no violation has been found so far. Once the run has ended, all expectations must also have been
+     * met.
+     */
     public boolean hasPassedSoFar() {
         return violations == 0 && expectationResults().stream().allMatch(Expectations.Result::held);
     }
@@ -139,14 +145,15 @@ public final class ScenarioStepper {
     }
 
     /**
-     * Returns the state of each of the node's kernels after its last event. The map is empty before its first event.
+     * Returns the state of each of the node's kernels, by kernel name, after the node's last event. The map is empty if
+     * the node has had no event yet.
      */
-    public Map<String, Value> state(NodeId node) {
+    public Map<String, Value> stateAfterLastEvent(NodeId node) {
         return states.getOrDefault(node, Map.of());
     }
 
-    /** Returns the state of each of the node's kernels before its last event. */
-    public Map<String, Value> stateBefore(NodeId node) {
+    /** Returns the state of each of the node's kernels, by kernel name, before the node's last event. */
+    public Map<String, Value> stateBeforeLastEvent(NodeId node) {
         return before.getOrDefault(node, Map.of());
     }
 }

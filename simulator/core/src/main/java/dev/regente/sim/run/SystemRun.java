@@ -14,46 +14,50 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that a simulated system contributes to one run: its program, checkers and clients. It may keep state,
- * because each run has its own instance.
- *
- * <p>A kernel is a protocol, written as a deterministic state machine.
+ * The part of one simulated run that depends on the system under test: the program that the nodes run, the checkers,
+ * the clients, and answers to the simulator's questions about the system. {@code SystemUnderTest.open} creates a new
+ * instance for each run, so an implementation may keep state.
  */
 public interface SystemRun {
 
     /** Returns the program that the simulated nodes run. */
     Program program();
 
-    /** Returns the checkers, called after every event in this order. */
+    /**
+     * Returns the checkers that look for violated properties. The simulator calls them after every event, in the order
+     * of the list.
+     */
     default List<Checker> checkers() {
         return List.of();
     }
 
     /**
-     * Prepares the state at time zero, such as an agreed leader, with {@link Simulation#settle}. Called before checkers
-     * are added.
+     * Brings the cluster into the state in which the run begins, for example a state in which all nodes agree on a
+     * leader. Implementations use {@link Simulation#settle} for this. The simulator calls this method before it adds
+     * the checkers.
      *
-     * @throws dev.regente.sim.scenario.ScenarioException if that state cannot be reached
+     * @throws dev.regente.sim.scenario.ScenarioException if the initial state cannot be reached
      */
     default void settle(Simulation simulation) {}
 
     /**
-     * Returns whether the system supports {@code cluster.initial-leader}: all nodes agree on a leader from the start.
+     * Returns whether a run can begin with all nodes already agreeing on a leader, which a scenario requests with
+     * {@code cluster.initial-leader}.
      */
     default boolean beginsAgreed() {
         return false;
     }
 
     /**
-     * Schedules the scenario's clients, with {@code simulation.at(...)} and {@code simulation.ask(...)}; an action may
-     * schedule the next. Implementations must take random numbers only from {@code simulation.choices()}, under labels
-     * that begin with {@code workload/}.
+     * Schedules the requests of the scenario's simulated clients, using {@code simulation.at(...)} and {@code
+     * simulation.ask(...)}. A scheduled action may schedule further actions. Implementations must take random numbers
+     * only from {@code simulation.choices()}, and only from streams whose labels begin with {@code workload/}.
      */
     default void workload(Simulation simulation) {}
 
     /**
-     * Returns the view that tracks which nodes lead in this run. A system that queries the view itself returns its own
-     * instance; the default is a new one.
+     * Returns the object that tracks which nodes are leaders in this run. By default a new one is created. A system
+     * that needs this information itself overrides the method to return the instance that it uses.
      */
     default LeaderView leaderView() {
         return new LeaderView();
@@ -68,17 +72,19 @@ public interface SystemRun {
     }
 
     /**
-     * Returns the election properties that the system guarantees, each with the assumptions that it needs. An election
-     * property that is not listed is not guaranteed. Properties that do not concern the election are always guaranteed.
-     * An empty result means that every property is guaranteed unconditionally.
+     * Returns the guarantees of the system: a map from the name of each election property that it guarantees to the
+     * assumptions that the guarantee needs. An election property that is missing from the map is not guaranteed.
+     * Properties that do not concern the election are always guaranteed.
+     *
+     * <p>The default, an empty {@code Optional}, means that every property is guaranteed unconditionally.
      */
     default Optional<Map<String, Set<Assumption>>> claims() {
         return Optional.empty();
     }
 
     /**
-     * Returns whether the system's algorithms publish their suspicions. False suspicions can be counted only if they
-     * do.
+     * Returns whether the nodes report each peer that they suspect of having crashed. Without such reports the
+     * simulator cannot count false suspicions.
      */
     default boolean namesSuspects() {
         return true;
@@ -90,8 +96,8 @@ public interface SystemRun {
     }
 
     /**
-     * Returns the voters that the cluster has, or will have after the last change. Called only if {@link
-     * #changesMembers} is true.
+     * Returns the current voters. While changes of the member list are under way, returns the voters that the cluster
+     * will have after the last of these changes. Called only if {@link #changesMembers} is true.
      */
     default List<NodeId> voters(World world) {
         return world.nodes();
@@ -103,8 +109,8 @@ public interface SystemRun {
     }
 
     /**
-     * Returns whether the given running node, whose disk was lost or restored, has learnt from its peers what it needs
-     * to vote.
+     * Returns whether a node whose disk was lost or restored from a backup may vote again, because it has caught up
+     * with its peers. The node must be running.
      */
     default boolean hasRegainedVote(NodeId node, World world) {
         return true;
@@ -123,14 +129,17 @@ public interface SystemRun {
                         + "; it needs the algorithm \"database\", and its target must be the last node, which simulates the database");
     }
 
-    /** Returns the time after the last fault within which all nodes agree on a leader; 0 if that is not claimed. */
+    /**
+     * Returns how long after the last fault all nodes are guaranteed to agree on a leader, or 0 if the system gives no
+     * such guarantee.
+     */
     default long agreedWithinNanos() {
         return 0;
     }
 
     /**
-     * Returns whether the kernels support an oracle, a simulated failure detector that knows which nodes are down
-     * ({@code cluster.detector}).
+     * Returns whether a scenario may use {@code cluster.detector} to give the nodes an oracle: a simulated failure
+     * detector that knows which nodes are down.
      */
     default boolean takesDetector() {
         return false;
@@ -141,14 +150,14 @@ public interface SystemRun {
         return false;
     }
 
-    /** Returns the purpose of a message type. */
+    /** Returns what messages of the given type are used for, such as the election or heartbeats. */
     default Purpose purpose(String messageType) {
         return Purpose.ELECTION;
     }
 
     /**
-     * Returns whether the explanation of a violation only counts the messages of the given type, instead of describing
-     * each.
+     * Returns whether messages of the given type are routine traffic, such as heartbeats. The text that explains a
+     * violation gives only the number of routine messages, whereas it describes other messages one by one.
      */
     default boolean isRoutine(String messageType) {
         return purpose(messageType) == Purpose.LIVENESS;
@@ -162,7 +171,7 @@ public interface SystemRun {
         return Map.of();
     }
 
-    /** The purposes of messages; they are counted by purpose. */
+    /** What a message is used for. The simulator counts messages separately for each purpose. */
     enum Purpose {
         /** Decides who leads; this includes pre-votes. */
         ELECTION,

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * A system that can be simulated. {@link ServiceLoader} finds it: a module, including its tests, lists its
- * implementations in {@code META-INF/services/dev.regente.sim.run.SystemUnderTest}.
+ * A distributed system that the simulator can run. Implementations are found with {@link ServiceLoader}, so a module
+ * must list its implementations in {@code META-INF/services/dev.regente.sim.run.SystemUnderTest}. The same applies to
+ * implementations in test code.
  */
 public interface SystemUnderTest {
 
@@ -20,15 +21,17 @@ public interface SystemUnderTest {
     String description();
 
     /**
-     * Sets up one run. Called once for each run, before anything happens.
+     * Creates the program, checkers and clients for one run of the scenario. Called once for each run, before its first
+     * event.
      *
      * @throws ScenarioException if this system cannot run the scenario; the message says what to change
      */
     SystemRun open(Scenario scenario);
 
     /**
-     * Returns whether the nodes of {@code cluster} may be numbered from 0. Internally ids start at 1, so the simulator
-     * must be able to recognize the ids in messages and states and convert them for display.
+     * Returns whether a scenario may number the nodes of {@code cluster} from 0, as textbooks do. Internally ids always
+     * start at 1, so a system may return true only if the simulator can recognize the ids in its messages and states
+     * and convert them for display.
      */
     default boolean countsFromZero(Scenario.Cluster cluster) {
         return false;

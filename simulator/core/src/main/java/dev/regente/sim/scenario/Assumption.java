@@ -17,8 +17,8 @@ public enum Assumption {
     /** No disk is lost or replaced. */
     NO_DISK_LOSS,
     /**
-     * A majority of the voters never loses its disks at the same time. Also, if every voter has an old or empty disk,
-     * each was restored from a backup only once.
+     * At no time does a majority of the voters have empty disks. In addition, if all voters have lost data at the same
+     * time, then none of their disks is empty and each disk is a backup that was restored for the first time.
      */
     MAJORITY_OF_DISKS,
     /** No message is lost, whether in the network, on a cut link or through corruption. */
@@ -27,18 +27,21 @@ public enum Assumption {
     NO_DUPLICATES,
     /** Messages from one node to another arrive in the order of sending. */
     FIFO,
-    /** Message delays are bounded and processes never pause, so that silence for the timeout means a crash. */
+    /**
+     * Message delays are bounded and processes never pause. A node that is silent for the whole timeout has therefore
+     * really crashed.
+     */
     SYNCHRONY,
     /**
-     * Links and disks are fast enough for a leader to be elected within the configured timeouts (liveness guarantee L1
-     * in {@code docs/concepts/guarantees.md}), except for one message or write in a hundred.
+     * At least 99% of the messages and disk writes are fast enough for a leader to be elected within the configured
+     * timeouts. Liveness guarantee L1 in {@code docs/concepts/guarantees.md} needs this assumption.
      */
     ANSWERS_IN_TIME,
     /** No fault targets individual messages, holds back the messages of a link, or slows a link. */
     NO_MESSAGE_FAULTS,
     /** Clocks run within the bound on drift that the cluster is configured with. */
     CLOCK_BOUND,
-    /** Every process runs under the id of its own node. */
+    /** No process is started with the id of another node by mistake. */
     OWN_IDENTITY,
     /** The failure detector suspects no running process, and no connection to a running process closes. */
     ACCURATE_DETECTOR,

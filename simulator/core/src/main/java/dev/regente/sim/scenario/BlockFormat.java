@@ -12,14 +12,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Describes a YAML map in a scenario file, such as {@code cluster}, and converts between that map and a Java object.
+ * Describes a block of a scenario file, that is, a YAML map with fixed keys such as {@code cluster}, and converts
+ * between that block and a Java object.
  *
+ * @param <B> the type of the Java object
  * @param what the name of the block in error messages
  * @param create builds the object from the values of the keys, in the order of {@code keys}
+ * @param keys the keys that the block may contain
  */
 record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? super B, ?>> keys) {
 
-    /** The values of the keys, in their order. */
+    /**
+     * Passes the values of a block's keys to the {@code create} function, one at a time and in the order of the keys.
+     */
     record Values(Iterator<Object> values) {
         /** Returns the next value, cast to the type that its key declares. */
         @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
@@ -30,12 +35,12 @@ record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? 
 
     /** A factory function with three arguments. */
     interface Factory3<A, B, C, R> {
-        R of(A a, B b, C c);
+        R create(A a, B b, C c);
     }
 
     /** A factory function with four arguments. */
     interface Factory4<A, B, C, D, R> {
-        R of(A a, B b, C c, D d);
+        R create(A a, B b, C c, D d);
     }
 
     static <R, A, B> BlockFormat<R> of(
@@ -49,7 +54,7 @@ record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? 
             KeyFormat<? super R, A> a,
             KeyFormat<? super R, B> b,
             KeyFormat<? super R, C> c) {
-        return new BlockFormat<>(what, v -> create.of(v.next(), v.next(), v.next()), List.of(a, b, c));
+        return new BlockFormat<>(what, v -> create.create(v.next(), v.next(), v.next()), List.of(a, b, c));
     }
 
     static <R, A, B, C, D> BlockFormat<R> of(
@@ -59,7 +64,7 @@ record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? 
             KeyFormat<? super R, B> b,
             KeyFormat<? super R, C> c,
             KeyFormat<? super R, D> d) {
-        return new BlockFormat<>(what, v -> create.of(v.next(), v.next(), v.next(), v.next()), List.of(a, b, c, d));
+        return new BlockFormat<>(what, v -> create.create(v.next(), v.next(), v.next(), v.next()), List.of(a, b, c, d));
     }
 
     /** Returns the names of the keys. */
@@ -67,7 +72,7 @@ record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? 
         return keys.stream().map(KeyFormat::name).toList();
     }
 
-    /** Reads the block, and rejects unknown keys. */
+    /** Converts the YAML block to its Java object, and rejects unknown keys. */
     B read(YamlTree tree) {
         tree.rejectUnknownKeys(keyNames());
         List<Object> values = new ArrayList<>();
@@ -104,7 +109,8 @@ record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? 
     /** Returns a format that writes the block on one line, in braces. */
     ValueFormat<B> toSingleLineFormat() {
         String example = "{ " + keys.get(0).name() + ": " + keys.get(0).form().example() + " }";
-        return new ValueFormat<>(example, this::read, value -> "{ " + write(value, ", ") + " }", () -> schema(keys));
+        return new ValueFormat<>(
+                example, this::read, value -> "{ " + write(value, ", ") + " }", () -> buildJsonSchema(keys));
     }
 
     /** Returns a format that writes each key on its own line. */
@@ -115,10 +121,13 @@ record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? 
         });
     }
 
-    /** Returns the JSON Schema of a block with the given keys. A key that is listed twice accepts either format. */
-    static String schema(List<? extends KeyFormat<?, ?>> keys) {
+    /**
+     * Returns the JSON Schema of a block with the given keys. If two of the keys have the same name, the schema accepts
+     * a value in the format of either key.
+     */
+    static String buildJsonSchema(List<? extends KeyFormat<?, ?>> keys) {
         SortedMap<String, String> schemas = new TreeMap<>();
-        keys.forEach(key -> schemas.merge(key.name(), key.schema(), ValueFormat::anyOfSchemas));
+        keys.forEach(key -> schemas.merge(key.name(), key.toJsonSchema(), ValueFormat::anyOfSchemas));
         return schemas.entrySet().stream()
                 .map(key -> "'" + key.getKey() + "': " + key.getValue())
                 .collect(Collectors.joining(

@@ -10,7 +10,7 @@ import java.util.List;
 public interface DataFiles {
 
     /**
-     * Reads measured durations, in nanoseconds.
+     * Reads measured durations from a file, and returns them in nanoseconds.
      *
      * @param column the name or number of the column; null if the file has only one column
      * @param unit the unit of the numbers; null if the file states the unit
@@ -19,7 +19,7 @@ public interface DataFiles {
     List<Long> times(String file, String column, String unit);
 
     /**
-     * Reads links between nodes.
+     * Reads a network topology from a file, as a list of the links between nodes.
      *
      * @throws ScenarioException if the file has no valid entries; the message names the file and the line
      */

@@ -13,7 +13,9 @@ public record Detector(Kind kind, long accurateFromNanos) {
 
     /** The kinds of failure detectors. */
     public enum Kind {
-        /** Suspects a node after silence for the timeout or a closed connection, as a real cluster does. */
+        /**
+         * Suspects a node that has been silent for the timeout or whose connection has closed, as a real cluster does.
+         */
         TIMEOUT,
         /** Reports every crash within the timeout, and is never wrong. */
         PERFECT,
@@ -39,7 +41,11 @@ public record Detector(Kind kind, long accurateFromNanos) {
         return kind != Kind.TIMEOUT;
     }
 
-    /** Converts to the engine's failure detector. */
+    /**
+     * Converts this scenario setting to the {@code FailureDetector} that the simulation engine uses.
+     *
+     * @param timeoutNanos the time within which an oracle reports a crash
+     */
     public FailureDetector inEngine(long timeoutNanos) {
         return oracle() ? new FailureDetector(true, timeoutNanos, accurateFromNanos) : FailureDetector.CONNECTIONS;
     }

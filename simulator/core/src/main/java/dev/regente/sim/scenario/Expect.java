@@ -37,7 +37,7 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
         /** No goals. */
         public static final Goals NONE = new Goals(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
-        /** Makes a defensive copy. */
+        /** Makes defensive copies of the lists. */
         public Goals {
             always = List.copyOf(always);
             eventually = List.copyOf(eventually);
@@ -115,17 +115,20 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
         }
     }
 
-    /** Makes a defensive copy. */
+    /** Makes a defensive copy of the map. */
     public Expect {
         byLevel = new TreeMap<>(byLevel);
     }
 
-    /** Returns all goals for the given safety level. */
+    /**
+     * Returns the goals that apply when the cluster runs at the given safety level: the common goals, and the
+     * additional goals of that level.
+     */
     public Goals at(String safety) {
         return goals.combineWith(byLevel.getOrDefault(safety, Goals.NONE));
     }
 
-    /** Returns the nodes that the expectations name. */
+    /** Returns the ids of all nodes that the expectations mention, at any safety level. */
     public List<NodeId> named() {
         List<NodeId> named = new ArrayList<>(goals.referencedNodes());
         byLevel.values().forEach(level -> named.addAll(level.referencedNodes()));

@@ -12,8 +12,13 @@ import java.util.TreeMap;
  * A fault or repair that a scenario injects into a run: at a given virtual time, when a condition comes true, or
  * repeatedly at random.
  *
- * <p>Common components: {@code target} selects the nodes, {@code links} the links; {@code forNanos} is the duration, 0
- * for a fault that does not end by itself.
+ * <p>Each kind of fault is a record below. These record components have the same meaning in all of them:
+ *
+ * <ul>
+ * <li>{@code atNanos} is the time at which the fault begins.
+ * <li>{@code target} selects the affected nodes, and {@code links} selects the affected network links.
+ * <li>{@code forNanos} is the duration, or 0 for a fault that does not end by itself.
+ * </ul>
  */
 public sealed interface Fault {
 
@@ -51,7 +56,10 @@ public sealed interface Fault {
         return FaultFormat.write(this);
     }
 
-    /** Returns the nodes that the fault names explicitly. */
+    /**
+     * Returns the nodes that the fault mentions by their ids. Nodes that are selected by a word such as {@code leader}
+     * are not included.
+     */
     default List<NodeId> named() {
         List<NodeId> named = new ArrayList<>();
         if (target() instanceof Target.Ids hit) {
@@ -64,16 +72,16 @@ public sealed interface Fault {
     }
 
     /**
-     * Processes crash, and restart after the given time.
+     * The target processes crash. They restart after {@code forNanos}, or stay down if that duration is 0.
      *
      * @param silent whether the crash leaves the process's connections open, as a power cut does
      */
     record Crash(long atNanos, Target target, boolean silent, long forNanos) implements Fault {}
 
     /**
-     * Processes start on nodes that are down.
+     * The target nodes are started again if they are down.
      *
-     * @param as the id of another node under which the process starts, or null to start it under its own id
+     * @param as the id of another node, to simulate a process that is started with the wrong id; normally null
      */
     record Restart(long atNanos, Target target, NodeId as) implements Fault {
         /** Creates a restart of processes under their own ids. */
@@ -95,8 +103,8 @@ public sealed interface Fault {
     record Elect(long atNanos, Target target) implements Fault {}
 
     /**
-     * Nodes that are down lose their disks, and with them the random numbers (identities) by which peers recognize a
-     * disk.
+     * The target nodes, which must be down, get empty disks. Each disk has a random number (its identity) by which
+     * peers recognize it, and that number is lost too.
      */
     record Wipe(long atNanos, Target target) implements Fault {}
 
@@ -109,10 +117,10 @@ public sealed interface Fault {
      */
     record Restore(long atNanos, Target target, long agoNanos, boolean silent) implements Fault {}
 
-    /** Processes are paused. */
+    /** The target processes are paused while their clocks keep running, as in a long garbage collection. */
     record Pause(long atNanos, Target target, long forNanos) implements Fault {}
 
-    /** Processes and their clocks are paused. */
+    /** The target processes are paused and their clocks stop too, as in a suspended virtual machine. */
     record Suspend(long atNanos, Target target, long forNanos) implements Fault {}
 
     /** Processes take {@code byNanos} to handle each event. */
@@ -219,7 +227,7 @@ public sealed interface Fault {
         }
     }
 
-    /** All partitions and cuts end. */
+    /** A repair that ends all network partitions and restores all cut links. */
     record Heal(long atNanos) implements Fault {}
 
     /** Messages on these links are held back, and all arrive when the fault ends. */
@@ -238,11 +246,11 @@ public sealed interface Fault {
     }
 
     /**
-     * Drops, delays, duplicates, holds or corrupts the messages that match a pattern, counted from the time of the
-     * fault.
+     * Drops, delays, duplicates, holds back or corrupts the messages that match the pattern {@code messages}.
      *
-     * @param nth which matching message is affected, counted from 1, or 0 if all are affected
-     * @param byNanos the delay, for {@code DELAY}
+     * @param nth which matching message is affected: 1 for the first one after the fault begins, 2 for the second, and
+     *     so on; 0 if all are affected
+     * @param byNanos the length of the delay if the action is {@code DELAY}
      */
     record Match(long atNanos, MessagePattern messages, int nth, Action action, long byNanos, long forNanos)
             implements Fault {
@@ -252,7 +260,9 @@ public sealed interface Fault {
         }
     }
 
-    /** Delivers the messages that a {@link Match} with the same pattern holds back, and ends that fault. */
+    /**
+     * Ends the {@link Match} fault that has the same message pattern, and delivers the messages that it has held back.
+     */
     record Release(long atNanos, MessagePattern messages) implements Fault {
         @Override
         public LinkPattern links() {
@@ -264,8 +274,8 @@ public sealed interface Fault {
      * A fault that happens once, when a condition comes true.
      *
      * @param what the condition
-     * @param nth how many times the condition must come true; at least 1
-     * @param then the fault; its time is the delay after the condition becomes true
+     * @param nth how many times the condition must come true before the fault happens; at least 1
+     * @param then the fault to apply; its {@code atNanos} is the delay after the condition comes true
      */
     record When(Proposition what, int nth, Fault then) implements Fault {
         @Override
@@ -282,10 +292,10 @@ public sealed interface Fault {
     }
 
     /**
-     * A fault at a random time within a range. Unlike a fixed time, this lets different runs hit different points of
-     * the heartbeat interval.
+     * A fault whose time is drawn at random between {@code fromNanos} and {@code toNanos}. With a fixed time, the fault
+     * would hit the same point of the heartbeat interval in every run.
      *
-     * @param then the fault to apply; its own time is 0
+     * @param then the fault to apply; its own {@code atNanos} is 0
      */
     record Drawn(long fromNanos, long toNanos, Fault then) implements Fault {
         @Override
@@ -304,10 +314,14 @@ public sealed interface Fault {
         }
     }
 
-    /** The kinds of random faults. */
+    /**
+     * The kinds of faults that {@link Every} picks from at random. A name that ends in {@code _ONE} affects one random
+     * node.
+     */
     enum Chaos {
         CRASH_RESTART,
         CRASH_LEADER,
+        /** All nodes crash, and restart later. */
         POWER_CUT,
         DISK_LOSS,
         PAUSE_ONE,
@@ -316,12 +330,16 @@ public sealed interface Fault {
         SLOW_NODE,
         ISOLATE_ONE,
         ISOLATE_LEADER,
+        /** The nodes are partitioned into two groups. */
         SPLIT,
+        /** The nodes are partitioned into two groups, but one node still reaches both groups. */
         BRIDGE,
         CUT_ONE_WAY,
         FLAP_LINK,
         SLOW_LINK,
+        /** The messages of one node are held back for a while. */
         CLOG_ONE,
+        /** The messages of several nodes are held back, and the nodes are released in another order. */
         SWIZZLE_CLOG,
         SLOW_DISK,
         FAIL_DISK,
@@ -329,7 +347,9 @@ public sealed interface Fault {
         DRIFT_CLOCK,
         FLAP_ONE,
         CORRUPT_ONE,
+        /** All messages from and to one node are duplicated. */
         DOUBLE_ONE,
+        /** A node restarts with an older copy of its disk. */
         DISK_RETURN;
 
         @Override
@@ -339,11 +359,11 @@ public sealed interface Fault {
     }
 
     /**
-     * Random faults, which are all healed at the end.
+     * Injects a random fault again and again, from {@code atNanos} until {@code untilNanos}.
      *
-     * @param interval the time between two faults
+     * @param interval the distribution of the time between two faults
      * @param pick the kinds of faults to pick from, with their weights
-     * @param lasting the duration of a fault
+     * @param lasting the distribution of the duration of a fault
      * @param swarm whether each run leaves out a random subset of the kinds
      * @param untilNanos the time at which the random faults stop and all of them are healed
      */

@@ -21,12 +21,15 @@ import java.util.stream.Stream;
 final class FaultFormat {
     private static final Latency DEFAULT_DURATION = new Latency.Uniform(100_000_000, 3_000_000_000L);
 
-    /** Words that textbooks and other tools use for an action, each with the key to suggest in the error message. */
+    /**
+     * Maps words that textbooks and other tools use for an action to the key that scenario files use. An error message
+     * suggests that key.
+     */
     private static final Map<String, String> SYNONYMS =
             Map.of("recover", "restart", "revive", "restart", "kill", "crash", "stop", "crash");
 
     private static final ValueFormat<Target> TARGET = ValueFormats.ID
-            .oneOrMore()
+            .toSingleOrListFormat()
             .<Target>convertedWith(Target.Ids::new, target -> ((Target.Ids) target).ids())
             .withWriter(Target::toString)
             .orKeyword("leader", Target.Then.LEADER)
@@ -54,7 +57,7 @@ final class FaultFormat {
                     .read()
                     .apply(tree),
             Object::toString,
-            () -> ValueFormat.anyOfSchemas(LINK.schema(), TARGET.schema()));
+            () -> ValueFormat.anyOfSchemas(LINK.toJsonSchema(), TARGET.toJsonSchema()));
 
     private static final ValueFormat<Long> AGE = ValueFormat.textMatching(
                     "30s ago",
@@ -104,11 +107,12 @@ final class FaultFormat {
             KeyFormat.required("for", ValueFormats.DURATION, Fault::forNanos);
 
     /**
-     * The format of one kind of fault. Its first key is the time; its second key is the action, whose value is the
-     * target.
+     * The format of one kind of fault. The first key of {@code block} is always the time. The second key names the
+     * action, and its value is the target, as in {@code crash: leader}.
      */
     private record FaultKindFormat<F extends Fault>(Class<F> type, BlockFormat<F> block) {
-        String name() {
+        /** Returns the key that names the action, such as {@code crash}. */
+        String actionKey() {
             return block.keyNames().get(1);
         }
 
@@ -118,27 +122,32 @@ final class FaultFormat {
     }
 
     private static final List<FaultKindFormat<?>> KINDS = List.of(
-            defineKind(Fault.Crash.class, Fault.Crash::new, targetKey("crash"), silentKey(Fault.Crash::silent), FOR),
+            defineKind(
+                    Fault.Crash.class,
+                    Fault.Crash::new,
+                    createTargetKey("crash"),
+                    createSilentKey(Fault.Crash::silent),
+                    FOR),
             defineKind(
                     Fault.Restart.class,
                     FaultFormat::createRestart,
-                    targetKey("restart"),
+                    createTargetKey("restart"),
                     KeyFormat.optional("as", ValueFormats.ID, null, Fault.Restart::as)),
-            defineKind(Fault.Elect.class, Fault.Elect::new, targetKey("elect")),
-            defineKind(Fault.Wipe.class, Fault.Wipe::new, targetKey("wipe")),
+            defineKind(Fault.Elect.class, Fault.Elect::new, createTargetKey("elect")),
+            defineKind(Fault.Wipe.class, Fault.Wipe::new, createTargetKey("wipe")),
             defineKind(
                     Fault.Restore.class,
                     Fault.Restore::new,
-                    targetKey("restore"),
+                    createTargetKey("restore"),
                     KeyFormat.required("to", AGE, Fault.Restore::agoNanos),
-                    silentKey(Fault.Restore::silent)),
-            defineKind(Fault.Pause.class, Fault.Pause::new, targetKey("pause"), FOR_REQUIRED),
-            defineKind(Fault.Suspend.class, Fault.Suspend::new, targetKey("suspend"), FOR_REQUIRED),
+                    createSilentKey(Fault.Restore::silent)),
+            defineKind(Fault.Pause.class, Fault.Pause::new, createTargetKey("pause"), FOR_REQUIRED),
+            defineKind(Fault.Suspend.class, Fault.Suspend::new, createTargetKey("suspend"), FOR_REQUIRED),
             defineKind(
                     Fault.SlowNode.class,
                     Fault.SlowNode::new,
-                    targetKey("slow-node"),
-                    amountKey(Fault.SlowNode::byNanos),
+                    createTargetKey("slow-node"),
+                    createAmountKey(Fault.SlowNode::byNanos),
                     FOR),
             new FaultKindFormat<>(
                     Fault.Partition.class,
@@ -155,13 +164,13 @@ final class FaultFormat {
                                             0L,
                                             it -> it.forNanos() == 0 ? 0 : it.healNanos()),
                                     FOR,
-                                    silentKey(Fault.Partition::silent)))),
+                                    createSilentKey(Fault.Partition::silent)))),
             defineKind(
                     Fault.Cut.class,
                     (at, links, lasting, silent) -> new Fault.Cut(at, links, lasting, silent),
-                    linksKey("cut"),
+                    createLinksKey("cut"),
                     FOR,
-                    silentKey(Fault.Cut::silent)),
+                    createSilentKey(Fault.Cut::silent)),
             defineKind(
                     Fault.Members.class,
                     Fault.Members::new,
@@ -170,12 +179,12 @@ final class FaultFormat {
                     Fault.Heal.class,
                     (at, all) -> new Fault.Heal(at),
                     KeyFormat.required("heal", EVERYTHING, heal -> "all")),
-            defineKind(Fault.Clog.class, Fault.Clog::new, linksKey("clog"), FOR_REQUIRED),
+            defineKind(Fault.Clog.class, Fault.Clog::new, createLinksKey("clog"), FOR_REQUIRED),
             defineKind(
                     Fault.SlowLink.class,
                     Fault.SlowLink::new,
-                    linksKey("slow-link"),
-                    amountKey(Fault.SlowLink::byNanos),
+                    createLinksKey("slow-link"),
+                    createAmountKey(Fault.SlowLink::byNanos),
                     FOR),
             new FaultKindFormat<>(
                     Fault.Flap.class,
@@ -192,20 +201,20 @@ final class FaultFormat {
             defineKind(
                     Fault.SlowDisk.class,
                     Fault.SlowDisk::new,
-                    targetKey("slow-disk"),
-                    amountKey(Fault.SlowDisk::byNanos),
+                    createTargetKey("slow-disk"),
+                    createAmountKey(Fault.SlowDisk::byNanos),
                     FOR),
-            defineKind(Fault.FailDisk.class, Fault.FailDisk::new, targetKey("fail-disk")),
-            defineKind(Fault.DeleteRecord.class, Fault.DeleteRecord::new, targetKey("delete-record")),
+            defineKind(Fault.FailDisk.class, Fault.FailDisk::new, createTargetKey("fail-disk")),
+            defineKind(Fault.DeleteRecord.class, Fault.DeleteRecord::new, createTargetKey("delete-record")),
             defineKind(
                     Fault.JumpClock.class,
                     Fault.JumpClock::new,
-                    targetKey("jump-clock"),
-                    amountKey(Fault.JumpClock::byNanos)),
+                    createTargetKey("jump-clock"),
+                    createAmountKey(Fault.JumpClock::byNanos)),
             defineKind(
                     Fault.DriftClock.class,
                     Fault.DriftClock::new,
-                    targetKey("drift-clock"),
+                    createTargetKey("drift-clock"),
                     KeyFormat.required("by", RATE, Fault.DriftClock::byPpb)),
             new FaultKindFormat<>(
                     Fault.Match.class,
@@ -236,7 +245,10 @@ final class FaultFormat {
                                     KeyFormat.optional("swarm", ValueFormats.YES_OR_NO, false, Fault.Every::swarm),
                                     KeyFormat.required("until", ValueFormats.DURATION, Fault.Every::untilNanos)))));
 
-    /** The keys of the condition of a fault. */
+    /**
+     * The keys {@code when}, {@code times} and {@code after}, which make a fault wait for a condition. The {@code Heal}
+     * is only a placeholder that carries the delay; {@code read} replaces it with the real fault.
+     */
     private static final BlockFormat<Fault.When> WHEN = BlockFormat.of(
             "fault",
             (what, times, after) -> new Fault.When(what, times, new Fault.Heal(after)),
@@ -245,6 +257,7 @@ final class FaultFormat {
             KeyFormat.optional(
                     "after", ValueFormats.TIME, 0L, when -> when.then().atNanos()));
 
+    /** The key {@code at} when its value is a range from which the time is drawn at random. */
     private static final KeyFormat<Fault.Drawn, Latency> DRAWN = KeyFormat.required(
             "at", ValueFormats.LATENCY, drawn -> new Latency.Uniform(drawn.fromNanos(), drawn.toNanos()));
 
@@ -252,7 +265,7 @@ final class FaultFormat {
             "{ at: 5s, crash: leader }",
             FaultFormat::read,
             FaultFormat::write,
-            () -> BlockFormat.schema(collectAllKeys()));
+            () -> BlockFormat.buildJsonSchema(collectAllKeys()));
 
     private FaultFormat() {}
 
@@ -278,25 +291,25 @@ final class FaultFormat {
         return new FaultKindFormat<>(type, BlockFormat.of("fault", create, AT, a, b, c));
     }
 
-    private static KeyFormat<Fault, Target> targetKey(String name) {
+    private static KeyFormat<Fault, Target> createTargetKey(String name) {
         return KeyFormat.required(name, TARGET, Fault::target);
     }
 
-    private static KeyFormat<Fault, LinkPattern> linksKey(String name) {
+    private static KeyFormat<Fault, LinkPattern> createLinksKey(String name) {
         return KeyFormat.required(name, LINK, Fault::links);
     }
 
-    private static <F extends Fault> KeyFormat<F, Long> amountKey(Function<F, Long> get) {
+    private static <F extends Fault> KeyFormat<F, Long> createAmountKey(Function<F, Long> get) {
         return KeyFormat.required("by", ValueFormats.DURATION, get);
     }
 
-    private static <F extends Fault> KeyFormat<F, Boolean> silentKey(Function<F, Boolean> get) {
+    private static <F extends Fault> KeyFormat<F, Boolean> createSilentKey(Function<F, Boolean> get) {
         return KeyFormat.optional("silent", ValueFormats.YES_OR_NO, false, get);
     }
 
     /** Returns whether the numbers in the value of the given key are node ids. */
     static boolean holdsNodeIds(String key) {
-        boolean isKind = KINDS.stream().anyMatch(kind -> kind.name().equals(key));
+        boolean isKind = KINDS.stream().anyMatch(kind -> kind.actionKey().equals(key));
         return key.equals("as") || (isKind && !key.equals("heal") && !key.equals("every"));
     }
 
@@ -318,10 +331,10 @@ final class FaultFormat {
                         .sorted()
                         .toList(),
                 SYNONYMS);
-        boolean partition = tree.has("partition"); // in a partition, "heal" is its end time and not an action
+        boolean partition = tree.has("partition"); // in a partition, "heal" is the end time and not an action
         List<FaultKindFormat<?>> kinds = KINDS.stream()
-                .filter(kind ->
-                        tree.has(kind.name()) && !(partition && kind.name().equals("heal")))
+                .filter(kind -> tree.has(kind.actionKey())
+                        && !(partition && kind.actionKey().equals("heal")))
                 .toList();
         if (kinds.size() != 1) {
             throw tree.createError("a fault must have exactly one of these actions: " + joinNames(KINDS, ", ")
@@ -366,7 +379,7 @@ final class FaultFormat {
     }
 
     private static String joinNames(List<FaultKindFormat<?>> kinds, String separator) {
-        return kinds.stream().map(FaultKindFormat::name).collect(Collectors.joining(separator));
+        return kinds.stream().map(FaultKindFormat::actionKey).collect(Collectors.joining(separator));
     }
 
     /** Formats a fault on one line. */

@@ -8,9 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Generates random network conditions and fault schedules, from a seed or from numbers that a property-based testing
- * tool supplies and shrinks. A choice of zero always selects the mildest option. Every schedule ends with a fault-free
- * period, in which all links are healed, all nodes run, and disks have their normal speed.
+ * Generates random network conditions and fault schedules. A fault schedule is the list of the faults of one run, with
+ * their times.
+ *
+ * <p>The random numbers come from a seed or from a property-based testing tool. Such a tool simplifies a failing test
+ * by making the numbers smaller, so the number 0 always selects the mildest option.
+ *
+ * <p>Every schedule ends with a fault-free period, in which all links are healed, all nodes run, and disks have their
+ * normal speed.
  */
 public final class FaultSchedules {
     private static final long MILLI = 1_000_000;
@@ -18,15 +23,15 @@ public final class FaultSchedules {
     private FaultSchedules() {}
 
     /**
-     * The limits of a schedule.
+     * The limits on the faults that a schedule may contain.
      *
      * @param maxFaults the maximum number of faults
-     * @param busyNanos the time within which faults begin and end
+     * @param busyNanos the length of the first part of the run, in which all faults begin and end
      * @param wipes whether disks may be replaced by empty ones
      * @param diskFailures whether fsync may fail
-     * @param swarm whether each schedule uses a random subset of all kinds of faults ("swarm mode"). If false, it uses
-     *     only crashes, restarts, lost disks, pauses, partitions, one-way cuts, and slow and failing disks, so that a
-     *     seed gives the same schedule as in earlier releases
+     * @param swarm whether each schedule uses a random subset of all kinds of faults ("swarm mode"). If false, a
+     *     schedule uses only crashes, restarts, lost disks, pauses, partitions, one-way cuts, and slow and failing
+     *     disks, so that a seed gives the same schedule as in earlier releases
      * @param returns whether disks may be restored from older copies; this applies only in swarm mode
      */
     public record Limits(
@@ -49,17 +54,21 @@ public final class FaultSchedules {
             return new Limits(maxFaults, busyNanos, wipes, diskFailures, true, returns);
         }
 
-        /** Returns these limits in swarm mode, with disks that may be restored from older copies. */
+        /**
+         * Returns a copy that also allows disks to be restored from older copies. The copy is in swarm mode, because
+         * only that mode has such faults.
+         */
         public Limits withReturns() {
             return new Limits(maxFaults, busyNanos, wipes, diskFailures, true, true);
         }
     }
 
     /**
-     * Returns the scenario with drawn conditions and faults, which runs for {@link Limits#busyNanos} with faults and
-     * then for {@code faultFreeNanos} without.
+     * Returns a copy of {@code base} with random faults and random network, clock and disk conditions. The copy runs
+     * for {@link Limits#busyNanos} with faults, and then for {@code faultFreeNanos} without faults.
      *
-     * @param faultFreeNanos the length of the fault-free period, for properties that must hold in the end
+     * @param faultFreeNanos the length of the fault-free period, which gives the cluster time to reach properties that
+     *     must hold in the end
      */
     public static Scenario draw(Scenario base, Limits limits, long faultFreeNanos, Choices choices) {
         Conditions.Network network = drawNetwork(choices);
@@ -75,14 +84,14 @@ public final class FaultSchedules {
     }
 
     /**
-     * Draws a schedule for the given nodes. In swarm mode, clocks may also exceed their drift bound, individual
-     * messages may be tampered with, and processes may start under wrong ids. Such faults break assumptions of the
-     * algorithm, so checkers must then take into account which properties are still guaranteed.
+     * Generates a random fault schedule for the given nodes. In swarm mode, clocks may also exceed their drift bound,
+     * individual messages may be tampered with, and processes may start under wrong ids. Such faults break assumptions
+     * of the algorithm, so checkers must then take into account which properties are still guaranteed.
      */
     public static List<Fault> draw(List<NodeId> nodes, Limits limits, Choices choices) {
         Choices.Stream draw = choices.stream("schedule");
         List<Fault> faults = new ArrayList<>();
-        SwarmSchedule swarm = limits.swarm() ? new SwarmSchedule(nodes, limits, draw, faults) : null;
+        SwarmFaultGenerator swarm = limits.swarm() ? new SwarmFaultGenerator(nodes, limits, draw, faults) : null;
         int count = draw.choose(limits.maxFaults() + 1);
         long step = limits.busyNanos() / (limits.maxFaults() + 1);
         long at = 0;
@@ -93,7 +102,7 @@ public final class FaultSchedules {
             long drawn = draw.between(MILLI, Math.max(MILLI, limits.busyNanos() / 4));
             long lasting = Math.max(MILLI, Math.min(most, drawn));
             if (swarm == null) {
-                addFault(nodes, limits, at, lasting, draw, faults);
+                addRandomBasicFault(nodes, limits, at, lasting, draw, faults);
             } else {
                 swarm.addRandomFault(at, lasting);
             }
@@ -103,8 +112,9 @@ public final class FaultSchedules {
     }
 
     /**
-     * Returns the scenario with repeated random membership changes until {@code busyNanos}. Initially the voters are a
-     * bare majority of the nodes; each change selects that many voters, or one more.
+     * Returns a copy of the scenario in which the set of voters changes repeatedly at random, until the time {@code
+     * busyNanos}. Initially the voters are the smallest majority of the nodes, for example three of five. Each change
+     * selects a random set of that size, or with one more voter.
      */
     public static Scenario withOtherMembers(Scenario drawn, long busyNanos) {
         Choices.Stream draw = Choices.seeded(drawn.seed()).stream("members");
@@ -123,7 +133,7 @@ public final class FaultSchedules {
         return drawn.withFaults(faults);
     }
 
-    private static void addFault(
+    private static void addRandomBasicFault(
             List<NodeId> nodes, Limits limits, long at, long lasting, Choices.Stream draw, List<Fault> faults) {
         switch (draw.choose(limits.diskFailures() ? 9 : 8)) {
             case 0 -> faults.add(new Fault.Crash(at, drawTarget(nodes, draw), draw.choose(2) == 1, lasting));

@@ -4,8 +4,12 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Describes one key in a {@link BlockFormat} of a scenario file: its name, the format of its value, and its default.
+ * Describes one key of a YAML map (a block, see {@link BlockFormat}) in a scenario file: its name, the format of its
+ * value, and its default.
  *
+ * @param <B> the Java type of the whole block
+ * @param <T> the Java type of the key's value
+ * @param form reads and writes the key's value
  * @param get extracts the key's value from the block's Java object
  * @param defaultValue the value if the key is absent; null if there is none
  * @param presence whether the key is required, and when it is written
@@ -13,11 +17,14 @@ import java.util.function.Function;
 record KeyFormat<B, T>(
         String name, ValueFormat<T> form, Function<? super B, ? extends T> get, T defaultValue, Presence presence) {
     private enum Presence {
-        /** Always written, so that old scenarios stay the same if the default changes. */
+        /**
+         * The key may be missing from the input, but is always written, so that a saved scenario keeps its meaning if
+         * the default changes.
+         */
         ALWAYS_WRITTEN,
         /**
-         * Omitted when it has its default value. Keys added in later releases must be optional, so that older scenarios
-         * keep their digest (the hash of their text).
+         * The key may be missing from the input, and is not written when it has its default value. Keys added in later
+         * releases must be optional, so that older scenarios keep their digest (the hash of their text).
          */
         OPTIONAL,
         REQUIRED
@@ -35,26 +42,29 @@ record KeyFormat<B, T>(
         return new KeyFormat<>(name, form, get, defaultValue, Presence.ALWAYS_WRITTEN);
     }
 
-    /** Returns a key that is left out if it has its default. */
+    /** Returns a key that is not written when its value is the default. */
     static <B, T> KeyFormat<B, T> optional(
             String name, ValueFormat<T> form, T defaultValue, Function<? super B, ? extends T> get) {
         return new KeyFormat<>(name, form, get, defaultValue, Presence.OPTIONAL);
     }
 
-    /** Returns a key without a default. */
+    /** Returns a key that the block must contain, and that therefore has no default. */
     static <B, T> KeyFormat<B, T> required(String name, ValueFormat<T> form, Function<? super B, ? extends T> get) {
         return new KeyFormat<>(name, form, get, null, Presence.REQUIRED);
     }
 
     /**
-     * Returns the same key for an enclosing object; {@code part} extracts the object that holds this key from the
-     * enclosing object.
+     * Adapts this key to an outer object of type {@code A} that contains the block's object. The function {@code part}
+     * gets the block's object from the outer object.
      */
     <A> KeyFormat<A, T> nestedIn(Function<A, B> part) {
         return new KeyFormat<>(name, form, part.andThen(get), defaultValue, presence);
     }
 
-    /** Reads the value from a block. */
+    /**
+     * Reads this key's value from {@code block}, or returns the default if the key is absent and not required. {@code
+     * what} is the name of the block in error messages.
+     */
     T read(YamlTree block, String what) {
         YamlTree value = block.get(name);
         if (value == null && presence == Presence.REQUIRED) {
@@ -76,12 +86,12 @@ record KeyFormat<B, T>(
     }
 
     /** Returns the JSON Schema of the value. The schema includes the default value, unless the default is a map. */
-    String schema() {
+    String toJsonSchema() {
         String text = presence == Presence.ALWAYS_WRITTEN ? form.write().apply(defaultValue) : "{";
         if (text.startsWith("{") || text.startsWith("\n")) {
-            return form.schema();
+            return form.toJsonSchema();
         }
         String json = text.matches("[0-9]+|true|false|\\[]") ? text : "'" + text + "'";
-        return "{'default': " + json + ", " + form.schema().substring(1);
+        return "{'default': " + json + ", " + form.toJsonSchema().substring(1);
     }
 }

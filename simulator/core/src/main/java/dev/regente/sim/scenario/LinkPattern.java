@@ -34,7 +34,7 @@ public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
         return new LinkPattern(from, others.isEmpty() ? null : others.get(choices.choose(others.size())), bothWays);
     }
 
-    /** Parses a pattern. */
+    /** Parses a pattern such as {@code 3->4} or {@code any--5}. */
     public static LinkPattern parse(String text) {
         Matcher matcher = FORM.matcher(text.strip());
         if (!matcher.matches()) {
@@ -63,7 +63,10 @@ public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
         return (from == null || from.equals(sender)) && (to == null || to.equals(receiver));
     }
 
-    /** Returns the nodes that the pattern names. */
+    /**
+     * Returns the nodes that the pattern mentions by their ids: both nodes for {@code 3->4}, and only node 5 for {@code
+     * any->5}.
+     */
     public List<NodeId> named() {
         return Stream.of(from, to).filter(Objects::nonNull).toList();
     }

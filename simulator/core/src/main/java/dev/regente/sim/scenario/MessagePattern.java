@@ -5,10 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A pattern that selects simulated messages by type and link: {@code COORDINATOR 5->2}, {@code COORDINATOR} on any
- * link, {@code any 5->2} of any type.
+ * A pattern that selects simulated messages by their type and link. For example, {@code COORDINATOR 5->2} matches the
+ * COORDINATOR messages from node 5 to node 2, {@code COORDINATOR} matches that type on every link, and {@code any 5->2}
+ * matches all messages from node 5 to node 2.
  *
  * @param type the name of the message type, as in traces; null for any type
+ * @param links the links on which messages match
  */
 public record MessagePattern(String type, LinkPattern links) {
     private static final Pattern FORM = Pattern.compile("([A-Za-z][A-Za-z0-9-]*)(?:\\s+(.*))?");

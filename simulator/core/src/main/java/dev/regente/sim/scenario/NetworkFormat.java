@@ -12,9 +12,16 @@ final class NetworkFormat {
     private static final ValueFormat<String> REGION_NAME = ValueFormat.textMatching(
             "eu", REGION, "\"{}\" is not a valid region name; use letters, digits and single hyphens, like eu-west-1");
     private static final ValueFormat<List<Regions.Region>> REGIONS = ValueFormat.mapOf(
-            REGION_NAME, ValueFormats.ID.oneOrMore(), Regions.Region::new, Regions.Region::name, Regions.Region::nodes);
+            REGION_NAME,
+            ValueFormats.ID.toSingleOrListFormat(),
+            Regions.Region::new,
+            Regions.Region::name,
+            Regions.Region::nodes);
 
-    /** Two regions, and the latency between them. */
+    /**
+     * The format of the key {@code between}, which maps pairs of regions, such as {@code eu--us}, to the latency
+     * between them.
+     */
     private static final ValueFormat<List<Regions.Route>> BETWEEN = ValueFormat.mapOf(
             ValueFormat.textMatching(
                     "eu--us",

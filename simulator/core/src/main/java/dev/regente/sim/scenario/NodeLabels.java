@@ -11,13 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates between the ids of a run and the labels that the user writes and reads. Textbooks count nodes from 0, but
- * the library's wire and storage formats use 0 for "no node". A scenario that counts from 0 therefore runs with every
- * id one higher than its label. In all other scenarios ids and labels are the same.
+ * Translates between node ids, which the simulator uses internally, and labels, which are the node numbers that the
+ * user writes and reads. Usually the two are the same. Textbooks count nodes from 0, but the library's wire and storage
+ * formats use 0 for "no node". In a scenario that counts from 0, every id is therefore one higher than its label.
  *
- * <p>A kernel is a protocol, written as a deterministic state machine.
- *
- * @param shift how much an id is higher than its label: 0 or 1
+ * @param shift the id of a node minus its label: 0 or 1
  */
 public record NodeLabels(int shift) {
     /** The translation for scenarios in which labels and ids are the same. */
@@ -53,18 +51,21 @@ public record NodeLabels(int shift) {
     }
 
     /**
-     * Returns the name of a property that the user wrote, such as {@code not leads(0)}, with ids in place of
-     * labels.
+     * Replaces labels by ids in a property that the user wrote. For example, if nodes are counted from 0, {@code not
+     * leads(0)} becomes {@code not leads(1)}.
      */
-    public String propertyWithIds(String written) {
+    public String convertPropertyToIds(String written) {
         return shift == 0 ? written : shiftPropositions(written, shift);
     }
 
     // ------------------------------------------------------------------ output
 
-    /** Replaces ids by labels in a line of simulator output: in {@code n3}, {@code node 3}, propositions and faults. */
+    /**
+     * Replaces ids by labels in a line of simulator output. Ids are recognized in the forms {@code n3} and {@code node
+     * 3}, in propositions such as {@code leads(3)}, and in faults written as YAML.
+     */
     public String relabelText(String line) {
-        return shift == 0 ? line : replace(NODES_IN_OUTPUT, line, this::relabelMention);
+        return shift == 0 ? line : replaceMatches(NODES_IN_OUTPUT, line, this::relabelMention);
     }
 
     private String relabelMention(String text) {
@@ -88,8 +89,9 @@ public record NodeLabels(int shift) {
     }
 
     /**
-     * Replaces ids by labels in one value of a kernel's state, if its path, such as {@code pending[0].ids}, names a
-     * field that holds nodes.
+     * Replaces ids by labels in one value from the saved state of a node. {@code path} locates the value in the state,
+     * for example {@code pending[0].ids}. The value is changed only if the last name in the path is a field that holds
+     * node ids.
      */
     public String relabelStateValue(String path, String value) {
         String field = path.substring(path.lastIndexOf('.') + 1);
@@ -120,7 +122,7 @@ public record NodeLabels(int shift) {
 
     /** Replaces ids by labels in an error message about a scenario. */
     String relabelErrorMessage(String message) {
-        return replace(NODE_IN_WORDS, message, words -> shiftNumbers(words, -shift));
+        return replaceMatches(NODE_IN_WORDS, message, words -> shiftNumbers(words, -shift));
     }
 
     // ------------------------------------------------------------------ scenario files
@@ -158,18 +160,18 @@ public record NodeLabels(int shift) {
     }
 
     private static String shiftPropositions(String text, int by) {
-        return replace(
+        return replaceMatches(
                 PROPOSITIONS, text, each -> Proposition.mapNodeArguments(each, nodes -> shiftNumbers(nodes, by)));
     }
 
     private static String shiftNumbers(String text, int by) {
-        return replace(
+        return replaceMatches(
                 TOKEN,
                 text,
                 token -> token.matches("[0-9]{1,9}") ? Integer.toString(Integer.parseInt(token) + by) : token);
     }
 
-    private static String replace(Pattern pattern, String text, UnaryOperator<String> replacement) {
+    private static String replaceMatches(Pattern pattern, String text, UnaryOperator<String> replacement) {
         StringBuilder out = new StringBuilder();
         Matcher found = pattern.matcher(text);
         int done = 0;

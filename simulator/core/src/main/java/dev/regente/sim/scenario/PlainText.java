@@ -11,7 +11,7 @@ public final class PlainText {
 
     private PlainText() {}
 
-    /** Returns whether a text can be printed on one line unchanged. */
+    /** Returns whether the text is safe to print as it is, on one line of a terminal. */
     public static boolean isPrintable(String text) {
         return TerminalText.isSafe(text) && !UNPAIRED_SURROGATE.matcher(text).find();
     }
@@ -21,7 +21,10 @@ public final class PlainText {
         return TerminalText.removeUnsafeKeepingLines(text);
     }
 
-    /** Returns the text as a file name, of ASCII letters and digits with hyphens: {@code eleicao} for "Eleição". */
+    /**
+     * Converts the text to a file name that has only lower-case ASCII letters, digits and hyphens. For example,
+     * "Eleição" becomes {@code eleicao}.
+     */
     public static String toFileName(String text) {
         String plain = Normalizer.normalize(text, Normalizer.Form.NFD)
                 .replaceAll("\\p{M}+", "")

@@ -30,6 +30,10 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         KEY
     }
 
+    /**
+     * The arguments that a proposition takes: {@code kinds} lists their types, and the first {@code needed} of them are
+     * required.
+     */
     private record Signature(int needed, List<Kind> kinds) {
         Signature(int needed, Kind... kinds) {
             this(needed, List.of(kinds));
@@ -40,27 +44,30 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
 
     static {
         // propositions about a state
-        define(new Signature(0), "no-leader", "two-self-styled-leaders", "conflicting-views", "dead-leader-followed");
-        define(new Signature(0), "one-view", "lead-without-term", "lead-without-end");
-        define(new Signature(0, Kind.NODE), "agreed-leader");
-        define(new Signature(1, Kind.NODE), "leads", "leaderless", "up");
-        define(new Signature(2, Kind.NODE, Kind.NODE), "follows", "suspects");
-        define(new Signature(4, Kind.NODE, Kind.NODE, Kind.NODE, Kind.NODE), "disagree");
+        registerSignature(
+                new Signature(0), "no-leader", "two-self-styled-leaders", "conflicting-views", "dead-leader-followed");
+        registerSignature(new Signature(0), "one-view", "lead-without-term", "lead-without-end");
+        registerSignature(new Signature(0, Kind.NODE), "agreed-leader");
+        registerSignature(new Signature(1, Kind.NODE), "leads", "leaderless", "up");
+        registerSignature(new Signature(2, Kind.NODE, Kind.NODE), "follows", "suspects");
+        registerSignature(new Signature(4, Kind.NODE, Kind.NODE, Kind.NODE, Kind.NODE), "disagree");
         // propositions about what has happened so far
-        define(new Signature(0), "stale-write-accepted", "stale-write-refused", "no-stale-writes");
-        define(new Signature(1, Kind.COUNT), "leader-changes");
-        define(new Signature(2, Kind.NODE, Kind.COUNT), "suspicions");
-        define(new Signature(2, Kind.TYPE, Kind.COUNT), "messages");
+        registerSignature(new Signature(0), "stale-write-accepted", "stale-write-refused", "no-stale-writes");
+        registerSignature(new Signature(1, Kind.COUNT), "leader-changes");
+        registerSignature(new Signature(2, Kind.NODE, Kind.COUNT), "suspicions");
+        registerSignature(new Signature(2, Kind.TYPE, Kind.COUNT), "messages");
         // propositions about an event
-        define(new Signature(0, Kind.NODE), "elected", "revoked", "suspected", "trusted", "crashed", "started");
-        define(new Signature(1, Kind.TYPE, Kind.LINK), "sent", "received");
-        define(new Signature(1, Kind.KEY), "explained");
+        registerSignature(
+                new Signature(0, Kind.NODE), "elected", "revoked", "suspected", "trusted", "crashed", "started");
+        registerSignature(new Signature(1, Kind.TYPE, Kind.LINK), "sent", "received");
+        registerSignature(new Signature(1, Kind.KEY), "explained");
     }
 
-    private static void define(Signature signature, String... names) {
+    private static void registerSignature(Signature signature, String... names) {
         List.of(names).forEach(name -> SIGNATURES.put(name, signature));
     }
 
+    /** The propositions that have a checker of their own, which reports their violations. */
     private static final List<String> CHECKS = List.of(
             "one-leader-per-term",
             "tokens-only-grow",
@@ -166,27 +173,33 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         }
     }
 
-    /** Returns whether a separate checker reports violations of this proposition. */
+    /**
+     * Returns whether this proposition has a checker of its own that reports its violations, as {@code
+     * one-leader-per-term} does. Always false for a negated proposition.
+     */
     public boolean isCheck() {
         return !negated && CHECKS.contains(name);
     }
 
-    /** Returns the i-th argument as a node; null if it was left out. */
+    /** Returns the argument at index {@code i} as a node id, or null if that optional argument was left out. */
     public NodeId node(int i) {
         return i < arguments.size() ? NodeId.of(Integer.parseInt(arguments.get(i))) : null;
     }
 
-    /** Returns the i-th argument as a number. */
+    /** Returns the argument at index {@code i} as a number, such as the 3 in {@code leader-changes(3)}. */
     public int count(int i) {
         return Integer.parseInt(arguments.get(i));
     }
 
-    /** Returns the arguments of {@code sent} and {@code received} as a pattern. */
+    /**
+     * Returns the messages that a {@code sent(...)} or {@code received(...)} proposition is about, by parsing its
+     * arguments as a message pattern.
+     */
     public MessagePattern messages() {
         return MessagePattern.parse(String.join(" ", arguments));
     }
 
-    /** Returns the nodes that the proposition names. */
+    /** Returns the ids of the nodes that the arguments mention, including the ends of links. */
     public List<NodeId> named() {
         Signature signature = SIGNATURES.get(name);
         List<NodeId> named = new ArrayList<>();

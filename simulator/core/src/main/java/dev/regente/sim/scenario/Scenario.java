@@ -44,8 +44,9 @@ public record Scenario(
     private static final int MAX_FAULTS = 100_000;
 
     /**
-     * The nodes and their algorithm.
+     * The {@code cluster} section of a scenario: the nodes, the election algorithm that they run, and its settings.
      *
+     * @param safety the safety level: {@code classic}, {@code tokens} or {@code leased}
      * @param ids the node ids in the configured order, which is also their order in a ring
      * @param down the nodes that are down at the start
      * @param heartbeatNanos the heartbeat interval, or 0 if heartbeats are off
@@ -54,7 +55,8 @@ public record Scenario(
      * @param holdDownNanos under {@code after-stable}, how long the preferred leader must follow another leader after
      *     coming back, before it asks for the leadership; 0 under the other policies
      * @param starters the nodes that start an election at time 0
-     * @param initialLeader the leader on which all agree at the start, even if it is down; null to elect one
+     * @param initialLeader the node that all nodes regard as the leader at the start, even if that node is down; null
+     *     if the nodes must first elect a leader
      * @param without the names of the protocol rules to disable, so that labs can show what breaks; normally empty
      * @param shuffled whether the ids are put in a random order that depends on the seed; see {@link Scenario#arranged}
      * @param settings custom settings for the simulated algorithm, by name
@@ -279,52 +281,56 @@ public record Scenario(
 
         /** Returns a copy with nodes 1 to {@code n}, all up. */
         public Cluster withNodes(int n) {
-            return copy("ids", ids(n), "down", List.of(), "starters", Starters.AS_IT_COMES, "initial-leader", null);
+            return copyWith("ids", ids(n), "down", List.of(), "starters", Starters.AS_IT_COMES, "initial-leader", null);
         }
 
         /** Returns a copy with the given ids. If {@code shuffle} is true, the seed determines their order. */
         Cluster withIds(List<NodeId> others, boolean shuffle) {
-            return copy("ids", others, "shuffle", shuffle);
+            return copyWith("ids", others, "shuffle", shuffle);
         }
 
         /** Returns a copy with the given algorithm and safety level. */
         public Cluster with(String otherAlgorithm, String otherSafety) {
-            return copy("algorithm", otherAlgorithm, "safety", otherSafety);
+            return copyWith("algorithm", otherAlgorithm, "safety", otherSafety);
         }
 
         /** Returns a copy with the given heartbeat interval, timeout and lease duration, in nanoseconds. */
         public Cluster withTimes(long heartbeat, long timeout, long lease) {
-            return copy("heartbeat", heartbeat, "timeout", timeout, "lease", lease);
+            return copyWith("heartbeat", heartbeat, "timeout", timeout, "lease", lease);
         }
 
         /** Returns a copy with another preemption policy, which says what happens when the preferred leader returns. */
         public Cluster withPreemption(String other, long holdDown) {
-            return copy("preemption", new Preemption(other, holdDown));
+            return copyWith("preemption", new Preemption(other, holdDown));
         }
 
         /** Returns a copy in which the given protocol rules are disabled. */
         public Cluster without(List<String> rules) {
-            return copy("without", rules);
+            return copyWith("without", rules);
         }
 
         /** Returns a copy with or without staggered nominations. */
         public Cluster withStagger(boolean waitsForTurn) {
-            return copy("stagger", waitsForTurn);
+            return copyWith("stagger", waitsForTurn);
         }
 
-        /** Returns a copy with another value of {@link #fixedResend}. */
+        /**
+         * Returns a copy in which the sales system's log resends after fixed delays (true) or adapts to the round-trip
+         * time (false).
+         */
         public Cluster withFixedResend(boolean isFixed) {
-            return copy("fixed-resend", isFixed);
+            return copyWith("fixed-resend", isFixed);
         }
 
         /** Returns a copy with another failure detector. */
         public Cluster with(Detector other) {
-            return copy("detector", other);
+            return copyWith("detector", other);
         }
 
         /**
-         * Returns whether a built-in algorithm runs without heartbeats, by the rules of the textbooks: an answer that
-         * arrives exactly at its timeout still counts, and a restarted Bully or Ring node starts an election.
+         * Returns whether the cluster follows two rules of the textbooks: an answer that arrives exactly at its timeout
+         * still counts, and a restarted Bully or Ring node starts an election. These rules apply to built-in algorithms
+         * that run without heartbeats, unless {@link #legacyTextbook} is set.
          */
         public boolean hasTextbookRules() {
             boolean ownKernel = algorithm.contains(":");
@@ -333,20 +339,23 @@ public record Scenario(
 
         /** Returns a copy with another value of {@link #legacyTextbook}. */
         public Cluster withLegacyTextbook(boolean legacy) {
-            return copy("legacy-textbook", legacy);
+            return copyWith("legacy-textbook", legacy);
         }
 
         /** Returns a copy with some keys changed. The arguments alternate between a key's name and its new value. */
-        private Cluster copy(Object... keysAndValues) {
+        private Cluster copyWith(Object... keysAndValues) {
             return ScenarioFormat.CLUSTER.copyWith(this, keysAndValues);
         }
     }
 
-    /** The preemption policy, with the time for which a returning preferred leader must be stable. */
+    /**
+     * The policy for a preferred leader that comes back, and how long that node must follow another leader before it
+     * asks for the leadership.
+     */
     record Preemption(String policy, long holdDownNanos) {}
 
     /**
-     * The nodes that start an election at time 0, for algorithms that do not prescribe them.
+     * Selects the nodes that start an election at time 0. It applies to algorithms that leave this choice open.
      *
      * @param given whether the scenario names the starting nodes; otherwise the algorithm decides
      * @param all whether every running node starts an election
@@ -369,8 +378,8 @@ public record Scenario(
         }
 
         /**
-         * Returns whether the given node starts an election; {@code otherwise} if the scenario does not name the
-         * starters.
+         * Returns whether the given node starts an election at time 0. If the scenario does not name the starting
+         * nodes, returns the argument {@code otherwise}.
          */
         public boolean starts(NodeId id, boolean otherwise) {
             return given ? all || ids.contains(id) : otherwise;
@@ -381,7 +390,9 @@ public record Scenario(
      * The simulated clients that send requests to the cluster.
      *
      * @param app the kind of clients, as the system names it, or {@code none} if there are no clients
+     * @param clients the number of clients
      * @param perSecond the requests of all clients together per second of virtual time
+     * @param fencing whether the simulated resource refuses writes that carry an outdated fencing token
      */
     public record Workload(String app, int clients, int perSecond, boolean fencing) {
         /** No clients. */
@@ -452,7 +463,9 @@ public record Scenario(
         this(name, system, seed, untilNanos, 0, cluster, network, clocks, storage, faults, workload, expect, sweep);
     }
 
-    /** Returns the end of the last fault, as far as it is known before the run; 0 without faults. */
+    /**
+     * Returns the time at which the last fault ends, as far as it is known before the run, or 0 if there are no faults.
+     */
     public long lastFaultNanos() {
         return faults.stream().mapToLong(Fault::endNanos).max().orElse(0);
     }
@@ -502,12 +515,13 @@ public record Scenario(
 
     /** Returns a copy with another seed. */
     public Scenario withSeed(long other) {
-        return copy("seed", other);
+        return copyWith("seed", other);
     }
 
     /**
-     * Returns the scenario that is actually run and recorded: if the cluster is {@code shuffled}, a copy whose ids are
-     * in a random order drawn from the seed. All orders are equally likely.
+     * Puts the nodes in the order in which they are actually run and recorded. If the cluster is {@code shuffled},
+     * returns a copy whose ids are in a random order drawn from the seed; all orders are equally likely. Otherwise
+     * returns this scenario.
      */
     public Scenario arranged() {
         if (!cluster.shuffled()) {
@@ -524,7 +538,7 @@ public record Scenario(
         }
         Conditions.Network renamed = network.with(
                 network.topology().renamed(newIds::get), network.regions().renamed(newIds::get));
-        return copy("cluster", cluster.withIds(ids, false), "network", renamed);
+        return copyWith("cluster", cluster.withIds(ids, false), "network", renamed);
     }
 
     /** Returns the graph of links between the nodes, or null if every node is linked to every other node. */
@@ -534,41 +548,41 @@ public record Scenario(
 
     /** Returns a copy that runs for {@code nanos}. The warm-up is dropped if it would not end before the run does. */
     public Scenario until(long nanos) {
-        return copy("until", nanos, "warm-up", warmUpNanos < nanos ? warmUpNanos : 0);
+        return copyWith("until", nanos, "warm-up", warmUpNanos < nanos ? warmUpNanos : 0);
     }
 
     /** Returns a copy with another cluster. */
     public Scenario with(Cluster other) {
-        return copy("cluster", other);
+        return copyWith("cluster", other);
     }
 
     /** Returns a copy with other network, clock and disk conditions. */
     public Scenario with(Conditions.Network net, Conditions.Clocks clock, Conditions.Storage disk) {
-        return copy("network", net, "clocks", clock, "storage", disk);
+        return copyWith("network", net, "clocks", clock, "storage", disk);
     }
 
     /** Returns a copy with other faults. */
     public Scenario withFaults(List<Fault> other) {
-        return copy("faults", other);
+        return copyWith("faults", other);
     }
 
     /** Returns a copy with other clients. */
     public Scenario with(Workload other) {
-        return copy("workload", other);
+        return copyWith("workload", other);
     }
 
     /** Returns a copy with other expectations. */
     public Scenario with(Expect other) {
-        return copy("expect", other);
+        return copyWith("expect", other);
     }
 
     /** Returns a copy with another parameter sweep. */
     public Scenario with(Sweep other) {
-        return copy("sweep", other);
+        return copyWith("sweep", other);
     }
 
     /** Returns a copy with some keys changed. The arguments alternate between a key's name and its new value. */
-    private Scenario copy(Object... keysAndValues) {
+    private Scenario copyWith(Object... keysAndValues) {
         return ScenarioFormat.SCENARIO.copyWith(this, keysAndValues);
     }
 

@@ -12,8 +12,10 @@ public class ScenarioException extends RuntimeException {
     }
 
     /**
-     * Creates an exception about the value at {@code path} in the scenario. The path is null if the message already
-     * includes the position.
+     * Creates an exception about one value of the scenario.
+     *
+     * @param path the keys that lead to the value, such as {@code [network, topology]}. The YAML reader uses them to
+     *     add the line and column to the message. Null if the message already includes the position
      */
     ScenarioException(String message, List<String> path) {
         super(message);

@@ -22,7 +22,8 @@ import java.util.stream.IntStream;
  * writer, the error messages and the JSON Schema for editors all derive from these declarations. Released keys must
  * keep their names and their order, because recorded runs contain a hash of the text.
  *
- * <p>A sweep runs a scenario for every combination (point) of the values of some keys (axes).
+ * <p>A scenario may have a parameter sweep, which lists several values for some keys and runs the scenario with every
+ * combination of them. A key with its list of values is called an axis, and one combination is called a point.
  */
 public final class ScenarioFormat {
     private static final KeyFormat<Preemption, Long> STABLE =
@@ -137,7 +138,7 @@ public final class ScenarioFormat {
             "{ nodes: [3, 5] }",
             ScenarioFormat::readSweep,
             ScenarioFormat::formatSweep,
-            "{'type': 'object', 'properties': {'seeds': " + SEEDS.schema()
+            "{'type': 'object', 'properties': {'seeds': " + SEEDS.toJsonSchema()
                     + "}, 'additionalProperties': {'type': ['array', 'object']}}");
 
     private static final Scenario DEFAULT_SCENARIO = Scenario.of("unnamed", "election");
@@ -181,8 +182,8 @@ public final class ScenarioFormat {
     }
 
     /**
-     * Reads a scenario. If the scenario has a parameter sweep, each swept value must give a valid scenario when it is
-     * applied alone.
+     * Reads a scenario from parsed YAML. If the scenario has a parameter sweep, also checks each value of the sweep
+     * separately: substituting that one value must give a valid scenario.
      */
     public static Scenario read(YamlTree root) {
         YamlTree cluster = root.get("cluster");
@@ -191,8 +192,8 @@ public final class ScenarioFormat {
         }
         Scenario scenario = readWithNodeLabels(root);
         if (!scenario.sweep().axes().isEmpty()) {
-            // Keys that name nodes are left out here, because a sweep may change the cluster size. They are checked
-            // when each combination of values is run.
+            // The keys that mention node ids are left out of this check, because the sweep may change the number of
+            // nodes. Those keys are checked later, when each combination of values is run.
             YamlTree base = root.filterKeys(
                             key -> !Set.of("sweep", "faults", "expect").contains(key))
                     .withoutValueAt(List.of("cluster", "down"))
@@ -225,7 +226,7 @@ public final class ScenarioFormat {
                 List.of("cluster", "from-zero"), YamlTree.parseCommandLineValue("from-zero", "true", null));
         try {
             return SCENARIO.read(NodeLabels.FROM_ZERO.toIds(marked));
-        } catch (UnreadFileException e) {
+        } catch (DataFilesUnavailableException e) {
             throw e;
         } catch (ScenarioException e) {
             throw new ScenarioException(NodeLabels.FROM_ZERO.relabelErrorMessage(e.getMessage()), e.path());
@@ -244,15 +245,15 @@ public final class ScenarioFormat {
     private static void validateSweepPoint(YamlTree point) {
         try {
             readWithNodeLabels(point);
-        } catch (UnreadFileException e) {
-            // Ignored: a recorded run embeds only the data files of its own combination of sweep values, and needs no
-            // other files.
+        } catch (DataFilesUnavailableException e) {
+            // This is no error. A recorded run embeds only the data files for the sweep values that it used. The files
+            // for the other values cannot be read, but replaying the run does not need them.
         }
     }
 
     /**
-     * Replaces a value in the text of a scenario. The key may be abbreviated, such as {@code nodes} for
-     * {@code cluster.nodes}.
+     * Returns a copy of a scenario's YAML in which {@code key} has the given value. The key may be abbreviated, such as
+     * {@code nodes} for {@code cluster.nodes}.
      */
     public static YamlTree replaceValue(YamlTree root, String key, YamlTree value) {
         List<String> path = value.runWithErrorPosition(() -> resolvePath(key));
@@ -289,7 +290,10 @@ public final class ScenarioFormat {
         return !Objects.equals(key.get().apply(one), key.get().apply(other));
     }
 
-    /** Returns the full path of a key, which may be given by its last part alone. */
+    /**
+     * Splits a dotted key into its path, and expands an abbreviated key. For example, both {@code cluster.nodes} and
+     * {@code nodes} give {@code [cluster, nodes]}.
+     */
     static List<String> resolvePath(String key) {
         List<String> path = List.of(key.split("\\.", -1));
         if (SCENARIO.keyNames().contains(path.get(0))) {
@@ -307,13 +311,13 @@ public final class ScenarioFormat {
     }
 
     /** Returns the JSON Schema of scenario files. */
-    public static String schema() {
+    public static String buildJsonSchema() {
         String definitions = ValueFormat.DEFINITIONS.entrySet().stream()
                 .map(each -> "'" + each.getKey() + "': " + each.getValue().get())
                 .collect(Collectors.joining(", "));
         return ("{'$schema': 'https://json-schema.org/draft/2020-12/schema', 'title': 'Regente scenario', '$defs': {"
                         + definitions + "}, "
-                        + BlockFormat.schema(SCENARIO.keys()).substring(1))
+                        + BlockFormat.buildJsonSchema(SCENARIO.keys()).substring(1))
                 .replace('\'', '"');
     }
 

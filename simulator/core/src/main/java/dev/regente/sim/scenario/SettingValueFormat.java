@@ -1,8 +1,9 @@
 package dev.regente.sim.scenario;
 
 /**
- * Reads and writes a value in {@code cluster.settings}. The value is kept as text, for the simulated algorithm to
- * convert: either a scalar as written in the scenario, or a list of scalars on one line.
+ * Reads and writes the value of a custom setting in the {@code cluster.settings} section of a scenario file. The value
+ * is either a single YAML value or a list of such values on one line. It is kept as text, because the simulated
+ * algorithm converts it to the type that it needs.
  */
 final class SettingValueFormat {
     static final ValueFormat<String> FORM = new ValueFormat<>(
@@ -10,7 +11,8 @@ final class SettingValueFormat {
             SettingValueFormat::read,
             text -> isList(text) ? text : YamlTree.quote(text),
             ValueFormat.anyOfSchemas(
-                    ValueFormats.TEXT.schema(), ValueFormats.TEXT.toListFormat().schema()));
+                    ValueFormats.TEXT.toJsonSchema(),
+                    ValueFormats.TEXT.toListFormat().toJsonSchema()));
 
     private SettingValueFormat() {}
 

@@ -3,7 +3,7 @@ package dev.regente.sim.scenario;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the known word that a misspelled one probably means. */
+/** Suggests the correct spelling of a misspelled word, for the "did you mean" part of error messages. */
 public final class SpellingSuggestions {
     private SpellingSuggestions() {}
 

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A parameter sweep: the scenario is run for every combination of the axes' values, and each combination with every
+ * A parameter sweep, which runs a scenario many times with different settings. Each axis is a scenario key with a list
+ * of values to try. The scenario is run for every combination of these values, and each combination is run with every
  * seed.
  *
  * @param axes the swept keys in the order of the scenario file; the last axis varies fastest
@@ -24,7 +25,7 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
      * @param names the labels of the values in results; the values themselves if the scenario gives no names
      */
     public record Axis(String key, List<String> values, List<String> names) {
-        /** Creates an axis whose values have no other names. */
+        /** Creates an axis whose values are also their own labels in results. */
         public Axis(String key, List<String> values) {
             this(key, values, values);
         }
@@ -86,7 +87,7 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
         }
     }
 
-    /** Returns the number of combinations of axis values. */
+    /** Returns the number of combinations of axis values. Each combination is called a point of the sweep. */
     public long points() {
         long points = 1;
         for (Axis axis : axes) {

@@ -21,7 +21,10 @@ public sealed interface Target {
         }
     }
 
-    /** Nodes that are determined when the fault happens. */
+    /**
+     * A target that is given by a word instead of ids. Its nodes are not known in advance, and are determined only when
+     * the fault happens.
+     */
     enum Then implements Target {
         /** The current leader according to the simulated system. If there is no leader, the fault affects no node. */
         LEADER,

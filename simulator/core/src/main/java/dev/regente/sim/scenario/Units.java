@@ -16,8 +16,11 @@ public final class Units {
 
     private Units() {}
 
-    /** Parses a duration to nanoseconds; {@code 0} needs no unit. */
-    public static long nanos(String text) {
+    /**
+     * Parses a duration such as {@code 500ms}, and returns it in nanoseconds. The text {@code 0} is accepted without a
+     * unit.
+     */
+    public static long parseNanos(String text) {
         if (text.equals("0")) {
             return 0;
         }

@@ -15,7 +15,9 @@ import java.util.stream.Stream;
  * immutable, and are combined into larger ones by the methods of this class.
  *
  * @param example an example value in YAML, for error messages
- * @param write returns YAML on one line, or several lines that each begin with a line break
+ * @param read converts parsed YAML to the value
+ * @param write converts the value to YAML. The result is either one line, or several lines that each begin with a line
+ *     break
  * @param schemaText supplies the JSON Schema for editors, written with single quotes in place of double quotes;
  *     evaluated only on demand
  */
@@ -31,7 +33,7 @@ record ValueFormat<T>(
         this(example, read, write, () -> schema);
     }
 
-    String schema() {
+    String toJsonSchema() {
         return schemaText.get();
     }
 
@@ -91,8 +93,8 @@ record ValueFormat<T>(
                                 create.apply(key.read.apply(tree.keyAsScalar(each)), value.read.apply(tree.get(each))))
                         .toList(),
                 all -> all.stream().map(write).collect(Collectors.joining(", ", "{ ", " }")),
-                () -> "{'type': 'object', 'propertyNames': " + key.schema() + ", 'additionalProperties': "
-                        + value.schema() + "}");
+                () -> "{'type': 'object', 'propertyNames': " + key.toJsonSchema() + ", 'additionalProperties': "
+                        + value.toJsonSchema() + "}");
     }
 
     /** Returns a format for a list of these values, written on one line. */
@@ -101,7 +103,7 @@ record ValueFormat<T>(
                 "[" + example + "]",
                 tree -> tree.items().stream().map(read).toList(),
                 all -> all.stream().map(write).collect(Collectors.joining(", ", "[", "]")),
-                () -> "{'type': 'array', 'items': " + schema() + "}");
+                () -> "{'type': 'array', 'items': " + toJsonSchema() + "}");
     }
 
     /** Returns a format for a list of these values, written with one item per line. */
@@ -113,18 +115,20 @@ record ValueFormat<T>(
     }
 
     /** Returns a format for a list of these values that also accepts a single value without brackets. */
-    ValueFormat<List<T>> oneOrMore() {
+    ValueFormat<List<T>> toSingleOrListFormat() {
         ValueFormat<List<T>> list = toListFormat();
         return new ValueFormat<>(
                 example,
                 tree -> tree.isList() ? list.read.apply(tree) : List.of(read.apply(tree)),
                 list.write,
-                () -> anyOfSchemas(schema(), list.schema()));
+                () -> anyOfSchemas(toJsonSchema(), list.toJsonSchema()));
     }
 
     /**
-     * Returns a format that accepts either a list in this format or a reference to a data file. {@code named} reads the
-     * reference, and {@code content} loads the file.
+     * Returns a format that accepts either a list in this format or a reference to a data file that contains the list.
+     *
+     * @param named the format of the reference to the file
+     * @param content loads the list from the referenced file
      */
     <F> ValueFormat<T> orDataFile(ValueFormat<F> named, BiFunction<DataFiles, F, T> content) {
         return new ValueFormat<>(
@@ -133,10 +137,13 @@ record ValueFormat<T>(
                         ? read.apply(tree)
                         : tree.readDataFile(files -> content.apply(files, named.read.apply(tree))),
                 write,
-                () -> anyOfSchemas(schema(), named.schema()));
+                () -> anyOfSchemas(toJsonSchema(), named.toJsonSchema()));
     }
 
-    /** Returns a format with the same text, converted to and from another Java type. */
+    /**
+     * Returns a format for another Java type that is written as the same YAML. The function {@code to} converts a value
+     * after it is read, and {@code from} converts it back before it is written.
+     */
     <R> ValueFormat<R> convertedWith(Function<T, R> to, Function<? super R, ? extends T> from) {
         return new ValueFormat<>(example, read.andThen(to), value -> write.apply(from.apply(value)), schemaText);
     }
@@ -148,7 +155,7 @@ record ValueFormat<T>(
                 example,
                 tree -> tree.hasText(word) ? value : read.apply(tree),
                 each -> Objects.equals(each, value) ? word : write.apply(each),
-                () -> anyOfSchemas("{'enum': [" + words + "]}", schema()));
+                () -> anyOfSchemas("{'enum': [" + words + "]}", toJsonSchema()));
     }
 
     /**

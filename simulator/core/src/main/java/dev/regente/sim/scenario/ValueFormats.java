@@ -14,20 +14,20 @@ final class ValueFormats {
             "true", TRUE_OR_FALSE.read().andThen(Boolean::valueOf), Object::toString, "{'type': 'boolean'}");
     static final ValueFormat<Integer> COUNT = ValueFormat.integerInRange("the number", 1, Integer.MAX_VALUE);
 
-    /** A duration or moment, which may be 0. */
+    /** A duration or a point in time, which may be 0. */
     static final ValueFormat<Long> TIME = ValueFormat.of(
-                    "2s", Units::nanos, Units::formatDuration, quantitySchema("ns|us|ms|s|m|h"))
+                    "2s", Units::parseNanos, Units::formatDuration, buildNumberWithUnitSchema("ns|us|ms|s|m|h"))
             .registerSchemaAs("duration");
     /** A duration of more than 0. */
     static final ValueFormat<Long> DURATION =
-            ValueFormat.of("2s", ValueFormats::parsePositiveNanos, Units::formatDuration, TIME.schema());
+            ValueFormat.of("2s", ValueFormats::parsePositiveNanos, Units::formatDuration, TIME.toJsonSchema());
 
     static final ValueFormat<Long> SHARE = ValueFormat.of(
-                    "1%", Units::parsePpb, Units::formatProportion, quantitySchema("%|ppm|ppb"))
+                    "1%", Units::parsePpb, Units::formatProportion, buildNumberWithUnitSchema("%|ppm|ppb"))
             .registerSchemaAs("share");
     /** A probability in parts per million. */
-    static final ValueFormat<Integer> PROBABILITY =
-            ValueFormat.of("1%", ValueFormats::parsePpm, ppm -> Units.formatProportion(ppm * 1_000L), SHARE.schema());
+    static final ValueFormat<Integer> PROBABILITY = ValueFormat.of(
+            "1%", ValueFormats::parsePpm, ppm -> Units.formatProportion(ppm * 1_000L), SHARE.toJsonSchema());
 
     static final ValueFormat<NodeId> ID = ValueFormat.of(
                     "5",
@@ -44,7 +44,7 @@ final class ValueFormats {
                     "{'type': 'string', 'pattern': '^(not +)?[a-z][a-z-]*( *\\\\([^()]*\\\\))?$'}")
             .registerSchemaAs("property");
     static final ValueFormat<List<Proposition>> PROPERTIES =
-            PROPERTY.oneOrMore().registerSchemaAs("property-list");
+            PROPERTY.toSingleOrListFormat().registerSchemaAs("property-list");
 
     private static final int DISTRIBUTIONS = 6;
     private static final BlockFormat<Latency.Lognormal> LOGNORMAL = BlockFormat.of(
@@ -66,7 +66,7 @@ final class ValueFormats {
             KeyFormat.required("least", DURATION, Latency.Pareto::leastNanos),
             KeyFormat.required("shape", SHAPE, Latency.Pareto::shape));
 
-    /** A file with measured times. */
+    /** A reference to a data file with measured durations. The column and the unit are optional and may be null. */
     private record MeasuredFile(String name, String column, String unit) {}
 
     private static final ValueFormat<MeasuredFile> MEASURED_FILE = acceptMapOrFileName(BlockFormat.of(
@@ -82,27 +82,28 @@ final class ValueFormats {
     private static final ValueFormat<List<Long>> MEASURED = TIME.toListFormat()
             .orDataFile(MEASURED_FILE, (files, file) -> files.times(file.name(), file.column(), file.unit()));
     /**
-     * A latency distribution: one key for each kind, followed by {@code plus}, a constant that is added to each sample.
+     * The format of a latency distribution, such as <code>{ exponential: 5ms, plus: 1ms }</code>. Each kind of
+     * distribution has its own key. The optional key {@code plus} is a constant that is added to each sample.
      */
     private static final ValueFormat<Latency> DISTRIBUTION = new BlockFormat<Latency>(
                     "latency",
                     ValueFormats::createDistribution,
                     List.of(
-                            distributionKey(
+                            createDistributionKey(
                                     "uniform",
                                     TIME.toListFormat()
                                             .convertedWith(
                                                     ValueFormats::createUniform,
                                                     it -> List.of(it.loNanos(), it.hiNanos())),
                                     Latency.Uniform.class),
-                            distributionKey(
+                            createDistributionKey(
                                     "exponential",
                                     DURATION.convertedWith(Latency.Exponential::new, Latency.Exponential::meanNanos),
                                     Latency.Exponential.class),
-                            distributionKey("lognormal", LOGNORMAL.toSingleLineFormat(), Latency.Lognormal.class),
-                            distributionKey("normal", NORMAL.toSingleLineFormat(), Latency.Normal.class),
-                            distributionKey("pareto", PARETO.toSingleLineFormat(), Latency.Pareto.class),
-                            distributionKey(
+                            createDistributionKey("lognormal", LOGNORMAL.toSingleLineFormat(), Latency.Lognormal.class),
+                            createDistributionKey("normal", NORMAL.toSingleLineFormat(), Latency.Normal.class),
+                            createDistributionKey("pareto", PARETO.toSingleLineFormat(), Latency.Pareto.class),
+                            createDistributionKey(
                                     "measured",
                                     MEASURED.convertedWith(Latency.Measured::new, Latency.Measured::nanos),
                                     Latency.Measured.class),
@@ -121,7 +122,7 @@ final class ValueFormats {
                     it -> it instanceof Latency.Uniform even && even.loNanos() == even.hiNanos()
                             ? Units.formatDuration(even.loNanos())
                             : DISTRIBUTION.write().apply(it),
-                    () -> ValueFormat.anyOfSchemas(TIME.schema(), DISTRIBUTION.schema()))
+                    () -> ValueFormat.anyOfSchemas(TIME.toJsonSchema(), DISTRIBUTION.toJsonSchema()))
             .registerSchemaAs("latency");
 
     private ValueFormats() {}
@@ -133,10 +134,10 @@ final class ValueFormats {
                 "rtt.csv",
                 tree -> tree.isMap() ? braces.read().apply(tree) : new MeasuredFile(tree.text(), null, null),
                 braces.write(),
-                () -> ValueFormat.anyOfSchemas("{'type': 'string'}", braces.schema()));
+                () -> ValueFormat.anyOfSchemas("{'type': 'string'}", braces.toJsonSchema()));
     }
 
-    private static String quantitySchema(String units) {
+    private static String buildNumberWithUnitSchema(String units) {
         return "{'type': ['string', 'integer'], 'pattern': '^(0|[0-9]+(\\\\.[0-9]+)?(" + units + "))$'}";
     }
 
@@ -156,8 +157,8 @@ final class ValueFormats {
         return new Latency.Uniform(ends.get(0), ends.get(1));
     }
 
-    /** Returns the optional key for one kind of distribution. */
-    private static <L extends Latency> KeyFormat<Latency, L> distributionKey(
+    /** Creates the optional key that selects one kind of distribution, such as {@code uniform}. */
+    private static <L extends Latency> KeyFormat<Latency, L> createDistributionKey(
             String name, ValueFormat<L> form, Class<L> kind) {
         return KeyFormat.optional(name, form, null, it -> {
             Latency drawn = it instanceof Latency.Shifted shifted ? shifted.rest() : it;
@@ -181,7 +182,7 @@ final class ValueFormats {
     }
 
     static long parsePositiveNanos(String text) {
-        long nanos = Units.nanos(text);
+        long nanos = Units.parseNanos(text);
         if (nanos == 0) {
             throw new IllegalArgumentException("the duration must be greater than 0");
         }

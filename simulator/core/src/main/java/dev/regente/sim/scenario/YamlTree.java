@@ -21,7 +21,9 @@ import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
- * A parsed YAML text that knows the position of every value, with strict methods to read it. Instances are immutable.
+ * An immutable tree of parsed YAML, in which each value is a scalar, a list or a map. Every value knows its line and
+ * column. The reading methods are strict: if a value has the wrong type, they throw a {@code ScenarioException} that
+ * gives its position.
  */
 public final class YamlTree {
     private static final int MAX_DEPTH = 12;
@@ -49,7 +51,7 @@ public final class YamlTree {
      * @param files reads the files that the text names; null if the text may not refer to files
      */
     private record Position(String source, DataFiles files, int line, int column) {
-        Position at(Mark mark) {
+        Position movedTo(Mark mark) {
             return new Position(source, files, mark.getLine() + 1, mark.getColumn() + 1);
         }
 
@@ -58,7 +60,7 @@ public final class YamlTree {
          * unchanged.
          */
         Position positionOf(Event event) {
-            return line > 0 ? at(event.getStartMark()) : this;
+            return line > 0 ? movedTo(event.getStartMark()) : this;
         }
 
         ScenarioException error(String what) {
@@ -97,7 +99,7 @@ public final class YamlTree {
             Position begin = new Position(source, files, 1, 1);
             YamlTree tree = parse(events, 0, begin);
             if (events.next() != null) {
-                throw begin.at(events.current().getEndMark())
+                throw begin.movedTo(events.current().getEndMark())
                         .error("the file contains more than one YAML document; keep only one");
             }
             return tree;
@@ -278,10 +280,13 @@ public final class YamlTree {
         return place.error(what);
     }
 
-    /** Reads a file that this value names. */
+    /**
+     * Calls {@code read} to load the data file that this value refers to, and adds this value's position to any error.
+     * Throws an exception if this YAML text may not refer to files.
+     */
     <T> T readDataFile(Function<DataFiles, T> read) {
         if (place.files() == null) {
-            throw new UnreadFileException(
+            throw new DataFilesUnavailableException(
                     createError(
                             "the scenario refers to a file, but files cannot be read here; `sim run --record FILE` writes a copy of the scenario that includes the file's content"));
         }
@@ -314,10 +319,10 @@ public final class YamlTree {
 
     /** Returns the keys, in the order of the text. */
     public List<String> keys() {
-        return List.copyOf(fields().keySet());
+        return List.copyOf(requireMapFields().keySet());
     }
 
-    private Map<String, Field> fields() {
+    private Map<String, Field> requireMapFields() {
         if (fields == null) {
             throw createError("keys with values are expected here, like { key: value }");
         }
@@ -326,7 +331,7 @@ public final class YamlTree {
 
     /** Returns the value of the given key, or null if it is absent. */
     public YamlTree get(String key) {
-        Field field = fields().get(key);
+        Field field = requireMapFields().get(key);
         return field == null ? null : field.value();
     }
 
@@ -335,7 +340,9 @@ public final class YamlTree {
         return get(key) != null;
     }
 
-    /** Returns the value of the given key, converted by {@code parse}, or the default. */
+    /**
+     * Returns the value of the given key, converted by {@code parse}. Returns {@code otherwise} if the key is absent.
+     */
     public <T> T get(String key, T otherwise, Function<String, T> parse) {
         YamlTree value = get(key);
         return value == null ? otherwise : value.parseAs(parse);
@@ -370,7 +377,10 @@ public final class YamlTree {
         return below == null ? this : below.findNearestValue(path.subList(1, path.size()));
     }
 
-    /** Returns a key of this map as a scalar with the key's position, for maps whose keys are data, such as times. */
+    /**
+     * Returns one of this map's keys as a scalar value that has the key's position. This lets a key be parsed like a
+     * value, which is needed for maps whose keys are data, such as times.
+     */
     YamlTree keyAsScalar(String key) {
         return new YamlTree(fields.get(key).key(), key, null, null);
     }

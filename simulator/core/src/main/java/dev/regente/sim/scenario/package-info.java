@@ -1,5 +1,5 @@
 /**
- * Scenarios as immutable values, and their canonical text form. The YAML reader is strict: an unknown key, a repeated
- * key or a value out of range is an error with its line number.
+ * Defines scenarios as immutable Java objects, and converts them to and from YAML. The YAML reader is strict: it
+ * reports an unknown key, a repeated key or a value out of range as an error, with the line number.
  */
 package dev.regente.sim.scenario;

@@ -48,7 +48,10 @@ record ArrowStyle(String colour, double width, String dashes) {
         return new ArrowStyle(colour, width * 0.6, dashes);
     }
 
-    /** Draws a curved arrow that is pulled towards the point {@code bend}. */
+    /**
+     * Draws a curved arrow from {@code from} to {@code tip}. {@code bend} is the control point of the quadratic Bézier
+     * curve.
+     */
     void draw(SvgWriter drawing, Point from, Point bend, Point tip) {
         Point back = tip.directionTo(bend);
         Point base = tip.plusScaled(back, 10 + width);

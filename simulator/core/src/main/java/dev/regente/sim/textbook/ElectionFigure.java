@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Draws an election as textbooks do, in SVG: a captioned panel for each round, a legend, and the totals. */
+/**
+ * Draws an election as an SVG figure in the style of textbooks. The figure has one panel with a caption for each round
+ * of messages, followed by a legend and a summary of the result.
+ */
 public final class ElectionFigure {
     /** The maximum number of nodes that are legible on a circle. */
     public static final int MAX_NODES = 12;
@@ -46,7 +49,8 @@ public final class ElectionFigure {
     }
 
     /**
-     * Returns the nodes that a figure shows, in the order of the ring.
+     * Returns the nodes that a figure shows: the {@code chosen} nodes, or all nodes if none is chosen. They keep their
+     * order in {@code all}, which is the order of the ring.
      *
      * @throws IllegalArgumentException if a chosen node does not exist, or too many nodes would be shown
      */
@@ -67,7 +71,10 @@ public final class ElectionFigure {
         return shown;
     }
 
-    /** Draws one round alone with the legend, for a page that shows the caption itself. */
+    /**
+     * Returns an SVG document with one round and the legend. It has no caption, because the web page that shows it
+     * displays the caption separately.
+     */
     public String drawSingleRound(Round round) {
         SvgWriter drawing = new SvgWriter();
         new RoundPanel(drawing, round, nodes, styles, panelWidth).draw(rounds.isRing());
@@ -80,14 +87,14 @@ public final class ElectionFigure {
      * document.
      */
     public String drawRounds(int first, int last) {
-        List<Round> part = rounds.range(first, last);
+        List<Round> part = rounds.selectRounds(first, last);
         List<Round> shown =
                 part.isEmpty() ? List.of(rounds.start()) : part.subList(0, Math.min(part.size(), MAX_PANELS));
         int columns = shown.size() <= 3 ? shown.size() : shown.size() == 4 ? 2 : shown.size() <= 9 ? 3 : 4;
         double width = columns * panelWidth + 2 * MARGIN;
         SvgWriter drawing = new SvgWriter();
         double y = MARGIN;
-        for (String line : SvgWriter.wrap(rounds.name(), 28, width - 2 * MARGIN - 20)) {
+        for (String line : SvgWriter.wrapText(rounds.name(), 28, width - 2 * MARGIN - 20)) {
             y += 32;
             drawing.drawText(MARGIN, y - 8, line, 26, true);
         }
@@ -97,7 +104,7 @@ public final class ElectionFigure {
         drawSeparator(drawing, y + 10, width);
         y = drawLegend(drawing, y + 42, width, TEXT_SIZE);
         for (String total : describeTotals(shown)) {
-            for (String line : SvgWriter.wrap(total, TEXT_SIZE + 2, width - 2 * MARGIN)) {
+            for (String line : SvgWriter.wrapText(total, TEXT_SIZE + 2, width - 2 * MARGIN)) {
                 y += LINE + 3;
                 drawing.drawText(MARGIN, y, line, TEXT_SIZE + 2, false);
             }
@@ -130,7 +137,7 @@ public final class ElectionFigure {
     private List<String> wrapCaption(Round round) {
         List<String> lines = new ArrayList<>();
         captions.describeRound(round)
-                .forEach(sentence -> lines.addAll(SvgWriter.wrap(sentence, TEXT_SIZE, panelWidth - 40)));
+                .forEach(sentence -> lines.addAll(SvgWriter.wrapText(sentence, TEXT_SIZE, panelWidth - 40)));
         if (lines.size() > MAX_CAPTION_LINES) {
             lines.subList(MAX_CAPTION_LINES - 1, lines.size()).clear();
             lines.add("…");
@@ -151,7 +158,7 @@ public final class ElectionFigure {
             style.draw(drawing, at.plusScaled(right, -28), at, at.plusScaled(right, 28));
         });
         if (rounds.all().stream().flatMap(round -> round.arrows().stream()).anyMatch(Arrow::lost)) {
-            RoundPanel.drawLoss(drawing, legend.add(captions.localize("lost", "perdida"), 16));
+            RoundPanel.drawLostMessageMark(drawing, legend.add(captions.localize("lost", "perdida"), 16));
         }
         RoundPanel.drawNode(
                 drawing, legend.add(captions.localize("leader", "líder"), size + 6), size * 0.45, Status.LEADING, "");
@@ -166,7 +173,7 @@ public final class ElectionFigure {
         return legend.y + size;
     }
 
-    /** Places the entries of a legend in lines. */
+    /** Lays out the entries of the legend from left to right, and starts a new line when an entry does not fit. */
     private static final class Legend {
         private final SvgWriter drawing;
         private final double width;

@@ -2,11 +2,15 @@ package dev.regente.sim.textbook;
 
 /** A position or a direction vector in a drawing, in pixels; y grows downwards. */
 record Point(double x, double y) {
-    /** Returns the unit vector at the given fraction of a full clockwise turn, starting at the top. */
+    /**
+     * Returns the unit vector that points like the hand of a clock after the given fraction of a full turn: 0 points
+     * up, and 0.25 points right.
+     */
     static Point unitVectorAtTurn(double turn) {
         return new Point(Math.sin(2 * Math.PI * turn), -Math.cos(2 * Math.PI * turn));
     }
 
+    /** Returns this point plus the vector {@code direction} multiplied by {@code times}. */
     Point plusScaled(Point direction, double times) {
         return new Point(x + direction.x * times, y + direction.y * times);
     }

@@ -49,7 +49,8 @@ public record RoundCaptions(boolean portuguese) {
 
     private String formatSentence(Step step, Set<Integer> nodes) {
         String pattern = portuguese ? portuguesePattern(step.action()) : englishPattern(step.action());
-        // {what} is replaced last, because a student's message text may itself look like a placeholder.
+        // {what} is replaced last. It may be the text of a message from a student's algorithm, and that text could
+        // itself contain a placeholder such as {nodes}.
         return pattern.replaceAll("<([^|]*)\\|([^>]*)>", nodes.size() == 1 ? "$1" : "$2")
                 .replace("{nodes}", formatList(nodes))
                 .replace("{others}", formatList(step.others()))
@@ -106,8 +107,11 @@ public record RoundCaptions(boolean portuguese) {
         };
     }
 
-    /** Returns the result in lines: the leader, the number of messages, and the duration. */
-    public List<String> describeResult(Answer answer) {
+    /**
+     * Describes the result of the exercise, with one line each for the leader, the number of messages, and the duration
+     * (called turnaround).
+     */
+    public List<String> describeResult(ExerciseResult answer) {
         List<String> lines = new ArrayList<>();
         lines.add(localize("Leader: ", "Líder: ") + describeLeader(answer) + ".");
         lines.add(describeMessages(answer));
@@ -121,7 +125,7 @@ public record RoundCaptions(boolean portuguese) {
         return lines;
     }
 
-    private String describeLeader(Answer answer) {
+    private String describeLeader(ExerciseResult answer) {
         if (answer.leaders().size() != 1) {
             return describeProblem(answer).orElseThrow();
         }
@@ -139,7 +143,7 @@ public record RoundCaptions(boolean portuguese) {
      * Describes what went wrong: no leader, several leaders at once, or nodes that disagree. Returns empty if the
      * election succeeded.
      */
-    public Optional<String> describeProblem(Answer answer) {
+    public Optional<String> describeProblem(ExerciseResult answer) {
         if (answer.leaders().isEmpty()) {
             return Optional.of(localize("nobody leads at the end", "ninguém lidera no fim"));
         } else if (answer.leaders().size() > 1) {
@@ -161,7 +165,7 @@ public record RoundCaptions(boolean portuguese) {
         return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
     }
 
-    private String describeMessages(Answer answer) {
+    private String describeMessages(ExerciseResult answer) {
         String routine = localize(" Not counted: ", " Fora da contagem: ")
                 + answer.routine()
                 + localize(" acknowledgements or heartbeats.", " confirmações ou batimentos.");
@@ -181,7 +185,7 @@ public record RoundCaptions(boolean portuguese) {
                 + (types.isEmpty() ? "" : " (" + String.join(", ", types) + ")");
     }
 
-    private String describeTurnaround(Answer answer) {
+    private String describeTurnaround(ExerciseResult answer) {
         List<Long> nanos = answer.turnaroundNanos();
         String what = nanos.size() == 1
                 ? localize("Turnaround: ", "Duração: ")

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Draws one round: the nodes on a circle, clockwise from the top, and the messages between them. */
+/**
+ * Draws one round of an election as a panel of an SVG figure. The nodes are placed on a circle, clockwise from the top,
+ * and the messages between them are drawn as arrows.
+ */
 final class RoundPanel {
     static final int HEIGHT = 370;
 
@@ -19,7 +22,7 @@ final class RoundPanel {
     private static final int FEW_ARROWS = 7;
 
     private static final int MANY_ARROWS = 24;
-    /** How much wider bold letters are. */
+    /** The width of bold text relative to regular text. */
     private static final double BOLD = 1.15;
 
     private final SvgWriter drawing;
@@ -118,8 +121,11 @@ final class RoundPanel {
     }
 
     /**
-     * Computes the curve of an arrow. It follows the ring, avoids the nodes that it passes, and keeps to the left of an
-     * arrow in the opposite direction.
+     * Computes the curve of an arrow. The curve follows the ring between neighbouring nodes, and bends away from the
+     * nodes that it passes. If another arrow goes in the opposite direction, both keep to their left so that they do
+     * not overlap.
+     *
+     * @param earlier the number of arrows in this panel that already go from the same sender to the same receiver
      */
     private Curve computeCurve(Arrow arrow, long earlier) {
         Point from = positionOf(arrow.from());
@@ -159,13 +165,13 @@ final class RoundPanel {
         (round.arrows().size() > MANY_ARROWS ? style.withThinnerLine() : style)
                 .draw(drawing, curve.from(), curve.bend(), curve.tip());
         if (arrow.lost()) {
-            drawLoss(drawing, curve.pointAt(0.6));
+            drawLostMessageMark(drawing, curve.pointAt(0.6));
             occupied.add(new Box(curve.pointAt(0.6), 16, 16));
         }
         drawing.endGroup();
     }
 
-    static void drawLoss(SvgWriter drawing, Point at) {
+    static void drawLostMessageMark(SvgWriter drawing, Point at) {
         drawing.drawCross(at, 7.5, SvgWriter.PAPER, 7);
         drawing.drawCross(at, 6, SvgWriter.INK, 3);
     }
@@ -188,17 +194,17 @@ final class RoundPanel {
     }
 
     /**
-     * Writes a label where it hides no node and no other label, and as few arrows as possible.
+     * Draws the label of an arrow at a position where it hides no node, no other label, and as few arrows as possible.
+     * If there is no such position, the label is omitted, and only the caption below the panel names the message.
      *
-     * @return whether the label was drawn. If there is no free place it is omitted, and only the caption names the
-     *     message
+     * @return whether the label was drawn
      */
     private boolean drawLabel(Curve curve, List<Curve> all) {
         Box best = null;
         List<String> bestLines = List.of();
         double leastCost = Double.MAX_VALUE;
         for (int lineWidth : new int[] {200, 130, 112}) {
-            List<String> lines = SvgWriter.wrap(curve.arrow().label().toString(), LABEL_SIZE, lineWidth);
+            List<String> lines = SvgWriter.wrapText(curve.arrow().label().toString(), LABEL_SIZE, lineWidth);
             double boxWidth = 6
                     + lines.stream()
                             .mapToDouble(line -> BOLD * SvgWriter.estimateWidth(line, LABEL_SIZE))
@@ -207,7 +213,8 @@ final class RoundPanel {
             List<Box> places = findLabelPositions(curve, boxWidth, LABEL_LINE * lines.size());
             for (int i = 0; i < places.size(); i++) {
                 Box box = places.get(i);
-                double cost = isFree(box) ? i + 2 * lines.size() + 12 * countHiddenPoints(box, all) : Double.MAX_VALUE;
+                double cost =
+                        isFree(box) ? i + 2 * lines.size() + 12 * countCoveredArrowPoints(box, all) : Double.MAX_VALUE;
                 if (cost < leastCost) {
                     leastCost = cost;
                     best = box;
@@ -256,7 +263,7 @@ final class RoundPanel {
                 && occupied.stream().noneMatch(box::overlaps);
     }
 
-    private static int countHiddenPoints(Box box, List<Curve> curves) {
+    private static int countCoveredArrowPoints(Box box, List<Curve> curves) {
         int hidden = 0;
         for (Curve curve : curves) {
             for (int i = 0; i <= 16; i++) {

@@ -28,9 +28,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Watches a run and divides it into rounds. If every message takes the same time, a round is one instant. Otherwise a
- * round ends when a message that was sent in that round arrives, or when a later timer or fault has an effect. Events
- * whose only effect is to send or receive heartbeats and acknowledgements belong to no round.
+ * Watches a simulated election and divides its events into rounds, so that it can be shown step by step as in a
+ * textbook.
+ *
+ * <p>If all messages have the same latency, a round consists of the events at one instant. Otherwise a new round begins
+ * when a message that was sent in the current round arrives, or when a timer or fault has an effect after the round's
+ * last event. Events that only send or receive heartbeats and acknowledgements belong to no round.
  */
 public final class RoundRecorder implements Checker {
     /** The largest cluster that can be shown round by round. */
@@ -41,10 +44,13 @@ public final class RoundRecorder implements Checker {
 
     private final Scenario scenario;
     private final NodeLabels labels;
-    private final AnswerRecorder answer;
+    private final ExerciseResultRecorder answer;
     private final List<Round> rounds = new ArrayList<>();
     private final Map<Long, SentArrow> arrows = new TreeMap<>();
-    /** For each node, the higher nodes that have not answered its last message to them. */
+    /**
+     * For each node, the labels of the peers with higher ids that have not answered the last message that the node sent
+     * them.
+     */
     private final Map<NodeId, Set<Integer>> unanswered = new TreeMap<>();
 
     private List<List<Integer>> sides;
@@ -70,12 +76,12 @@ public final class RoundRecorder implements Checker {
         }
         this.scenario = scenario.arranged();
         labels = NodeLabels.of(scenario);
-        answer = new AnswerRecorder(scenario);
+        answer = new ExerciseResultRecorder(scenario);
         sides = List.of(toLabels(this.scenario.cluster().ids()));
     }
 
     /** Returns the recorded rounds. Call this method after the run has ended. */
-    public ElectionRounds rounds() {
+    public ElectionRounds buildElectionRounds() {
         Scenario.Cluster cluster = scenario.cluster();
         Map<Integer, Status> nodes = new LinkedHashMap<>();
         cluster.ids()
@@ -111,7 +117,7 @@ public final class RoundRecorder implements Checker {
             return;
         }
         if (event.kind() == Occurrence.Kind.RECEIVED) {
-            unansweredPeersOf(event.node()).remove(labels.labelOf(event.from()));
+            getOrCreateUnansweredPeers(event.node()).remove(labels.labelOf(event.from()));
         }
         List<Occurrence.Sent> sent = event.sent().stream()
                 .filter(each -> answer.isCounted(event, each.type(), each.message()))
@@ -177,7 +183,7 @@ public final class RoundRecorder implements Checker {
         round.arrows().add(new Arrow(labels.labelOf(from), to, label, false));
         round.steps().add(new Step(Action.SENDS, labels.labelOf(from), label.toString(), List.of(to)));
         if (sent.to().compareTo(from) > 0) {
-            unansweredPeersOf(from).add(to);
+            getOrCreateUnansweredPeers(from).add(to);
         }
         if (sent.fate() == Occurrence.Fate.LOST || sent.fate() == Occurrence.Fate.CUT) {
             markLost(arrow);
@@ -261,9 +267,10 @@ public final class RoundRecorder implements Checker {
                 }
             }
         }
-        if (!unansweredPeersOf(node).isEmpty()
+        if (!getOrCreateUnansweredPeers(node).isEmpty()
                 && event.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance)) {
-            return List.of(new Step(Action.NO_ANSWER, labels.labelOf(node), "", List.copyOf(unansweredPeersOf(node))));
+            return List.of(new Step(
+                    Action.NO_ANSWER, labels.labelOf(node), "", List.copyOf(getOrCreateUnansweredPeers(node))));
         }
         String timer = ((Event.TimerFired<?>) event.event()).timer();
         return List.of(new Step(Action.TIMER_EXPIRES, labels.labelOf(node), timer, List.of()));
@@ -312,7 +319,7 @@ public final class RoundRecorder implements Checker {
                 : List.of(new Step(now.size() == 1 ? Action.HEALS : Action.SPLITS, 0, groups, List.of()));
     }
 
-    private Set<Integer> unansweredPeersOf(NodeId node) {
+    private Set<Integer> getOrCreateUnansweredPeers(NodeId node) {
         return unanswered.computeIfAbsent(node, each -> new TreeSet<>());
     }
 

@@ -3,7 +3,10 @@ package dev.regente.sim.textbook;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes SVG with plain shapes and attributes only, which slide programs and LaTeX converters import unchanged. */
+/**
+ * Builds an SVG document. It uses only plain shapes and attributes, so that presentation programs and LaTeX converters
+ * can import the document unchanged.
+ */
 final class SvgWriter {
     static final String INK = "#1d232b";
     static final String PAPER = "#ffffff";
@@ -11,7 +14,10 @@ final class SvgWriter {
 
     private final StringBuilder body = new StringBuilder();
 
-    /** Opens a group with the given attributes and the given tooltip; {@link #endGroup} closes it. */
+    /**
+     * Opens an SVG group with the given attributes. {@code title} is its tooltip, or empty for none. {@link #endGroup}
+     * closes the group.
+     */
     void beginGroup(String attributes, String title) {
         body.append("<g " + attributes + ">" + (title.isEmpty() ? "" : "<title>" + escape(title) + "</title>") + "\n");
     }
@@ -20,7 +26,7 @@ final class SvgWriter {
         body.append("</g>\n");
     }
 
-    /** Draws a line; {@code dashes} is empty for a solid one. */
+    /** Draws a line along the given SVG path. {@code dashes} is the dash pattern, or empty for a solid line. */
     void drawLine(String path, String colour, double width, String dashes) {
         body.append("<path d=\"" + path + "\" fill=\"none\"" + formatStroke(colour, width, dashes) + "/>\n");
     }
@@ -86,7 +92,7 @@ final class SvgWriter {
                 + (dashes.isEmpty() ? "" : " stroke-dasharray=\"" + dashes + "\"");
     }
 
-    /** Estimates the width of a text in Arial, erring on the wide side. */
+    /** Estimates the width of a text in Arial, in pixels. The estimate tends to be too large rather than too small. */
     static double estimateWidth(String text, int size) {
         double letters = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -106,7 +112,7 @@ final class SvgWriter {
      * Breaks a text into lines of at most the given width. It breaks at spaces if possible, otherwise after commas, and
      * otherwise within a word.
      */
-    static List<String> wrap(String text, int size, double width) {
+    static List<String> wrapText(String text, int size, double width) {
         List<String> lines = new ArrayList<>();
         String rest = text;
         while (estimateWidth(rest, size) > width) {

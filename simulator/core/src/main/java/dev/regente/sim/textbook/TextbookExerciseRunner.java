@@ -25,24 +25,27 @@ public final class TextbookExerciseRunner {
     private TextbookExerciseRunner() {}
 
     /** Runs a scenario and divides it into rounds. */
-    public static ElectionRounds run(Scenario scenario) {
+    public static ElectionRounds runAndRecordRounds(Scenario scenario) {
         RoundRecorder recorder = new RoundRecorder(scenario);
         new ScenarioRun(scenario).run(Choices.seeded(scenario.seed()), List.of(recorder));
-        return recorder.rounds();
+        return recorder.buildElectionRounds();
     }
 
     /**
-     * Handles a request with the fields {@code yaml} and {@code language}. Returns JSON with the initial state, each
-     * round, and the result. If the request also has {@code first} and {@code last}, returns only the SVG
-     * {@code figure} of those rounds.
+     * Runs the exercise that the web page requests, and returns JSON with the initial state, each round, and the
+     * result. The request has the fields {@code yaml}, the text of the scenario, and {@code language}, the language of
+     * the captions.
+     *
+     * <p>If the request also has the round numbers {@code first} and {@code last}, the response has only the field
+     * {@code figure}, an SVG drawing of those rounds.
      */
     public static String handleRequest(YamlTree request) {
         if (!request.has("yaml") || !request.has("language") || request.has("first") != request.has("last")) {
             throw new IllegalArgumentException(
                     "an exercise request needs \"yaml\" and \"language\"; a request for a figure also needs both \"first\" and \"last\"");
         }
-        ElectionRounds rounds =
-                run(ScenarioYaml.read("the exercise", request.get("yaml").text()));
+        ElectionRounds rounds = runAndRecordRounds(
+                ScenarioYaml.read("the exercise", request.get("yaml").text()));
         RoundCaptions captions =
                 new RoundCaptions(request.get("language").text().equals("pt"));
         ElectionFigure figure = new ElectionFigure(rounds, captions, List.of());
@@ -53,7 +56,7 @@ public final class TextbookExerciseRunner {
             return new JsonLine().withWholeText("figure", svg).toString();
         }
         List<Round> all = new ArrayList<>(List.of(rounds.start()));
-        all.addAll(rounds.range(1, MAX_ROUNDS));
+        all.addAll(rounds.selectRounds(1, MAX_ROUNDS));
         Map<String, Long> sent = new LinkedHashMap<>();
         JsonLine result = new JsonLine()
                 .with("mostPanels", ElectionFigure.MAX_PANELS)

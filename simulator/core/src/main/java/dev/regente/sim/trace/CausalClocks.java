@@ -44,8 +44,8 @@ public final class CausalClocks {
     }
 
     /**
-     * Advances the clocks for an event that received no message, or that received a message whose sending was not
-     * recorded.
+     * Advances the node's clocks for a local event, in which it receives no message. Receiving a message whose sending
+     * was not recorded also counts as a local event.
      */
     public void recordLocalEvent(int node) {
         int index = indices.get(node);
@@ -55,7 +55,7 @@ public final class CausalClocks {
         }
     }
 
-    /** Advances the clocks for an event that received the given message. */
+    /** Advances the node's clocks for an event in which it receives the given message. */
     public void recordReceive(int node, Object message) {
         int index = indices.get(node);
         Stamp sent = inFlight.get(message);

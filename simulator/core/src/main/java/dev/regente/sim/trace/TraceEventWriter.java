@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes the events of a trace as JSON ({@code docs/simulator/trace-format.md}), one after the other.
+ * Builds the JSON objects for the events of a trace ({@code docs/simulator/trace-format.md}). Events must be passed in
+ * order, because this class tracks each node's logical clocks, role and state from one event to the next.
  *
- * <p>A part is one of the named state machines that a node runs.
+ * <p>A node may run several state machines. The parameter {@code part} is the name of the state machine that handled an
+ * event.
  */
 public final class TraceEventWriter {
     private final CausalClocks clocks;
@@ -29,8 +31,11 @@ public final class TraceEventWriter {
     }
 
     /**
-     * Creates the JSON object of an event. A null {@code node} or {@code part}, an empty {@code what} and a negative
-     * {@code cause} are omitted.
+     * Creates the JSON object of an event. A field is omitted if its argument is null ({@code node}, {@code part}),
+     * empty ({@code what}) or negative ({@code cause}).
+     *
+     * @param what the subject of the event, such as the name of a timer
+     * @param cause the number of the earlier event that caused this event
      */
     public JsonLine createEvent(
             long number, long atNanos, NodeId node, String kind, String part, String what, long cause) {
@@ -102,8 +107,8 @@ public final class TraceEventWriter {
     }
 
     /**
-     * Adds the node's role, term and leader to the event if its process started or stopped, or if the notices changed
-     * any of the three.
+     * Updates the node's role, term and leader from the notices that it published. If any of the three changed, or if
+     * the node's process started ({@code began}) or stopped ({@code ended}), also adds them to {@code event}.
      */
     public void addRole(JsonLine event, NodeId node, boolean began, boolean ended, List<Notice> notices) {
         boolean changed = began || ended;
@@ -120,14 +125,15 @@ public final class TraceEventWriter {
     }
 
     /**
-     * Adds the role of a node whose earlier notifications are not known, as far as its saved state shows it.
+     * Derives the node's role from its saved state, as far as possible, and adds the role to {@code event}. This is for
+     * a node whose earlier notices are not known.
      *
      * @param state the saved state of the kernel, or null if the node is down
      */
     public void addRole(JsonLine event, NodeId node, Value state) {
         PublishedRole role = new PublishedRole();
         if (state != null) {
-            role.restore(node, StateFlattener.of(state));
+            role.restore(node, StateFlattener.flatten(state));
         }
         roles.put(node, role);
         role.writeTo(event, state == null);

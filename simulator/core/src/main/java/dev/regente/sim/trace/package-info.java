@@ -1,2 +1,2 @@
-/** Writes runs as lines of JSON, for the viewer. */
+/** Writes the trace of a simulated run, with one JSON object per line. The trace viewer displays such files. */
 package dev.regente.sim.trace;

@@ -39,7 +39,7 @@ class ElectionRunTest {
 
     private void assertLeader(Simulation run, int leader) {
         assertThat(run.violations()).isEmpty();
-        assertThat(ElectionChecks.agreedLeader(run))
+        assertThat(ElectionChecks.findAgreedLeader(run))
                 .as(() -> String.join("\n", trace.subList(Math.max(0, trace.size() - 60), trace.size())))
                 .isEqualTo(NodeId.of(leader));
     }

@@ -92,7 +92,7 @@ class ReplaceTest {
             run.run(10 * S);
             assertThat(run.violations()).isEmpty();
             assertThat(ended).containsExactly(new ReplaceEnded(true, "takes the place of the lost disk"));
-            assertThat(ElectionChecks.agreedLeader(run))
+            assertThat(ElectionChecks.findAgreedLeader(run))
                     .as("its vote counts: without it there is no majority")
                     .isEqualTo(LOST);
         }
@@ -205,7 +205,7 @@ class ReplaceTest {
         run.at(5 * S, s -> s.crash(three, false));
         run.at(8 * S, s -> {
             assertThat(ended).as("it asked again").hasSize(1);
-            assertThat(ElectionChecks.agreedLeader(s)).isEqualTo(LOST);
+            assertThat(ElectionChecks.findAgreedLeader(s)).isEqualTo(LOST);
             s.crash(one, false);
             s.crash(LOST, true);
         });
@@ -249,7 +249,7 @@ class ReplaceTest {
             run.at(20 * S + 1, s -> s.crash(NodeId.of(5), false));
             run.at(20 * S + 2, s -> s.crash(NodeId.of(3), false));
             run.run(25 * S);
-            assertThat(ElectionChecks.agreedLeader(run)).isEqualTo(four);
+            assertThat(ElectionChecks.findAgreedLeader(run)).isEqualTo(four);
             assertThat(run.violations()).isEmpty();
         }
     }
@@ -327,9 +327,9 @@ class ReplaceTest {
         }
         run.at(15 * S, s -> s.crash(three, false));
         run.run(15 * S - 1);
-        assertThat(ElectionChecks.agreedLeader(run)).isEqualTo(three);
+        assertThat(ElectionChecks.findAgreedLeader(run)).isEqualTo(three);
         long now = 15 * S;
-        while (!LOST.equals(ElectionChecks.agreedLeader(run)) && now < 30 * S) {
+        while (!LOST.equals(ElectionChecks.findAgreedLeader(run)) && now < 30 * S) {
             now += 10 * MS;
             run.run(now);
         }

@@ -76,7 +76,9 @@ class ReturnedDiskTest {
             assertThat(notices).contains(new ElectionNotice.ReplaceEnded(true, "knows again what it has promised"));
             run.crash(THREE, false);
             run.run(20 * S);
-            assertThat(ElectionChecks.agreedLeader(run)).as("its vote counts").isEqualTo(TWO);
+            assertThat(ElectionChecks.findAgreedLeader(run))
+                    .as("its vote counts")
+                    .isEqualTo(TWO);
             assertThat(run.violations()).isEmpty();
         }
     }
@@ -107,7 +109,9 @@ class ReturnedDiskTest {
             assertThat(notices).contains(new ElectionNotice.DiskReturned(TWO));
             run.crash(THREE, false);
             run.run(25 * S);
-            assertThat(ElectionChecks.agreedLeader(run)).as("its vote counts").isNotNull();
+            assertThat(ElectionChecks.findAgreedLeader(run))
+                    .as("its vote counts")
+                    .isNotNull();
             assertThat(run.violations()).isEmpty();
             notices.clear();
         }
@@ -126,7 +130,7 @@ class ReturnedDiskTest {
         assertThat(notices).contains(new ElectionNotice.ReplaceEnded(true, "knows again what it has promised"));
         run.crash(TWO, false);
         run.run(20 * S);
-        assertThat(ElectionChecks.agreedLeader(run)).as("its vote counts").isEqualTo(THREE);
+        assertThat(ElectionChecks.findAgreedLeader(run)).as("its vote counts").isEqualTo(THREE);
         assertThat(run.violations()).isEmpty();
     }
 
@@ -154,7 +158,7 @@ class ReturnedDiskTest {
         assertThat(notices).contains(new ElectionNotice.ReplaceEnded(true, "knows again what it has promised"));
         run.crash(THREE, false);
         run.run(20 * S);
-        assertThat(ElectionChecks.agreedLeader(run)).as("its vote counts").isEqualTo(TWO);
+        assertThat(ElectionChecks.findAgreedLeader(run)).as("its vote counts").isEqualTo(TWO);
         assertThat(run.violations()).isEmpty();
     }
 
@@ -171,7 +175,7 @@ class ReturnedDiskTest {
         run.run(12 * S);
         run.crash(TWO, false);
         run.run(20 * S);
-        assertThat(ElectionChecks.agreedLeader(run)).as("its vote counts").isNotNull();
+        assertThat(ElectionChecks.findAgreedLeader(run)).as("its vote counts").isNotNull();
         assertThat(run.violations()).isEmpty();
     }
 
@@ -181,14 +185,14 @@ class ReturnedDiskTest {
         Simulation run = cluster(3, safety);
         run.at(2 * S, s -> s.ask(THREE, ElectionProgram.PART, new ElectionAsk.DiskProblem("a write hangs")));
         run.run(6 * S);
-        assertThat(ElectionChecks.agreedLeader(run)).isEqualTo(TWO);
+        assertThat(ElectionChecks.findAgreedLeader(run)).isEqualTo(TWO);
         run.crash(ONE, false);
         run.run(12 * S);
         assertThat(kernel(run, TWO).token()).as("node 3 supports nobody").isZero();
         assertThat(kernel(run, THREE).token()).isZero();
         run.ask(THREE, ElectionProgram.PART, new ElectionAsk.DiskProblem(""));
         run.run(20 * S);
-        assertThat(ElectionChecks.agreedLeader(run)).isNotNull();
+        assertThat(ElectionChecks.findAgreedLeader(run)).isNotNull();
         assertThat(run.violations()).isEmpty();
     }
 
@@ -209,7 +213,7 @@ class ReturnedDiskTest {
             run.nodes().forEach(id -> run.returnDisk(id, secondsAgo * S, false));
             run.nodes().forEach(run::restart);
             run.run(20 * S);
-            NodeId leader = ElectionChecks.agreedLeader(run);
+            NodeId leader = ElectionChecks.findAgreedLeader(run);
             assertThat(leader).as("%d nodes", nodes).isNotNull();
             assertThat(kernel(run, leader).token()).isGreaterThan(before);
             assertThat(run.violations()).isEmpty();

@@ -41,7 +41,7 @@ class SplitVoteTest {
             // a round trip each for the question, the votes and the acknowledgements, and the first heartbeat
             run.run(CRASH + (7 * oneWayMillis + 60) * MS);
             assertThat(run.violations()).isEmpty();
-            assertThat(ElectionChecks.agreedLeader(run)).as("seed " + seed).isEqualTo(NodeId.of(2));
+            assertThat(ElectionChecks.findAgreedLeader(run)).as("seed " + seed).isEqualTo(NodeId.of(2));
         }
     }
 

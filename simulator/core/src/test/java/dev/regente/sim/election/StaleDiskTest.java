@@ -47,7 +47,7 @@ class StaleDiskTest {
             if (kernel(world, first).isStale()) {
                 stopped++;
                 assertThat(kernel(world, first).token()).isZero();
-                assertThat(ElectionChecks.agreedLeader(world, others))
+                assertThat(ElectionChecks.findAgreedLeader(world, others))
                         .as("seed %s", seed)
                         .isNotNull();
             }

@@ -26,7 +26,7 @@ class FaultMatrixTest {
         for (String name : List.of("bully", "ring", "random", "database")) {
             all.addAll(List.of(name + ", safety: tokens", name + ", safety: leased"));
         }
-        AlgorithmCatalog.all().forEach(algorithm -> all.add(algorithm.name() + ", safety: classic"));
+        AlgorithmCatalog.listBuiltInAlgorithms().forEach(algorithm -> all.add(algorithm.name() + ", safety: classic"));
         for (String name : List.of("bully", "ring", "chang-roberts", "chang-roberts-starters")) {
             Stream.of("", ", heartbeat: off", ", detector: perfect")
                     .forEach(more -> all.add(name + ", safety: classic" + more));

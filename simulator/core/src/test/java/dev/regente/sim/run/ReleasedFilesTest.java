@@ -41,7 +41,7 @@ class ReleasedFilesTest {
                 "0.5/textbook-tie.run"
             })
     void recordedRunIsReadCompletely(String name) throws IOException {
-        assertThat(RunFile.parse(text(name)).write()).isEqualTo(text(name));
+        assertThat(RunFile.parse(text(name)).toText()).isEqualTo(text(name));
     }
 
     /** Every scenario of that release, and one with every key. A recorded run of a scenario with another digest is refused. */

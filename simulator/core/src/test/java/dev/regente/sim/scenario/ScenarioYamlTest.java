@@ -380,9 +380,9 @@ class ScenarioYamlTest {
     @ParameterizedTest
     @CsvSource({"1500ms,1500000000,1500ms", "2s,2000000000,2s", "60s,60000000000,1m", "1.5us,1500,1500ns", "0,0,0ns"})
     void durationsAreReadAndWrittenExactly(String text, long nanos, String canonical) {
-        assertThat(Units.nanos(text)).isEqualTo(nanos);
+        assertThat(Units.parseNanos(text)).isEqualTo(nanos);
         assertThat(Units.formatDuration(nanos)).isEqualTo(canonical);
-        assertThat(Units.nanos(canonical)).isEqualTo(nanos);
+        assertThat(Units.parseNanos(canonical)).isEqualTo(nanos);
     }
 
     @ParameterizedTest

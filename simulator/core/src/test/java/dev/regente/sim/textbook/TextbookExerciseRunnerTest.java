@@ -53,8 +53,8 @@ class TextbookExerciseRunnerTest {
             """)
     void answerIsThatOfTheBooks(
             String cluster, String faults, int leader, long sent, long delivered, String latencies) {
-        ElectionRounds rounds = TextbookExerciseRunner.run(scenario(cluster, faults));
-        Answer answer = rounds.answer();
+        ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(scenario(cluster, faults));
+        ExerciseResult answer = rounds.answer();
         assertThat(answer.leaders()).containsExactly(leader);
         assertThat(answer.allAgreeOnLeader()).isTrue();
         assertThat(List.of(answer.totalMessagesSent(), answer.delivered())).containsExactly(sent, delivered);
@@ -72,7 +72,7 @@ class TextbookExerciseRunnerTest {
     void bullyCostsWhatItsFormulaSaysAndHasNoSecondLeader() {
         for (int nodes = 2; nodes <= 12; nodes++) {
             for (int starter = 1; starter < nodes; starter++) {
-                Answer answer = TextbookExerciseRunner.run(scenario(
+                ExerciseResult answer = TextbookExerciseRunner.runAndRecordRounds(scenario(
                                 "bully, nodes: %d, down: [%1$d], starters: [%d]".formatted(nodes, starter), null))
                         .answer();
                 assertThat(answer.totalMessagesSent()).isEqualTo((nodes - starter) * (nodes - starter) + nodes - 2L);
@@ -83,8 +83,8 @@ class TextbookExerciseRunnerTest {
 
     @Test
     void bullyIsToldInBothLanguages() {
-        ElectionRounds rounds =
-                TextbookExerciseRunner.run(scenario("bully, ids: [0,1,2,3], down: [3], starters: [0]", null));
+        ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(
+                scenario("bully, ids: [0,1,2,3], down: [3], starters: [0]", null));
         assertThat(story(rounds, ENGLISH))
                 .containsExactly(
                         "3 is down. 0 starts an election. 0 sends ELECTION to 1, 2 and 3.",
@@ -99,7 +99,8 @@ class TextbookExerciseRunnerTest {
     @Test
     void ringIsToldWithItsLists() {
         assertThat(story(
-                        TextbookExerciseRunner.run(scenario("ring, ids: [5,7,0], down: [7], starters: [5]", null)),
+                        TextbookExerciseRunner.runAndRecordRounds(
+                                scenario("ring, ids: [5,7,0], down: [7], starters: [5]", null)),
                         ENGLISH))
                 .startsWith(
                         "7 is down. 5 starts an election. 5 sends ELECTION [5] to 7.",
@@ -116,8 +117,8 @@ class TextbookExerciseRunnerTest {
             bully, nodes: 3, down: [3]     | {at: 20ms, restart: 3}             | 2 and 3 led at the same time for a while
             """)
     void failedElectionIsNamed(String cluster, String faults, String problem) {
-        assertThat(ENGLISH.describeProblem(
-                        TextbookExerciseRunner.run(scenario(cluster, faults)).answer()))
+        assertThat(ENGLISH.describeProblem(TextbookExerciseRunner.runAndRecordRounds(scenario(cluster, faults))
+                        .answer()))
                 .contains(problem);
     }
 
@@ -126,9 +127,10 @@ class TextbookExerciseRunnerTest {
         Scenario today = scenario("bully, nodes: 4, down: [4], starters: [1]", null);
         Scenario legacy = today.with(
                 today.cluster().withLegacyTextbook(true).withStagger(false).withFixedResend(true));
-        assertThat(TextbookExerciseRunner.run(legacy).answer().rivals()).isNotEmpty();
+        assertThat(TextbookExerciseRunner.runAndRecordRounds(legacy).answer().rivals())
+                .isNotEmpty();
         for (Scenario each : List.of(today, legacy, legacy.with(legacy.cluster().withLegacyTextbook(false)))) {
-            assertThat(RunFile.parse(RunFile.of(new ScenarioRun(each).run()).write())
+            assertThat(RunFile.parse(RunFile.of(new ScenarioRun(each).run()).toText())
                             .scenario())
                     .isEqualTo(each);
         }
@@ -138,16 +140,16 @@ class TextbookExerciseRunnerTest {
     @ValueSource(strings = {"bully", "ring", "bully, safety: classic"})
     void exerciseWithTheDefaultHeartbeatIsToldWhatToWrite(String algorithm) {
         String yaml = "until: 1s\ncluster: { timeout: 2ms, algorithm: " + algorithm + " }";
-        assertThatThrownBy(() -> TextbookExerciseRunner.run(ScenarioYaml.read("an exercise", yaml)))
+        assertThatThrownBy(() -> TextbookExerciseRunner.runAndRecordRounds(ScenarioYaml.read("an exercise", yaml)))
                 .hasMessageContainingAll("twice the heartbeat", "heartbeat: off");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"le-lann", "bully-1982"})
     void otherAlgorithmsRefuseWhatTheyWouldGetWrong(String algorithm) {
-        assertThatThrownBy(() -> TextbookExerciseRunner.run(scenario(algorithm + ", ids: [0,1]", null)))
+        assertThatThrownBy(() -> TextbookExerciseRunner.runAndRecordRounds(scenario(algorithm + ", ids: [0,1]", null)))
                 .hasMessageContaining("id 0 is allowed only for");
-        assertThatThrownBy(() -> TextbookExerciseRunner.run(scenario(algorithm, "{at: 1ms, elect: 1}")))
+        assertThatThrownBy(() -> TextbookExerciseRunner.runAndRecordRounds(scenario(algorithm, "{at: 1ms, elect: 1}")))
                 .hasMessageContaining("the fault \"elect\" works only with");
     }
 

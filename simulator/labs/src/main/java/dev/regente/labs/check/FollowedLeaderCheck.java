@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks after each event that a node follows the leader that the lab's {@link Rule} allows. The check uses only
- * published notices and the senders of messages, never the state of the student's kernel.
+ * Checks after each simulated event that a node follows a leader that the lab's {@link Rule} allows. In the rules, the
+ * "highest" node is the node with the highest id.
  *
- * <p>A kernel is the student's algorithm, written as a deterministic state machine. A notice is an event that a kernel
- * publishes on its own node, such as "I now follow node 3". Nodes are ordered by id.
+ * <p>The check never looks into the state of the student's algorithm. It uses only the senders of received messages,
+ * and the notices that the algorithm publishes on its own node, such as "I now follow node 3".
  */
 public final class FollowedLeaderCheck implements Checker {
     /** The rule that says which node may be followed as the leader. */
@@ -42,8 +42,8 @@ public final class FollowedLeaderCheck implements Checker {
 
         final Map<NodeId, Long> lastHeard = new TreeMap<>();
         /**
-         * For each peer, the time at which its messages resumed after a timeout, or at which it was trusted again after
-         * being suspected.
+         * For each peer, the time at which it last came back: when a message from it arrived after a long silence, or
+         * when the node stopped suspecting it.
          */
         final Map<NodeId, Long> backSince = new TreeMap<>();
 
@@ -58,8 +58,8 @@ public final class FollowedLeaderCheck implements Checker {
      */
     private final long shortestSilenceNanos;
     /**
-     * How long a node may take to react. This allows solutions that check their peers only once per timeout; scenarios
-     * may set tighter limits.
+     * How long a node may take to change its leader after a peer has failed or come back. The period is long enough for
+     * solutions that check their peers only once per timeout. Scenarios may set tighter limits.
      */
     private final long graceNanos;
 

@@ -23,7 +23,8 @@ public record RecordedSalesLedger(List<String> order, Map<NodeId, Integer> count
     /** The property name under which violations of these checks are reported. */
     public static final String PROPERTY = "sales";
     /**
-     * The maximum number of sales in a test. Every id has exactly two digits, so that no id is a substring of another.
+     * The maximum number of sales in a test. The number in a sale id has exactly two digits, as in {@code sale-07}, so
+     * that a search for one id never finds part of another.
      */
     public static final int MAX_SALES = 99;
 
@@ -40,9 +41,10 @@ public record RecordedSalesLedger(List<String> order, Map<NodeId, Integer> count
     }
 
     /**
-     * Returns the rule that a node would violate by recording {@code sale} next, or null if there is none.
+     * Checks whether the node may record {@code sale} as its next sale. Returns a description of the violation, or null
+     * if it may.
      *
-     * @param sold the ids that clients may have sent
+     * @param sold the ids of the sales that clients may have sent
      */
     public String findViolation(NodeId node, String sale, List<String> sold) {
         int position = recordedCount(node);
@@ -79,8 +81,11 @@ public record RecordedSalesLedger(List<String> order, Map<NodeId, Integer> count
     }
 
     /**
-     * Describes the violation if a recorded sale is stored on too few nodes to be durable. Returns null if a majority
-     * of the nodes have stored it.
+     * Checks that a recorded sale is stored on a majority of the disks. Returns a description of the violation, or null
+     * if it is.
+     *
+     * @param disks the number of nodes that have the sale on disk
+     * @param nodes the number of nodes in the cluster
      */
     public static String findDurabilityViolation(String sale, long disks, int nodes) {
         return 2 * disks > nodes
@@ -94,18 +99,18 @@ public record RecordedSalesLedger(List<String> order, Map<NodeId, Integer> count
      * values are searched, because the student chooses the storage format.
      */
     public static boolean isOnDisk(String sale, Map<String, List<Value>> stores) {
-        return stores.values().stream().flatMap(List::stream).anyMatch(each -> contains(each, sale));
+        return stores.values().stream().flatMap(List::stream).anyMatch(each -> containsSaleId(each, sale));
     }
 
-    private static boolean contains(Value value, String sale) {
+    private static boolean containsSaleId(Value value, String sale) {
         if (value instanceof Value.Text text) {
             return text.value().contains(sale);
         } else if (value instanceof Value.Bytes bytes) {
             return new String(bytes.toArray(), StandardCharsets.ISO_8859_1).contains(sale);
         } else if (value instanceof Value.Seq seq) {
-            return seq.items().stream().anyMatch(item -> contains(item, sale));
+            return seq.items().stream().anyMatch(item -> containsSaleId(item, sale));
         }
         return value instanceof Value.Rec rec
-                && (rec.has(sale) || rec.fields().values().stream().anyMatch(field -> contains(field, sale)));
+                && (rec.has(sale) || rec.fields().values().stream().anyMatch(field -> containsSaleId(field, sale)));
     }
 }

@@ -22,43 +22,43 @@ import java.util.regex.Pattern;
 public final class SimulatedSalesClients implements Checker {
     private static final long RETRY_NANOS = 500_000_000;
 
-    private final List<Order> orders;
+    private final List<ScheduledSale> orders;
     private final List<String> sold = new ArrayList<>();
     private RecordedSalesLedger ledger = RecordedSalesLedger.EMPTY;
     private World world;
 
     /**
-     * A sale that a test schedules. It is written as a time ({@code 2s}), or as a time and the node that receives it
-     * ({@code 2s to 3}).
+     * A sale that a test schedules. In a {@code lab.yaml} it is written as a time ({@code 2s}), or as a time and the
+     * node that receives the sale ({@code 2s to 3}).
      *
-     * @param node the node that receives the sale exactly once, or null for a client that looks for the leader and
+     * @param node the node to which the sale is sent, exactly once; null if the client looks for the leader itself and
      *     retries
      */
-    public record Order(long atNanos, NodeId node) {
+    public record ScheduledSale(long atNanos, NodeId node) {
         private static final Pattern FORM = Pattern.compile("(\\S+)(?: to (\\d{1,9}))?");
 
-        public static Order parse(String text) {
+        public static ScheduledSale parse(String text) {
             Matcher parts = FORM.matcher(text);
             if (!parts.matches()) {
                 throw new IllegalArgumentException(
                         "an entry of sales must be a time like \"2s\", or \"2s to 3\" to send the sale to node 3 at"
                                 + " that time; not \"" + text + "\"");
             }
-            return new Order(
-                    Units.nanos(parts.group(1)),
+            return new ScheduledSale(
+                    Units.parseNanos(parts.group(1)),
                     parts.group(2) == null ? null : NodeId.of(Integer.parseInt(parts.group(2))));
         }
     }
 
     public SimulatedSalesClients(List<String> sales) {
-        this.orders = sales.stream().map(Order::parse).toList();
+        this.orders = sales.stream().map(ScheduledSale::parse).toList();
     }
 
     /** Schedules the first request of each client. */
     public void scheduleRequests(Simulation simulation, LeaderView view) {
         world = simulation;
         for (int i = 0; i < orders.size(); i++) {
-            Order order = orders.get(i);
+            ScheduledSale order = orders.get(i);
             Sale sale = new Sale(RecordedSalesLedger.formatSaleId(i + 1));
             Choices.Stream random = simulation.choices().stream("workload/" + sale.id());
             simulation.at(order.atNanos(), now -> {
@@ -73,8 +73,9 @@ public final class SimulatedSalesClients implements Checker {
     }
 
     /**
-     * Sends a sale to a leader and to a random node, and retries until a leader has recorded it. That leader receives
-     * the sale once more, as if its acknowledgement had been lost.
+     * Sends a sale to a leader and to a random node, and repeats this at intervals. The last attempt is the one that
+     * finds that the leader has already recorded the sale. That leader thus receives a duplicate, as it would if its
+     * acknowledgement to the client had been lost.
      */
     private void sendUntilRecorded(Sale sale, Simulation simulation, LeaderView view, Choices.Stream random) {
         List<NodeId> leaders = view.leaders(simulation);

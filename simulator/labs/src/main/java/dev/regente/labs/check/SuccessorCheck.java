@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks that the nodes of a ring send messages only to their successor. A node can learn the ids of the other nodes
- * only from messages.
+ * Checks that each node of a ring sends messages only to its successor, the next node in the ring. This class also
+ * removes all other nodes from a node's configuration, so that a student's algorithm can learn their ids only from
+ * messages.
  */
 public final class SuccessorCheck implements Checker {
     private final Map<NodeId, NodeId> successors = new TreeMap<>();

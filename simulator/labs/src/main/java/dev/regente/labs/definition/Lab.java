@@ -22,8 +22,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * An assignment: the class to write, and the tests with their points. Read from a {@code lab.yaml}; {@code
- * docs/labs/README.md} describes its keys.
+ * A lab, that is, a programming assignment: the class that students write, and the tests with their points. A lab is
+ * read from a {@code lab.yaml} file, whose keys are described in {@code docs/labs/README.md}.
  *
  * <p>A test consists of simulated runs, each determined by a random seed. A scenario is a file that describes the
  * cluster and the faults of a run. Sales are the client requests in labs about a replicated log.
@@ -35,15 +35,16 @@ import java.util.stream.LongStream;
  */
 public record Lab(
         String name,
-        Text title,
+        BilingualText title,
         String kernel,
         boolean successorOnly,
         FollowedLeaderCheck.Rule follows,
         List<Test> tests) {
     private static final int MAX_RUNS = 10_000;
     /**
-     * The seed that identifies a test's first hand-written run (see {@link Fixed}). Unlike the random seeds of hidden
-     * tests, it is the same in every course. It is above all seeds that {@code lab test} uses for random runs.
+     * The seed of a test's first hand-written run (see {@link FixedRun}); further hand-written runs have the following
+     * seeds. The value is higher than any seed that {@code lab test} uses for a random run, so the seed tells the two
+     * kinds of run apart. It is the same in every course, unlike the random seeds of hidden tests.
      */
     private static final long FIRST_FIXED_SEED = MAX_RUNS + 1;
 
@@ -66,14 +67,14 @@ public record Lab(
             "hidden");
 
     /** A text in English and Portuguese. */
-    public record Text(String en, String pt) {
+    public record BilingualText(String en, String pt) {
         public String inLanguage(boolean portuguese) {
             return portuguese ? pt : en;
         }
     }
 
     /** The leader required at the end of a run. */
-    public enum Leader {
+    public enum ExpectedLeader {
         /** The leader is not checked. */
         NOT_ASKED,
         /** Any node on which all running nodes agree. */
@@ -84,47 +85,58 @@ public record Lab(
         LOWEST
     }
 
-    /** An exhaustive search of event orders within {@code bounds}, which stops after about {@code states} states. */
-    public record Search(long states, Bounds bounds) {}
+    /**
+     * The limits of a test that explores all possible orders of events instead of random runs.
+     *
+     * @param states the approximate number of states after which the search stops
+     * @param bounds the limits on the events that the search explores
+     */
+    public record ExhaustiveSearchLimits(long states, Bounds bounds) {}
 
     /**
      * A single run of a hand-written scenario that exposes a particular mistake. It does not inherit the settings and
      * limits of its test.
      */
-    public record Fixed(ScenarioSource scenario, List<ScenarioSetting> settings, List<String> sales) {}
+    public record FixedRun(ScenarioSource scenario, List<ScenarioSetting> settings, List<String> sales) {}
 
     /**
-     * A test. Each run has a different seed, and so different latencies, losses and faults.
+     * One test of the lab. It usually consists of several simulated runs. Each run has a different seed, and so
+     * different latencies, losses and faults.
      *
      * @param hint the advice that is shown to the student if the test fails
+     * @param runs the number of random runs
      * @param randomIds whether each run assigns random ids to its nodes, so that a solution cannot assume which id is
      *     the highest
-     * @param draws whether the nodes must make a random choice in each run
+     * @param draws whether the student's algorithm must draw a random number in each run
+     * @param leader which node must be the leader at the end of each run
      * @param messages the maximum number of messages per run, not counting heartbeats; negative for no limit
-     * @param sales the times at which clients send sales, in the format of {@link SimulatedSalesClients.Order}
-     * @param search the limits of the exhaustive search, or null if the test consists of seeded runs
+     * @param sales the times at which clients send sales, in the format of {@link SimulatedSalesClients.ScheduledSale}
+     * @param search the limits of the exhaustive search, or null if the test consists of random runs
      * @param hidden whether the test is hidden from students and runs only during grading
-     * @param fixed the hand-written runs, which are executed after the seeded ones
+     * @param fixed the hand-written runs, which are executed after the random runs
      */
     public record Test(
             int number,
-            Text name,
-            Text hint,
+            BilingualText name,
+            BilingualText hint,
             int points,
             List<ScenarioSource> scenarios,
             List<ScenarioSetting> settings,
             int runs,
             boolean randomIds,
             boolean draws,
-            Leader leader,
+            ExpectedLeader leader,
             long messages,
             List<String> sales,
-            Search search,
+            ExhaustiveSearchLimits search,
             boolean hidden,
-            List<Fixed> fixed) {
+            List<FixedRun> fixed) {
 
-        /** Returns the seeds of all runs, in their order. */
-        public long[] seeds(long first) {
+        /**
+         * Returns the seeds of all runs: consecutive seeds from {@code first} for the random runs, followed by the
+         * seeds of the hand-written runs.
+         */
+        public long[] listSeeds(long first) {
             return LongStream.concat(
                             LongStream.range(first, first + runs),
                             LongStream.range(FIRST_FIXED_SEED, FIRST_FIXED_SEED + fixed.size()))
@@ -133,13 +145,13 @@ public record Lab(
 
         /**
          * Returns the test definition that applies to the run with the given seed: this test for a random run, or a
-         * test built from the {@link Fixed} entry for a hand-written run.
+         * test built from the {@link FixedRun} entry for a hand-written run.
          */
         public Test forSeed(long seed) {
             if (seed < FIRST_FIXED_SEED || seed >= FIRST_FIXED_SEED + fixed.size()) {
                 return this;
             }
-            Fixed run = fixed.get((int) (seed - FIRST_FIXED_SEED));
+            FixedRun run = fixed.get((int) (seed - FIRST_FIXED_SEED));
             return new Test(
                     number,
                     name,
@@ -150,7 +162,7 @@ public record Lab(
                     1,
                     false,
                     false,
-                    Leader.NOT_ASKED,
+                    ExpectedLeader.NOT_ASKED,
                     -1,
                     run.sales(),
                     null,
@@ -158,12 +170,12 @@ public record Lab(
                     List.of());
         }
         /** Returns the scenario of the run with the given seed. Consecutive seeds cycle through the scenarios. */
-        public ScenarioSource scenario(long seed) {
+        public ScenarioSource scenarioForSeed(long seed) {
             return scenarios.get((int) Math.floorMod(seed - 1, (long) scenarios.size()));
         }
 
         /** Returns a copy of this test with the given hint and points. */
-        public Test withHintAndPoints(Text otherHint, int otherPoints) {
+        public Test withHintAndPoints(BilingualText otherHint, int otherPoints) {
             return new Test(
                     number,
                     name,
@@ -197,7 +209,7 @@ public record Lab(
     /** Returns a copy of this lab for Python solutions, whose hints use Python method names instead of Java ones. */
     public Lab withPythonHints() {
         return mapTests(test -> test.withHintAndPoints(
-                new Text(
+                new BilingualText(
                         PythonWording.adaptHint(test.hint().en()),
                         PythonWording.adaptHint(test.hint().pt())),
                 test.points()));
@@ -211,7 +223,8 @@ public record Lab(
         return new Lab(name, title, kernel, successorOnly, follows, others);
     }
 
-    public int points() {
+    /** Returns the sum of the points of all tests. */
+    public int totalPoints() {
         return tests.stream().mapToInt(Test::points).sum();
     }
 
@@ -274,7 +287,7 @@ public record Lab(
         for (String file : listSeededScenarioFiles(node)) {
             scenarios.add(readScenario(files, file));
         }
-        List<Fixed> fixed = new ArrayList<>();
+        List<FixedRun> fixed = new ArrayList<>();
         if (node.has("fixed") && !node.get("fixed").isArray()) {
             throw new ScenarioException(
                     location + ": fixed must be a list of the scenarios that the test always runs, such as [a.yaml, {"
@@ -282,7 +295,7 @@ public record Lab(
         }
         for (JsonNode run : node.path("fixed")) {
             checkKeys(location + ", fixed", run, Set.of("scenario", "set", "sales"));
-            fixed.add(new Fixed(
+            fixed.add(new FixedRun(
                     readScenario(files, findFixedScenarioFile(run)),
                     parseSettings(run),
                     parseSales(location, run.path("sales"))));
@@ -295,7 +308,7 @@ public record Lab(
         return new Test(
                 number,
                 parseText(location, node, "name"),
-                node.has("hint") ? parseText(location, node, "hint") : new Text("", ""),
+                node.has("hint") ? parseText(location, node, "hint") : new BilingualText("", ""),
                 node.path("points").asInt(1),
                 List.copyOf(scenarios),
                 parseSettings(node),
@@ -304,10 +317,10 @@ public record Lab(
                         .equals("random"),
                 node.path("draws").asBoolean(),
                 switch (requireOneOf(location, "leader", leader, "", "agreed", "highest", "lowest")) {
-                    case "agreed" -> Leader.AGREED;
-                    case "highest" -> Leader.HIGHEST;
-                    case "lowest" -> Leader.LOWEST;
-                    default -> Leader.NOT_ASKED;
+                    case "agreed" -> ExpectedLeader.AGREED;
+                    case "highest" -> ExpectedLeader.HIGHEST;
+                    case "lowest" -> ExpectedLeader.LOWEST;
+                    default -> ExpectedLeader.NOT_ASKED;
                 },
                 node.path("messages").asLong(-1),
                 parseSales(location, node.path("sales")),
@@ -352,14 +365,14 @@ public record Lab(
         List<String> sales = new ArrayList<>();
         node.forEach(each -> sales.add(each.asText()));
         try {
-            sales.forEach(SimulatedSalesClients.Order::parse);
+            sales.forEach(SimulatedSalesClients.ScheduledSale::parse);
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(location + ": " + e.getMessage());
         }
         return List.copyOf(sales);
     }
 
-    private static Search parseSearch(String location, JsonNode node) {
+    private static ExhaustiveSearchLimits parseSearch(String location, JsonNode node) {
         long states = node.path("states").asLong();
         if (states < 1 || states > MAX_STATES) {
             throw new ScenarioException(location + ": search.states, the number of states to explore, must be from 1"
@@ -373,19 +386,19 @@ public record Lab(
             }
         });
         try {
-            return new Search(states, Bounds.parse(String.join(" ", bounds)));
+            return new ExhaustiveSearchLimits(states, Bounds.parse(String.join(" ", bounds)));
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(location + ": " + e.getMessage());
         }
     }
 
     /** Reads a text that is given either once for both languages, or separately for {@code en} and {@code pt}. */
-    private static Text parseText(String location, JsonNode node, String key) {
+    private static BilingualText parseText(String location, JsonNode node, String key) {
         JsonNode text = node.path(key);
         if (text.isTextual()) {
-            return new Text(text.asText(), text.asText());
+            return new BilingualText(text.asText(), text.asText());
         } else if (text.path("en").isTextual() && text.path("pt").isTextual()) {
-            return new Text(text.get("en").asText(), text.get("pt").asText());
+            return new BilingualText(text.get("en").asText(), text.get("pt").asText());
         }
         throw new ScenarioException(
                 location + ": " + key + " must be a text, or one for each language: { en: ..., pt: ... }");

@@ -21,7 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The files of a lab (a programming assignment), in a directory or bundled with this program.
+ * Reads the files of a lab (a programming assignment), either from a directory or from the resources bundled with this
+ * program. In the methods, {@code kernel} is the simple name of the class that students write.
  *
  * @param name the name of the lab
  * @param directory the directory that contains the lab, or null for a bundled lab
@@ -93,7 +94,10 @@ public record LabFiles(String name, Path directory) {
         return starters;
     }
 
-    /** Copies {@code lab.yaml}, the scenarios, the starters, and any of the extra files that exist. */
+    /**
+     * Copies the lab to the directory {@code to}: its {@code lab.yaml}, its scenarios, its starter classes, and those
+     * {@code extraFiles} that exist.
+     */
     public void copy(String kernel, Path to, String... extraFiles) throws IOException {
         Set<String> names = new TreeSet<>(List.of(extraFiles));
         names.add("lab.yaml");

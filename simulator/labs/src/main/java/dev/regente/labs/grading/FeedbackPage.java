@@ -48,11 +48,12 @@ final class FeedbackPage {
         }
         grade.warnings().forEach(warning -> page.append(formatHtml("<p>%s</p>\n", warning)));
         if (grade.graded()) {
-            String points = grade.formatFinalPoints(BigDecimal.valueOf(lab.points()), lab.points());
+            String points = grade.formatFinalPoints(BigDecimal.valueOf(lab.totalPoints()), lab.totalPoints());
             int penalty = grade.submission().penalty();
             page.append(formatHtml(
                     "<p><strong>%s</strong> %s</p>\n",
-                    texts.format("total", points, lab.points()), penalty == 0 ? "" : texts.format("penalty", penalty)));
+                    texts.format("total", points, lab.totalPoints()),
+                    penalty == 0 ? "" : texts.format("penalty", penalty)));
         }
         ResultCache.replaceFile(file, page.append("</html>\n").toString().getBytes(StandardCharsets.UTF_8));
     }

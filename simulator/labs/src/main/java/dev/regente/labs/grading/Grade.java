@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The grade of a submission.
+ * The result of grading one student's submission for a lab (a programming assignment).
  *
  * @param verdicts the result of each test that finished; empty if no test could run
  * @param problem the reason why some tests could not run, such as compiler errors, or null if all tests ran
- * @param graded false if grading did not finish or the teacher must review the files; such a submission has no grade,
- *     rather than zero points
+ * @param graded whether the submission has a grade. It is false if grading did not finish or the teacher must review
+ *     the files; having no grade is not the same as having zero points
  * @param warnings remarks for the student that do not affect the points
  */
 public record Grade(
@@ -24,6 +24,7 @@ public record Grade(
         boolean graded,
         List<String> warnings) {
 
+    /** Creates the result for a submission that gets no grade, for the reason given in {@code problem}. */
     public static Grade ungraded(Submission submission, List<LabTestRunner.Verdict> verdicts, String problem) {
         return new Grade(submission, List.copyOf(verdicts), problem, false, List.of());
     }

@@ -26,11 +26,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Fills in a CSV grade sheet exported from Moodle, Canvas or another learning platform.
+ * A CSV grade sheet exported from Moodle, Canvas or another learning platform. This class reads the sheet, and writes a
+ * copy with the grades filled in.
  *
  * <p>Points are scaled to the sheet's maximum grade. A generated remark that lists the failed tests is appended to the
- * teacher's own comment, and replaces the remark from an earlier grading. Rows are matched by student id, or by name if
- * the sheet lacks the platform's ids. Unmatched rows and non-numeric grades are left unchanged.
+ * teacher's own comment, and replaces the remark from an earlier grading. Rows are matched to submissions by student
+ * id, or by name if the sheet lacks the platform's ids. Rows without a submission, and grades that are not numbers, are
+ * left unchanged.
  */
 public final class GradeSheet {
     private static final Pattern IDS =
@@ -92,7 +94,8 @@ public final class GradeSheet {
         this.id = findColumn(IDS);
         this.points = column == null
                 ? findColumn(GRADES)
-                // Platforms add the assignment's number or the column's type to the heading.
+                // The heading may have extra text around the name, because platforms add the assignment's number or the
+                // column's type.
                 : findColumn(Pattern.compile("(?iu)([^:]*: ?)?" + Pattern.quote(column.strip()) + "( \\(.*)?"));
         if (points < 0) {
             throw new IllegalArgumentException(texts.format(
@@ -109,8 +112,8 @@ public final class GradeSheet {
     }
 
     /**
-     * Returns the maximum grade of a row as written in the sheet, or null if the sheet has none and the lab's points
-     * apply.
+     * Returns the maximum grade for a row: the value of {@code --out-of} if given, otherwise the maximum that the sheet
+     * states. Returns null if there is neither; the lab's points are then not scaled.
      */
     private String findMaxGrade(List<String> row) {
         if (outOf != null) {
@@ -175,11 +178,12 @@ public final class GradeSheet {
     /**
      * Writes a copy of this sheet with the grades filled in.
      *
-     * @return the names of the students who have no row, or more than one
+     * @return the names of the students whose grade could not be entered because the sheet has no row for them, or more
+     *     than one
      */
     public List<String> writeWithGrades(Path to, Lab lab, List<Grade> grades) throws IOException {
         int comment = findColumn(COMMENTS);
-        GeneratedRemarks own = new GeneratedRemarks(lab);
+        GeneratedRemarkRemover own = new GeneratedRemarkRemover(lab);
         // This collection is used only for lookups, so its undefined order cannot affect results.
         Set<String> ids = studentRows().stream().map(this::readStudentId).collect(Collectors.toSet());
         boolean numbered = grades.stream()
@@ -214,8 +218,8 @@ public final class GradeSheet {
      */
     private static String formatPoints(Grade grade, Lab lab, String maxGrade) {
         BigDecimal scale =
-                maxGrade == null ? BigDecimal.valueOf(lab.points()) : new BigDecimal(maxGrade.replace(',', '.'));
-        String points = grade.formatFinalPoints(scale, lab.points());
+                maxGrade == null ? BigDecimal.valueOf(lab.totalPoints()) : new BigDecimal(maxGrade.replace(',', '.'));
+        String points = grade.formatFinalPoints(scale, lab.totalPoints());
         return maxGrade != null && maxGrade.contains(",") ? points.replace('.', ',') : points;
     }
 
@@ -256,7 +260,8 @@ public final class GradeSheet {
     }
 
     /**
-     * Detects the field separator by finding the one that splits an early line into a header row. Defaults to a comma.
+     * Returns the field separator of a CSV text. It tries comma, semicolon and tab on the first lines, and picks the
+     * separator that yields a header row. If none does, returns a comma.
      */
     private static char detectSeparator(String text) {
         for (String line : text.lines().limit(MAX_TITLE_ROWS).toList()) {

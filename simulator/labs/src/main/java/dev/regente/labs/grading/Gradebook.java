@@ -62,16 +62,17 @@ public final class Gradebook {
         add(index, grade);
     }
 
-    /** Counts a submission as done without giving it a grade. */
-    public synchronized void skip() {
+    /** Counts a submission as done in the progress report, without giving it a grade. */
+    public synchronized void countSkippedSubmission() {
         notRegraded++;
         done++;
     }
 
     /**
-     * Retries the writes that failed earlier.
+     * Writes the feedback pages and the table again for the grades whose first write failed.
      *
-     * @throws IOException if a write fails again; the results are cached, so running the command again is quick
+     * @throws IOException if a write fails again. The teacher can then simply repeat the grading, which is quick
+     *     because the test results are cached
      */
     public synchronized void retryFailedWrites() throws IOException {
         for (Grade grade : unwritten) {
@@ -118,7 +119,9 @@ public final class Gradebook {
             List<String> row = new ArrayList<>(List.of(
                     GradeSheet.escapeFormula(grade.submission().id()),
                     GradeSheet.escapeFormula(grade.submission().name()),
-                    grade.graded() ? grade.formatFinalPoints(BigDecimal.valueOf(lab.points()), lab.points()) : "",
+                    grade.graded()
+                            ? grade.formatFinalPoints(BigDecimal.valueOf(lab.totalPoints()), lab.totalPoints())
+                            : "",
                     grade.submission().late() ? texts.format("late") : "",
                     GradeSheet.escapeFormula(grade.formatRemark(texts))));
             grade.verdicts().forEach(verdict -> row.add(Integer.toString(verdict.points())));

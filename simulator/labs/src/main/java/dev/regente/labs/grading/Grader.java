@@ -12,7 +12,7 @@ import dev.regente.labs.program.CompiledSubmission;
 import dev.regente.labs.source.JavaSource;
 import dev.regente.labs.source.PythonSubmission;
 import dev.regente.labs.source.SourceFile;
-import dev.regente.labs.source.SourceSelection;
+import dev.regente.labs.source.SourceFileSelector;
 import dev.regente.labs.source.SubmissionSources;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.submission.Submission;
@@ -35,7 +35,10 @@ import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Grades submissions, each in its own process. Thread-safe. */
+/**
+ * Grades students' submissions for a lab (a programming assignment) by compiling them and running the lab's tests. Each
+ * submission runs in its own process. This class is thread-safe.
+ */
 public final class Grader implements AutoCloseable {
     private static final String MAC = "HmacSHA256";
     /** The first random seed of the visible tests. It is the same one that {@code lab test} uses. */
@@ -112,7 +115,8 @@ public final class Grader implements AutoCloseable {
                         texts.format("not-java", String.join(", ", limitToTen(sources.otherFileNames()))));
             }
             return runTests(
-                    submission, compile(SourceSelection.of(sources.javaFiles(), lab.kernel(), starters, texts)));
+                    submission,
+                    compile(SourceFileSelector.selectFiles(sources.javaFiles(), lab.kernel(), starters, texts)));
         } catch (UnusableSubmissionException e) {
             return new Grade(submission, List.of(), e.getMessage(), !e.needsReview(), List.of());
         } catch (UnfinishedRunException e) {
@@ -141,8 +145,8 @@ public final class Grader implements AutoCloseable {
     }
 
     /**
-     * Tests a Python submission. Python code cannot be checked reliably before it runs, so the sandbox is required
-     * unless the teacher has opted out.
+     * Tests a Python submission. Unlike Java code, Python code cannot be checked reliably for forbidden operations
+     * before it runs. It therefore runs only in a sandbox, unless the teacher has allowed it to run without one.
      */
     private Grade runTests(Submission submission, PythonSubmission program) throws UnusableSubmissionException {
         if (!sandbox.providesIsolation() && !trustsPython) {

@@ -48,7 +48,10 @@ public final class ResultCache {
         Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Returns the cached grade of a submission, or null if none is cached for these files. */
+    /**
+     * Returns the cached grade of a submission. Returns null if the submission has no readable result in the cache, or
+     * if its files or the grading configuration have changed since that result was stored.
+     */
     public Grade find(Submission submission, List<? extends SourceFile> files) throws IOException {
         Path file = cacheFileOf(submission);
         if (!Files.exists(file)) {
@@ -69,7 +72,7 @@ public final class ResultCache {
             // The cached hint is already worded for the submission's programming language.
             String hint = each.path("hint").asText();
             verdicts.add(new LabTestRunner.Verdict(
-                    test.withHintAndPoints(new Lab.Text(hint, hint), test.points()),
+                    test.withHintAndPoints(new Lab.BilingualText(hint, hint), test.points()),
                     each.path("runs").asInt(),
                     each.path("seed").asLong(),
                     each.path("reason").textValue()));
@@ -79,7 +82,10 @@ public final class ResultCache {
         return new Grade(submission, verdicts, result.path("problem").textValue(), true, warnings);
     }
 
-    /** Stores a result. If the submission is ungraded, deletes its earlier result instead. */
+    /**
+     * Caches the grade that a submission has received for the given files. If the submission could not be graded,
+     * deletes its earlier result instead.
+     */
     public void store(Grade grade, List<? extends SourceFile> files) throws IOException {
         if (!grade.graded()) {
             Files.deleteIfExists(cacheFileOf(grade.submission()));

@@ -26,27 +26,42 @@ public final class Similarity {
             Set.of(("if else for while switch case return new instanceof record class true false null int "
                             + "long boolean void static send publish startTimer persist choose")
                     .split(" "));
-    /** The length of a compared sequence of tokens. Shorter ones occur in every program. */
+    /**
+     * The number of consecutive tokens that are compared as one sequence. Shorter sequences occur in every program, so
+     * they would not indicate a copy.
+     */
     private static final int SEQUENCE_LENGTH = 14;
 
     private final Set<Integer> common = new TreeSet<>();
     private final List<Fingerprint> programs = new ArrayList<>();
 
-    /** A program to compare, represented by the sorted hashes of its token sequences. */
+    /**
+     * A program to compare, represented by the sorted hashes of its token sequences.
+     *
+     * @param published whether the program is a solution from Regente's public repository, and not a submission
+     */
     public record Fingerprint(String name, List<Integer> sequences, boolean published) {
         public static Fingerprint of(String name, List<? extends SourceFile> sources) {
             return new Fingerprint(name, Similarity.hashTokenSequences(sources), false);
         }
     }
 
-    /** Two similar programs, and the percentage of the smaller one that is also in the other. */
+    /**
+     * Two similar programs.
+     *
+     * @param percent the percentage of the smaller program's token sequences that also occur in the larger program
+     */
     public record Pair(Fingerprint first, Fingerprint second, int percent) {}
 
-    /** Excludes a file that all students were given from the comparison. */
+    /**
+     * Excludes the code of a file that all students were given. That code is ignored in the programs that are added
+     * after this call.
+     */
     public void exclude(SourceFile source) {
         common.addAll(hashTokenSequences(List.of(source)));
     }
 
+    /** Adds a program to the comparison, without the token sequences of the excluded files. */
     public void add(Fingerprint program) {
         List<Integer> own = program.sequences().stream()
                 .filter(sequence -> !common.contains(sequence))
@@ -55,7 +70,7 @@ public final class Similarity {
     }
 
     /** Returns all pairs of programs whose similarity is at least {@code percent}, the most similar first. */
-    public List<Pair> findPairs(int percent) {
+    public List<Pair> findSimilarPairs(int percent) {
         List<Pair> pairs = new ArrayList<>();
         for (int i = 0; i < programs.size(); i++) {
             Fingerprint first = programs.get(i);
@@ -109,7 +124,7 @@ public final class Similarity {
     }
 
     /** Adds the solutions that are public in Regente's repository. Only their hashes are bundled, not their code. */
-    public void addPublished() {
+    public void addPublishedSolutions() {
         Resources.readText(Similarity.class, "/dev/regente/labs/published.txt")
                 .lines()
                 .forEach(line -> {

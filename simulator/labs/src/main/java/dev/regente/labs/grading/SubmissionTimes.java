@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Determines when each submission was handed in. It uses the date from the platform's export or the grade sheet, and
- * otherwise the time of the newest file. File times are ignored if they appear to be the time of the download; the
- * submission time is then unknown.
+ * Determines when each submission was handed in. It uses the date from the course platform's export or from the grade
+ * sheet. A submission without such a date gets the modification time of its newest file. However, if the file times
+ * appear to show when the teacher downloaded the submissions, they are ignored, and the time of that submission is
+ * unknown.
  */
 public final class SubmissionTimes {
     /** Files whose times lie within this window are assumed to come from one download. */
@@ -54,8 +55,8 @@ public final class SubmissionTimes {
     }
 
     /**
-     * Returns whether the file times appear to be download times: nearly all are close together, or later than the
-     * grade sheet that lists the submissions.
+     * Returns whether the file times appear to show when the teacher downloaded the submissions. This is assumed if at
+     * least 80% of the times lie within {@link #DOWNLOAD_WINDOW}, or are later than the last change of the grade sheet.
      */
     private static boolean looksLikeDownloadTimes(List<Instant> sorted, GradeSheet sheet) {
         int threshold = sorted.size() - sorted.size() / 5;

@@ -13,7 +13,7 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.core.Traffic;
 import dev.regente.sim.core.World;
-import dev.regente.sim.election.AlgorithmRun;
+import dev.regente.sim.election.AlgorithmSystemRun;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
@@ -22,7 +22,7 @@ import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.stats.RunReport;
-import dev.regente.sim.view.ViewFiles;
+import dev.regente.sim.view.RunOutputWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,8 +65,9 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
 
         /**
          * Returns the hint for a failed test. Returns an empty string after an exception or an endless loop, because
-         * {@link #reason} already names the source line and a hint about the algorithm would mislead. Sending a message
-         * to oneself counts as a mistake in the algorithm, so the hint is still returned in that case.
+         * {@link #reason} already names the source line and a hint about the algorithm would mislead. There is one
+         * special case: a node that sends a message to itself also causes an exception, but that is a mistake in the
+         * algorithm, so the hint is returned.
          */
         public String findHint(LocalizedTexts texts) {
             boolean toItself = reason.contains("a message to self") || reason.contains("a message to itself");
@@ -75,15 +76,15 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
         }
     }
 
-    /** Executes the runs of a test, and stops at the first run that fails. */
+    /** Runs a test once for each of its seeds, and stops at the first run that fails. */
     public Verdict runTest(Lab.Test test, long firstSeed) {
-        long[] seeds = test.seeds(firstSeed);
+        long[] seeds = test.listSeeds(firstSeed);
         for (int run = 0; run < seeds.length; run++) {
             Lab.Test variant = test.forSeed(seeds[run]);
             String reason;
             try {
                 reason = variant.search() == null
-                        ? run(variant, seeds[run], List.of()).reason()
+                        ? simulateAndEvaluate(variant, seeds[run], List.of()).reason()
                         : runSearch(variant, seeds[run]).reason();
             } catch (UnfinishedRunException e) {
                 if (!e.isCpuLimitExceeded()) {
@@ -110,10 +111,10 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
             searched.search().showCounterexample(test.name().en(), trace, page);
             return searched.reason();
         }
-        try (ViewFiles files = new ViewFiles(createScenario(test, seed), page, null)) {
+        try (RunOutputWriter files = new RunOutputWriter(createScenario(test, seed), page, null)) {
             List<Checker> watchers = new ArrayList<>(files.checkers());
             watchers.add(new Trace(trace));
-            Run run = run(test, seed, watchers);
+            Run run = simulateAndEvaluate(test, seed, watchers);
             files.finish(run.outcome());
             return run.reason();
         }
@@ -124,7 +125,7 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
      * JVM reports the kernels' actions to the grader, which replays and evaluates them.
      */
     public void simulate(Lab.Test test, long seed) {
-        run(test, seed, List.of());
+        simulateAndEvaluate(test, seed, List.of());
     }
 
     /** The outcome of a run, with the reason why it failed, or null if it passed. */
@@ -132,6 +133,7 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
 
     private record SearchOutcome(ReplicatedLogExplorer search, String reason) {}
 
+    /** Checks the student's kernel by exploring the possible orders of events, instead of simulating a single order. */
     private SearchOutcome runSearch(Lab.Test test, long seed) {
         kernels.beginRun(lab, test, seed);
         ReplicatedLogExplorer search = new ReplicatedLogExplorer(kernels, createScenario(test, seed), test.search());
@@ -140,7 +142,7 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
         return new SearchOutcome(search, reason);
     }
 
-    private Run run(Lab.Test test, long seed, List<Checker> watchers) {
+    private Run simulateAndEvaluate(Lab.Test test, long seed, List<Checker> watchers) {
         kernels.beginRun(lab, test, seed);
         StudentSystem system = new StudentSystem(new SimulatedSalesClients(test.sales()));
         Scenario scenario = createScenario(test, seed);
@@ -157,12 +159,12 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
         List<ScenarioSetting> settings = new ArrayList<>();
         test.settings().forEach(each -> settings.add(pickAlternative(each, seed)));
         settings.add(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel()));
-        Scenario scenario = test.scenario(seed).scenario(settings);
+        Scenario scenario = test.scenarioForSeed(seed).parseScenario(settings);
         if (test.randomIds()) {
             settings.add(new ScenarioSetting(
                     "cluster.ids",
                     generateRandomIds(scenario.cluster().ids().size(), seed).toString()));
-            scenario = test.scenario(seed).scenario(settings);
+            scenario = test.scenarioForSeed(seed).parseScenario(settings);
         }
         return scenario.withSeed(seed);
     }
@@ -190,18 +192,18 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
             return outcome.firstFailure();
         }
         Object leader = outcome.report().get("finalLeader");
-        if (test.leader() != Lab.Leader.NOT_ASKED && leader == null) {
+        if (test.leader() != Lab.ExpectedLeader.NOT_ASKED && leader == null) {
             return "leader: the running nodes do not agree on a leader";
         }
         IntSummaryStatistics running = world.nodes().stream()
                 .filter(world::isUp)
                 .mapToInt(NodeId::number)
                 .summaryStatistics();
-        if (test.leader() == Lab.Leader.HIGHEST && !leader.equals(running.getMax())) {
+        if (test.leader() == Lab.ExpectedLeader.HIGHEST && !leader.equals(running.getMax())) {
             return "leader: node " + leader + " leads, but node " + running.getMax()
                     + " is the running node with the highest id";
         }
-        if (test.leader() == Lab.Leader.LOWEST && !leader.equals(running.getMin())) {
+        if (test.leader() == Lab.ExpectedLeader.LOWEST && !leader.equals(running.getMin())) {
             return "leader: node " + leader + " leads, but node " + running.getMin()
                     + " is the running node with the lowest id";
         }
@@ -226,7 +228,8 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
         private final SimulatedAlgorithm algorithm = new PaperAlgorithm(
                 "class:" + lab.kernel(),
                 lab.title().en(),
-                // This check affects only kernels that use terms; other kernels always report term 0.
+                // The property "one-leader-per-term" is checked only for kernels that use terms; other kernels always
+                // report term 0.
                 Map.of("one-leader-per-term", Set.of()),
                 false,
                 true,
@@ -252,7 +255,7 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
 
         @Override
         public SystemRun open(Scenario scenario) {
-            return new AlgorithmRun(algorithm, scenario, (simulation, view) -> {
+            return new AlgorithmSystemRun(algorithm, scenario, (simulation, view) -> {
                 world = simulation;
                 clients.scheduleRequests(simulation, view);
             });

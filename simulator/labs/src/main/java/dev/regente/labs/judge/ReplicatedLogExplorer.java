@@ -26,7 +26,7 @@ import dev.regente.sim.explore.search.SearchResult;
 import dev.regente.sim.explore.search.ViolationPath;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.view.CounterexampleTraceConverter;
-import dev.regente.sim.view.ViewFiles;
+import dev.regente.sim.view.RunOutputWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,13 +46,13 @@ final class ReplicatedLogExplorer {
 
     private final KernelFactory kernels;
     private final Scenario.Cluster cluster;
-    private final Lab.Search search;
+    private final Lab.ExhaustiveSearchLimits search;
     private final List<String> sold;
     private KernelModel model;
     private ViolationPath<SystemState> found;
     private volatile boolean recorded;
 
-    ReplicatedLogExplorer(KernelFactory kernels, Scenario scenario, Lab.Search search) {
+    ReplicatedLogExplorer(KernelFactory kernels, Scenario scenario, Lab.ExhaustiveSearchLimits search) {
         this.kernels = kernels;
         this.cluster = scenario.cluster();
         this.search = search;
@@ -94,7 +94,7 @@ final class ReplicatedLogExplorer {
     void showCounterexample(String name, Consumer<String> trace, Path page) throws IOException {
         if (found != null) {
             found.describeSteps(model).forEach(trace);
-            ViewFiles.write(CounterexampleTraceConverter.of(name, Counterexample.of(model, found)), page, null);
+            RunOutputWriter.write(CounterexampleTraceConverter.of(name, Counterexample.of(model, found)), page, null);
         }
     }
 
@@ -122,7 +122,7 @@ final class ReplicatedLogExplorer {
         }
 
         @Override
-        public StateChecks checks() {
+        public StateChecks propertyChecks() {
             return checks;
         }
 
@@ -133,16 +133,17 @@ final class ReplicatedLogExplorer {
 
         /** Returns the client requests that a node may receive next: one for each sale. */
         @Override
-        public List<Asking> listRequests(Object application, int node, NodeState state) {
+        public List<PossibleRequest> listRequests(Object application, int node, NodeState state) {
             return sold.stream()
-                    .map(id -> new Asking(new Sale(id), application))
+                    .map(id -> new PossibleRequest(new Sale(id), application))
                     .toList();
         }
     }
 
     /**
-     * Checks the rules of {@link RecordedSalesLedger} at each step. The search stores the ledger with each state, and passes it to
-     * these methods as {@code memory}.
+     * Checks at each step that the recorded sales obey the rules of {@link RecordedSalesLedger}, which remembers the
+     * sales that each node has recorded so far. The search stores such a ledger with each state, and passes it to these
+     * methods as {@code memory}.
      */
     private final class LedgerChecks implements StateChecks {
         @Override

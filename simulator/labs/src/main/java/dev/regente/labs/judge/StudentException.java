@@ -4,8 +4,8 @@ import dev.regente.labs.text.PlainText;
 import java.util.List;
 
 /**
- * An exception from a student's class. Its stack trace has only the line in that class, and none of the simulator's
- * frames.
+ * Stands for an exception that a student's code has thrown. Its stack trace contains only the line of the student's
+ * code that was running, and none of the simulator's frames.
  */
 public final class StudentException extends RuntimeException {
     private static final List<String> FRAMEWORK_PACKAGES = List.of("java.", "javax.", "jdk.", "sun.", "dev.regente.");
@@ -17,6 +17,10 @@ public final class StudentException extends RuntimeException {
         setStackTrace(line);
     }
 
+    /**
+     * Converts an exception of the student's code. Keeps its text, shortened if it is long, and the innermost stack
+     * frame that belongs to a student's class.
+     */
     public static StudentException of(Throwable thrown) {
         return new StudentException(
                 PlainText.truncate(String.valueOf(thrown)), findStudentFrame(thrown.getStackTrace()));

@@ -41,32 +41,36 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
     @Override
     public void onNotice(Notice notice, long nanos) {
         if (notice instanceof ElectionNotice.Elected elected) {
-            report(
+            enqueueLocalizedLine(
                     elected.token() == 0 ? "node-leads" : "node-leads-in",
                     formatId(self),
                     Long.toString(elected.token()));
         } else if (notice instanceof ElectionNotice.LeaderChanged changed && !self.equals(changed.leader())) {
-            report(
+            enqueueLocalizedLine(
                     changed.leader() == null ? "node-no-leader" : "node-follows",
                     formatId(self),
                     formatId(changed.leader()));
         } else if (notice instanceof ElectionNotice.Suspected suspected) {
-            report("node-suspects", formatId(self), formatId(suspected.peer()));
+            enqueueLocalizedLine("node-suspects", formatId(self), formatId(suspected.peer()));
         } else if (notice instanceof ElectionNotice.Trusted trusted) {
-            report("node-trusts", formatId(self), formatId(trusted.peer()));
+            enqueueLocalizedLine("node-trusts", formatId(self), formatId(trusted.peer()));
         } else if (notice instanceof Sale.Recorded sale) {
-            report("node-records", formatId(self), sale.id());
+            enqueueLocalizedLine("node-records", formatId(self), sale.id());
         } else if (notice instanceof RealNodeKernelAdapter.Connected link) {
-            report(link.up() ? "node-connected" : "node-disconnected", formatId(link.peer()));
+            enqueueLocalizedLine(link.up() ? "node-connected" : "node-disconnected", formatId(link.peer()));
         } else if (notice instanceof RealNodeKernelAdapter.MessageSeen passed) {
             reportMessage(passed);
         } else if (notice instanceof RealNodeKernelAdapter.KernelStarted) {
-            report("node-begins", formatId(self));
+            enqueueLocalizedLine("node-begins", formatId(self));
         } else if (notice instanceof RealNodeKernelAdapter.Failed failed) {
-            stop(failed.reason());
+            enqueueFailureLine(failed.reason());
         }
     }
 
+    /**
+     * Enqueues a line for a message that the node has sent or received. Routine messages, such as heartbeats, are left
+     * out.
+     */
     private void reportMessage(RealNodeKernelAdapter.MessageSeen passed) {
         Object message = passed.message();
         String type = message instanceof CountedMessage counted
@@ -86,7 +90,10 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
         return node == null ? "" : Integer.toString(node.number());
     }
 
-    /** Prints a diagnostic if it holds console output of the student's code or reports an unknown message. */
+    /**
+     * Prints an explanation (a diagnostic message of the node) if it holds console output of the student's code or
+     * reports an unknown message. Ignores all other explanations.
+     */
     @Override
     public void onExplanation(Explanation explanation, long nanos) {
         if (explanation.key().equals("prints") && !explanation.details().isEmpty()) {
@@ -97,12 +104,14 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
     }
 
     /** Enqueues the localized message with the given key, with its placeholders filled in. */
-    public void report(String sentence, Object... values) {
+    public void enqueueLocalizedLine(String sentence, Object... values) {
         enqueue(texts.format(sentence, values), false);
     }
 
-    /** Enqueues the last line, which says why the node has failed. */
-    public void stop(String reason) {
+    /**
+     * Enqueues the line that says why the node has failed. {@link #printUntilStopped} returns after printing this line.
+     */
+    public void enqueueFailureLine(String reason) {
         enqueue(texts.format("node-stops", formatId(self), texts.translate(reason)), true);
     }
 

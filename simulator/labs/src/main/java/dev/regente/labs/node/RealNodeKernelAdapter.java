@@ -24,7 +24,10 @@ import java.util.TreeSet;
  * several named stores; this class writes them all to one journal.
  */
 public final class RealNodeKernelAdapter implements Kernel<Object> {
-    /** The name of the node's only store, which holds the records of all stores that the student's kernel uses. */
+    /**
+     * The name of the node's only real store, the journal. It holds the records of all stores that the student's kernel
+     * uses.
+     */
     public static final String STORE = "records";
 
     private static final String WAIT = "$wait";
@@ -129,8 +132,9 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
     }
 
     /**
-     * The interface through which the student's kernel sends messages, sets timers and stores data. It rejects unknown
-     * recipients as the simulator does, and writes all stores to the journal.
+     * The interface through which the student's kernel sends messages, sets timers and stores data. Like the simulator,
+     * it rejects a message to a node that does not exist. It writes the records of all the student's stores to the one
+     * journal.
      */
     private final class StudentHost implements Host<Object> {
         private final Host<Object> host;

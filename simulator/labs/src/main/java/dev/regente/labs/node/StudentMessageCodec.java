@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Encodes the messages of a student's algorithm for the network. Java and Python use the same JSON format, so a Java
- * record and a Python dataclass with the same names are compatible.
+ * Encodes and decodes the messages of a student's algorithm for the network. Java and Python solutions use the same
+ * JSON format, so a Java record and a Python dataclass are compatible if they have the same class name and field names.
+ *
+ * @param reader converts a parsed JSON value to a message
  */
 public record StudentMessageCodec(Function<Value, Object> reader) implements MessageCodec<Object> {
     public static final StudentMessageCodec PYTHON = new StudentMessageCodec(JsonMessage::new);

@@ -15,11 +15,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A child JVM that compiles or runs a submission in the sandbox. It has a small heap, no environment variables and an
- * empty working directory.
+ * A child JVM that compiles or runs a student's submission in a {@link Sandbox}. It has a small heap, no environment
+ * variables and an empty working directory.
  */
 public final class ChildJvm implements AutoCloseable {
-    /** The class path of this JVM, for a process that starts in another directory. */
+    /**
+     * The class path of the current JVM with absolute paths, so that it also works for a process that starts in another
+     * directory.
+     */
     public static final String CLASS_PATH = Stream.of(
                     System.getProperty("java.class.path").split(File.pathSeparator))
             .map(entry -> Path.of(entry).toAbsolutePath().toString())
@@ -55,8 +58,8 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     /**
-     * Kills the process after the given number of seconds, replacing any earlier limit. This only guards against
-     * processes that hang.
+     * Schedules the process to be killed after the given number of seconds of wall-clock time, and cancels any earlier
+     * such limit. The only purpose of this limit is to stop a process that hangs.
      */
     void killAfter(long seconds, ScheduledExecutorService timer) {
         if (timeout != null) {
@@ -71,6 +74,7 @@ public final class ChildJvm implements AutoCloseable {
                 TimeUnit.SECONDS);
     }
 
+    /** Returns the channel to the child JVM, which uses that JVM's standard input and output. */
     GraderChannel wire() {
         return wire;
     }

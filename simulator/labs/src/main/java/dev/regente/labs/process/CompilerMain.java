@@ -12,7 +12,10 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The main class of the JVM that compiles and checks submissions, without running any of them. */
+/**
+ * The main class of the child JVM that the grader starts to compile students' submissions and to check their byte code.
+ * This JVM never runs a submission.
+ */
 final class CompilerMain {
     private static final long MAX_SECONDS = 30;
 

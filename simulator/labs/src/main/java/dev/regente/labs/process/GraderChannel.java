@@ -23,11 +23,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The binary channel between the grader and a submission's JVM. It carries only numbers, strings and plain values, so
- * no object of the student's classes leaves that JVM. A short string that was sent before is replaced by its index.
+ * The binary channel between the grader and the child JVM that compiles or runs a submission. It carries only numbers,
+ * strings and plain values, so no object of the student's classes leaves the child JVM. A short string is sent in full
+ * only once; after that, only its index in a cache is sent.
  *
- * <p>All methods throw {@link UncheckedIOException} if the connection has ended or is broken: most are called from
- * event handlers of the simulation, which cannot throw checked exceptions.
+ * <p>All methods throw {@link UncheckedIOException} if the connection has ended or is broken. The exception is
+ * unchecked because most methods are called from event handlers of the simulation, which cannot throw checked
+ * exceptions.
  */
 final class GraderChannel {
     private static final int MAX_BYTES = 16 << 20;
@@ -37,10 +39,10 @@ final class GraderChannel {
     private static final RecordValueConverter RECORDS = new RecordValueConverter(List.of(
             Setting.class,
             Lab.class,
-            Lab.Text.class,
+            Lab.BilingualText.class,
             Lab.Test.class,
-            Lab.Leader.class,
-            Lab.Fixed.class,
+            Lab.ExpectedLeader.class,
+            Lab.FixedRun.class,
             FollowedLeaderCheck.Rule.class,
             ScenarioSource.class,
             ScenarioSetting.class));
@@ -61,14 +63,14 @@ final class GraderChannel {
         this.out = out;
     }
 
-    private void write(int octet) {
+    private void writeByte(int octet) {
         if (size == written.length) {
             flush();
         }
         written[size++] = (byte) octet;
     }
 
-    private int read() {
+    private int readByte() {
         if (next == end) {
             fillBuffer();
         }
@@ -89,7 +91,7 @@ final class GraderChannel {
     }
 
     /** Returns the exception for a message that breaks the protocol. */
-    static UncheckedIOException protocolError(String why) {
+    static UncheckedIOException createProtocolError(String why) {
         return new UncheckedIOException(new IOException(why));
     }
 
@@ -104,32 +106,34 @@ final class GraderChannel {
         }
     }
 
+    /** Writes a number in a variable-length (zigzag) encoding, in which numbers near zero take the fewest bytes. */
     GraderChannel writeLong(long value) {
         long rest = (value << 1) ^ (value >> 63);
         while ((rest & ~0x7FL) != 0) {
-            write((int) (rest & 0x7F) | 0x80);
+            writeByte((int) (rest & 0x7F) | 0x80);
             rest >>>= 7;
         }
-        write((int) rest);
+        writeByte((int) rest);
         return this;
     }
 
     long readLong() {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
-            int octet = read();
+            int octet = readByte();
             value |= (octet & 0x7FL) << shift;
             if (octet >= 0) {
                 return (value >>> 1) ^ -(value & 1);
             }
         }
-        throw protocolError("Corrupt data between the grader and the submission: an integer is longer than ten bytes");
+        throw createProtocolError(
+                "Corrupt data between the grader and the submission: an integer is longer than ten bytes");
     }
 
     int readInt() {
         long value = readLong();
         if (value != (int) value) {
-            throw protocolError("Expected a 32-bit integer but received " + value);
+            throw createProtocolError("Expected a 32-bit integer but received " + value);
         }
         return (int) value;
     }
@@ -157,7 +161,7 @@ final class GraderChannel {
     String readString() {
         int known = readInt();
         if (known < 0 || known > receivedStrings.size()) {
-            throw protocolError("Corrupt data between the grader and the submission: there is no cached string"
+            throw createProtocolError("Corrupt data between the grader and the submission: there is no cached string"
                     + " number " + known);
         } else if (known > 0) {
             return receivedStrings.get(known - 1);
@@ -178,18 +182,18 @@ final class GraderChannel {
         try {
             return Enum.valueOf(type, name);
         } catch (IllegalArgumentException e) {
-            throw protocolError(
+            throw createProtocolError(
                     "Received an unknown constant of " + type.getSimpleName() + ": " + PlainText.truncate(name));
         }
     }
 
     GraderChannel writeBytes(byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
-            throw protocolError("Cannot send " + bytes.length + " bytes at once; the limit is " + MAX_BYTES);
+            throw createProtocolError("Cannot send " + bytes.length + " bytes at once; the limit is " + MAX_BYTES);
         }
         writeLong(bytes.length);
         for (byte octet : bytes) {
-            write(octet);
+            writeByte(octet);
         }
         return this;
     }
@@ -197,11 +201,11 @@ final class GraderChannel {
     byte[] readBytes() {
         int length = readInt();
         if (length < 0 || length > MAX_BYTES) {
-            throw protocolError("Expected a length from 0 to " + MAX_BYTES + " but received " + length);
+            throw createProtocolError("Expected a length from 0 to " + MAX_BYTES + " but received " + length);
         }
         byte[] bytes = new byte[length];
         for (int i = 0; i < length; i++) {
-            bytes[i] = (byte) read();
+            bytes[i] = (byte) readByte();
         }
         return bytes;
     }
@@ -214,7 +218,7 @@ final class GraderChannel {
         try {
             return ValueCodec.decode(readBytes());
         } catch (IllegalArgumentException e) {
-            throw protocolError("Corrupt data between the grader and the submission: a value cannot be decoded");
+            throw createProtocolError("Corrupt data between the grader and the submission: a value cannot be decoded");
         }
     }
 

@@ -25,21 +25,19 @@ import java.util.function.Supplier;
 
 /**
  * The main class of the child JVM that runs a student's kernels and reports their effects (sent messages, timers,
- * writes and notices) to the grader.
+ * writes and notices) to the grader. A kernel is the student's algorithm, written as a deterministic state machine. A
+ * notice is an event that a kernel publishes on its own node, such as "elected".
  *
- * <p>For a hidden test or a state search, the grader runs the simulation and sends one event at a time, so this JVM
- * never sees the scenario. For other tests, this JVM simulates the whole run and streams the effects, which the grader
- * replays and checks. That saves a round trip per event.
- *
- * <p>A kernel is the student's algorithm, written as a deterministic state machine. A notice is an event that a kernel
- * publishes on its own node, such as "elected".
+ * <p>For most tests, this JVM simulates the whole run and streams the effects, which the grader replays and checks.
+ * That saves a round trip per event. For a test that is hidden from the students, or one that searches all orders of
+ * events, the grader runs the simulation and sends one event at a time, so this JVM never sees the scenario.
  */
 final class KernelMain {
     private static final long MAX_HANDLER_SECONDS = 5;
 
     private final GraderChannel wire;
     private final CpuTimeWatchdog limit;
-    private final List<ReportedKernel> kernels = new ArrayList<>();
+    private final List<ReportingKernel> kernels = new ArrayList<>();
     private SentMessages messages = new SentMessages(false);
     private KernelFactory factory;
 
@@ -48,15 +46,18 @@ final class KernelMain {
         this.limit = limit;
     }
 
-    /** Runs the class that the grader sends. */
+    /**
+     * Serves the requests that the grader sends to standard input, such as loading the student's classes or handling an
+     * event.
+     */
     public static void main(String[] args) {
         PrintStream report = System.err;
         GraderChannel wire = new GraderChannel(System.in, new FileOutputStream(FileDescriptor.out));
         OutputCapture.captureStandardStreams();
-        new KernelMain(wire, CpuTimeWatchdog.start(report, MAX_HANDLER_SECONDS)).serve();
+        new KernelMain(wire, CpuTimeWatchdog.start(report, MAX_HANDLER_SECONDS)).serveGraderRequests();
     }
 
-    private void serve() {
+    private void serveGraderRequests() {
         while (true) {
             Opcode request = Opcode.read(wire);
             switch (request) {
@@ -64,19 +65,20 @@ final class KernelMain {
                 case BEGIN -> resetRun(wire.readBoolean());
                 case CREATE -> runIgnoringFailure(() -> createKernel(wire.readRecord(Setting.class)));
                 case EVENT -> {
-                    ReportedKernel kernel = kernels.get(wire.readInt());
+                    ReportingKernel kernel = kernels.get(wire.readInt());
                     long now = wire.readLong();
                     Event<Object> event = readEvent();
-                    runIgnoringFailure(() -> kernel.handle(event, null, now));
+                    runIgnoringFailure(() -> kernel.handleEvent(event, null, now));
                 }
                 case SAVE -> runIgnoringFailure(kernels.get(wire.readInt())::save);
                 case RESTORE -> {
-                    ReportedKernel kernel = kernels.get(wire.readInt());
+                    ReportingKernel kernel = kernels.get(wire.readInt());
                     Value state = wire.readValue();
                     runIgnoringFailure(() -> kernel.restore(state));
                 }
                 case SIMULATE -> simulateLocally();
-                default -> throw GraderChannel.protocolError("Expected a request from the grader but got " + request);
+                default ->
+                    throw GraderChannel.createProtocolError("Expected a request from the grader but got " + request);
             }
             wire.flush();
         }
@@ -112,7 +114,7 @@ final class KernelMain {
 
     private Kernel<Object> createKernel(Setting setting) {
         return runAndReport(() -> {
-            ReportedKernel kernel = new ReportedKernel(kernels.size(), (StudentKernel) factory.createKernel(setting));
+            ReportingKernel kernel = new ReportingKernel(kernels.size(), (StudentKernel) factory.createKernel(setting));
             kernels.add(kernel);
             return kernel;
         });
@@ -149,11 +151,11 @@ final class KernelMain {
     }
 
     /** Wraps a student's kernel and reports its effects to the grader. */
-    private final class ReportedKernel implements Kernel<Object> {
+    private final class ReportingKernel implements Kernel<Object> {
         private final int number;
         private final StudentKernel kernel;
 
-        ReportedKernel(int number, StudentKernel kernel) {
+        ReportingKernel(int number, StudentKernel kernel) {
             this.number = number;
             this.kernel = kernel;
         }
@@ -163,10 +165,10 @@ final class KernelMain {
         public void on(Event<Object> event, Host<Object> host) {
             long now = host.now();
             Opcode.CALL.write(wire).writeLong(number).writeLong(now);
-            handle(event, host, now);
+            handleEvent(event, host, now);
         }
 
-        void handle(Event<Object> event, Host<Object> localHost, long now) {
+        void handleEvent(Event<Object> event, Host<Object> localHost, long now) {
             runAndReport(() -> {
                 kernel.on(event, new ReportingHost(wire, messages, localHost, now));
                 return null;
@@ -208,7 +210,7 @@ final class KernelMain {
             case "up" -> new Event.LinkUp<>(NodeId.of(wire.readInt()));
             case "down" -> new Event.LinkDown<>(NodeId.of(wire.readInt()));
             case "sale" -> new Event.Asked<>(new Sale(wire.readString().intern()));
-            default -> throw GraderChannel.protocolError("Received an unknown event type: " + kind);
+            default -> throw GraderChannel.createProtocolError("Received an unknown event type: " + kind);
         };
     }
 }

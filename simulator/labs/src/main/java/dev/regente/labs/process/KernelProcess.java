@@ -22,9 +22,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
 /**
- * Runs a student's class in a {@link ChildJvm}, and restarts that JVM if it has exited. The kernels created here are
- * proxies that replay the effects (sent messages, timers, writes and notices) of the student's kernels. {@link
- * KernelMain} describes the protocol.
+ * The grader's side of the child JVM ({@link ChildJvm}) that runs a student's Java class. It starts that JVM for the
+ * first run, and again whenever the JVM has exited. The kernels that this class creates are proxies: each reads the
+ * effects (sent messages, timers, writes and notices) that the student's kernel has reported, and applies them to the
+ * grader's simulation. {@link KernelMain} is the child's side, and describes the protocol.
  *
  * <p>A kernel is the student's algorithm, written as a deterministic state machine. A notice is an event that a kernel
  * publishes on its own node, such as "elected".
@@ -107,13 +108,13 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
     public void endRun() {
         communicateWithChild(() -> {
             while (childSimulates && !ended) {
-                skipMessage(Opcode.read(wire));
+                discardChildMessage(Opcode.read(wire));
             }
             return null;
         });
     }
 
-    private void skipMessage(Opcode op) {
+    private void discardChildMessage(Opcode op) {
         switch (op) {
             case END -> ended = true;
             case CALL -> {
@@ -128,8 +129,11 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
     }
 
     /**
-     * Reads and applies the effects of one step. Effects after an error are discarded. Returns the saved state, if the
-     * step reported one.
+     * Reads the effects that the child JVM reports for one call of the student's code, and applies them to {@code
+     * host}. If the simulator rejects an effect, the remaining effects are discarded, and the error is thrown at the
+     * end.
+     *
+     * @return the kernel's state if the call was {@code save()}, and otherwise null
      */
     private Value applyEffects(Host<MessageHandle> host) {
         RuntimeException error = null;
@@ -169,7 +173,10 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
                 : new StudentException(text);
     }
 
-    /** Reads an effect and applies it, unless the host is null. */
+    /**
+     * Reads one effect from the child JVM and applies it to {@code host}. If {@code host} is null, the effect is read
+     * and discarded.
+     */
     private void readAndApplyEffect(Opcode op, Host<MessageHandle> host) {
         switch (op) {
             case SEND -> {
@@ -221,7 +228,8 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
                     host.explain(Explanation.of(key));
                 }
             }
-            default -> throw GraderChannel.protocolError("Expected an effect from the submission's JVM but got " + op);
+            default ->
+                throw GraderChannel.createProtocolError("Expected an effect from the submission's JVM but got " + op);
         }
     }
 
@@ -254,7 +262,12 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
         }
     }
 
-    /** A handle for a message. The message itself stays in the student's JVM. */
+    /**
+     * Stands in for a message in the grader's simulation. The message itself stays in the child JVM.
+     *
+     * @param number the number by which the child JVM finds the message
+     * @param ids the number of node ids that the message carries
+     */
     private record MessageHandle(int number, String type, CountedMessage.Purpose purpose, int ids)
             implements CountedMessage {
         @Override
@@ -275,7 +288,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
         public void on(Event<MessageHandle> event, Host<MessageHandle> host) {
             communicateWithChild(() -> {
                 if (childSimulates) {
-                    expectCall(host.now());
+                    verifyChildHandledSameEvent(host.now());
                 } else {
                     Opcode.EVENT.write(wire).writeLong(number).writeLong(host.now());
                     writeEvent(event);
@@ -286,10 +299,10 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
         }
 
         /**
-         * Verifies that the child JVM's simulation had the same event. A mismatch means that the submission has
-         * tampered with the run.
+         * Verifies that the next event in the child JVM's simulation was for this kernel and at the time {@code now}.
+         * Both JVMs simulate the same run, so a mismatch means that the submission has tampered with the run.
          */
-        private void expectCall(long now) {
+        private void verifyChildHandledSameEvent(long now) {
             Opcode op = ended ? Opcode.END : Opcode.read(wire);
             if (op == Opcode.THREW) {
                 throw readException();
@@ -297,7 +310,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
                 ended = true;
                 throw new StudentException("the submission's process ended the run earlier than the grader expected");
             } else if (op != Opcode.CALL || wire.readInt() != number || wire.readLong() != now) {
-                throw GraderChannel.protocolError(
+                throw GraderChannel.createProtocolError(
                         "the submission's process reported an event that the grader did not expect");
             }
         }

@@ -8,8 +8,8 @@ import dev.regente.sim.algorithm.paper.Sale;
 import java.util.Objects;
 
 /**
- * Serializes the notices (events that a student's algorithm publishes, such as "elected") that lab tests evaluate.
- * Other notices are not sent to the grader.
+ * Encodes and decodes the notices that the JVM running a student's algorithm sends to the grader. A notice is an event
+ * that the algorithm publishes, such as "elected". Only the kinds of notice that lab tests evaluate are sent.
  */
 final class NoticeCodec {
     private NoticeCodec() {}
@@ -64,7 +64,7 @@ final class NoticeCodec {
             case "suspected" -> new ElectionNotice.Suspected(NodeId.of(wire.readInt()), wire.readString());
             case "trusted" -> new ElectionNotice.Trusted(NodeId.of(wire.readInt()));
             case "recorded" -> new Sale.Recorded(wire.readString());
-            default -> throw GraderChannel.protocolError("Received an unknown notice type: " + kind);
+            default -> throw GraderChannel.createProtocolError("Received an unknown notice type: " + kind);
         };
     }
 }

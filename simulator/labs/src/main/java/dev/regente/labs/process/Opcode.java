@@ -25,6 +25,9 @@ enum Opcode {
     THREW,
     END;
 
+    /**
+     * Writes this opcode to begin a message. Returns {@code wire}, so that the caller can append the message's fields.
+     */
     GraderChannel write(GraderChannel wire) {
         return wire.writeEnum(this);
     }
@@ -34,10 +37,10 @@ enum Opcode {
     }
 
     /** Reads the next opcode, and throws if it is not this one. */
-    void expect(GraderChannel wire) {
+    void readAndVerify(GraderChannel wire) {
         Opcode found = read(wire);
         if (found != this) {
-            throw GraderChannel.protocolError("Expected opcode " + this + " but got " + found);
+            throw GraderChannel.createProtocolError("Expected opcode " + this + " but got " + found);
         }
     }
 }

@@ -26,10 +26,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Runs a student's Python class in a separate process that has only the standard library. The simulation stays in this
- * JVM, so the process sees the events of a test but not its scenario.
- *
- * <p>A kernel is the student's algorithm, written as a deterministic state machine.
+ * Creates the kernels of a student's Python solution. A kernel is the student's algorithm, written as a deterministic
+ * state machine. The kernels run in a separate Python process that has only the standard library. The simulation stays
+ * in this JVM, so the process sees the events of a test but not its scenario.
  */
 public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
     private final KernelLaunchSpec launch;
@@ -52,7 +51,7 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
     /** Creates a factory without a sandbox, for students who test their own code. */
     public static PythonKernelFactory createLocal(PythonSubmission student) {
         KernelLaunchSpec launch = PythonInstallation.find()
-                .createLaunch(student.files(), student.kernel(), true, command -> {
+                .createLaunchSpec(student.files(), student.kernel(), true, command -> {
                     ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
                     builder.environment().keySet().removeIf(name -> name.startsWith("PYTHON"));
                     return builder;
@@ -78,7 +77,7 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
         Function<List<String>, ProcessBuilder> builder =
                 command -> sandbox.createProcessBuilder(sandbox.wrapCommand(command, visible))
                         .redirectError(ProcessBuilder.Redirect.DISCARD);
-        return new PythonKernelFactory(python.createLaunch(student.files(), student.kernel(), true, builder), true);
+        return new PythonKernelFactory(python.createLaunchSpec(student.files(), student.kernel(), true, builder), true);
     }
 
     /**

@@ -9,21 +9,24 @@ import dev.regente.sim.algorithm.paper.CountedMessage;
 import java.util.Objects;
 
 /**
- * The {@link Host} of a student's kernel in the child JVM, which reports each effect (such as sending a message or
- * starting a timer) to the grader. If the child JVM simulates the run, its simulator also applies the effect and
- * provides the result. Otherwise the grader provides the result.
+ * The {@link Host} that a student's kernel uses while it runs in a child JVM of the grader. A kernel is the student's
+ * algorithm, written as a deterministic state machine, and the host is the interface through which it sends messages,
+ * starts timers and stores data. This host reports each such call to the grader.
  *
- * <p>A kernel is the student's algorithm, written as a deterministic state machine.
+ * <p>Either of the two JVMs may run the simulation. If the child JVM does, this host also forwards each call to {@code
+ * localHost}, which provides the return value. Otherwise the grader sends the return value.
  *
+ * @param wire the channel to the grader
  * @param messages the sent messages, which the grader refers to by index; unused if the child JVM simulates the run
  * @param localHost the host of the child JVM's simulator, or null if the grader simulates the run
+ * @param now the simulated time of the event that the kernel is handling, in nanoseconds
  */
 record ReportingHost(GraderChannel wire, SentMessages messages, Host<Object> localHost, long now)
         implements Host<Object> {
 
     private long awaitAnswer() {
         wire.flush();
-        Opcode.ANSWER.expect(wire);
+        Opcode.ANSWER.readAndVerify(wire);
         return wire.readLong();
     }
 

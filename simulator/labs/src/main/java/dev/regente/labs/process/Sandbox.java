@@ -39,11 +39,14 @@ public final class Sandbox implements AutoCloseable {
         this.prefix = prefix;
     }
 
-    /** Creates a sandbox, or one that does not {@linkplain #providesIsolation isolate} if this system cannot provide it. */
+    /**
+     * Creates a sandbox. If this system does not support user namespaces, the returned object still runs programs, but
+     * without isolation, and its {@link #providesIsolation} returns false.
+     */
     public static Sandbox create() throws IOException {
         Path directory = Files.createTempDirectory("regente-lab");
         Sandbox sandbox = new Sandbox(directory, prepareCommandPrefix(directory));
-        String failure = File.separatorChar == '/' ? sandbox.tryStart() : "";
+        String failure = File.separatorChar == '/' ? sandbox.tryStartingTestProgram() : "";
         if (failure == null) {
             return sandbox;
         }
@@ -52,14 +55,14 @@ public final class Sandbox implements AutoCloseable {
         return none;
     }
 
-    /** Returns why there is no sandbox, and how to get one. */
+    /** Returns a message for the user that says why isolation is unavailable on this system, and how to enable it. */
     public String explainUnavailable(LocalizedTexts texts) {
         return startError == null ? texts.format("sandbox-needs-linux") : texts.format("sandbox-refused", startError);
     }
 
     /**
-     * Creates a sandbox that runs programs as the user {@code nobody}, for root in a container without namespaces. The
-     * programs keep network access.
+     * Creates a weaker sandbox that only runs programs as the user {@code nobody}. Use it when the grader runs as root
+     * in a container that does not allow namespaces. The programs keep their network access.
      */
     public static Sandbox createAsNobody() throws IOException {
         Path directory = Files.createTempDirectory("regente-lab");
@@ -111,6 +114,10 @@ public final class Sandbox implements AutoCloseable {
         return builder;
     }
 
+    /**
+     * Creates the sandbox's script and directories in {@code directory}. Returns the arguments to put before a command
+     * so that it runs in the sandbox, or an empty list on Windows.
+     */
     private static List<String> prepareCommandPrefix(Path directory) throws IOException {
         Files.createDirectory(directory.resolve("empty"));
         if (File.separatorChar != '/') {
@@ -178,7 +185,7 @@ public final class Sandbox implements AutoCloseable {
     }
 
     /** Tries to start a program in the sandbox. Returns the error, or null on success. */
-    private String tryStart() {
+    private String tryStartingTestProgram() {
         try {
             Process process = new ProcessBuilder(wrapCommand(List.of("true")))
                     .redirectErrorStream(true)

@@ -19,8 +19,8 @@ final class SentMessages {
     /**
      * Creates an empty store.
      *
-     * @param search whether equal messages get the same number; the model checker needs this to recognize states that
-     *     it has already visited
+     * @param search whether the run is a state search by the model checker. If so, equal messages get the same number,
+     *     which the model checker needs to recognize states that it has already visited
      */
     SentMessages(boolean search) {
         this.search = search;

@@ -32,7 +32,10 @@ public record CompiledSubmission(String className, Map<String, byte[]> classes, 
     private static final Pattern PRINTS =
             Pattern.compile(".*: uses (System\\.(out|err)|PrintStream\\.(print(ln|f)?|format|append|flush|write));.*");
 
-    /** Loads the student's classes from memory. Regente's own classes take precedence. */
+    /**
+     * Loads the student's classes from memory. If Regente has a class with the same name, Regente's class is loaded
+     * instead.
+     */
     private static final class Loader extends ClassLoader {
         private final Map<String, byte[]> classes;
 
@@ -113,13 +116,16 @@ public record CompiledSubmission(String className, Map<String, byte[]> classes, 
         return constructor;
     }
 
-    /** Returns a factory that runs the class in this JVM. */
+    /**
+     * Loads the student's classes, and returns a factory that creates the student's kernels (instances of the
+     * algorithm) in this JVM.
+     */
     public KernelFactory createLocalFactory() {
-        return createLocalFactory(load());
+        return createLocalFactory(loadClasses());
     }
 
     /** Loads the classes with a new class loader, without initializing them. */
-    public List<Class<?>> load() {
+    public List<Class<?>> loadClasses() {
         Loader loader = new Loader(classes);
         List<Class<?>> loaded = new ArrayList<>();
         try {
@@ -132,7 +138,10 @@ public record CompiledSubmission(String className, Map<String, byte[]> classes, 
         return loaded;
     }
 
-    /** Returns a factory that runs the classes that {@link #load} has returned. */
+    /**
+     * Returns a factory that creates the student's kernels in this JVM, from the classes that {@link #loadClasses} has
+     * returned.
+     */
     public KernelFactory createLocalFactory(List<Class<?>> loaded) {
         try {
             Constructor<?> constructor =

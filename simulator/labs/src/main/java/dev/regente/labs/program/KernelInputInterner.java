@@ -11,8 +11,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Interns the node ids and strings that are passed to a student's class. A solution that compares them with {@code ==}
- * then behaves the same whether the simulator runs in this JVM or, as in a hidden test, in the grader's JVM.
+ * Interns the node ids and strings that are passed to a student's class, so that equal values are the same object. Some
+ * students compare these values with {@code ==}. Without interning, such a solution could behave differently when the
+ * simulator runs in this JVM than when it runs in the grader's JVM and the values are deserialized, as in a hidden
+ * test.
  */
 final class KernelInputInterner {
     // This collection is used only for lookups, so its undefined order cannot affect results.

@@ -15,7 +15,10 @@ public final class OutputCapture extends OutputStream {
 
     private OutputCapture() {}
 
-    /** Replaces the standard streams of this JVM. */
+    /**
+     * Replaces {@code System.out} and {@code System.err}, so that each printed line goes to the consumer that the
+     * printing thread has set with {@link #redirectTo}. If the thread has no consumer, the line is discarded.
+     */
     public static void captureStandardStreams() {
         PrintStream stream = new PrintStream(new OutputCapture(), true, StandardCharsets.UTF_8);
         System.setOut(stream);

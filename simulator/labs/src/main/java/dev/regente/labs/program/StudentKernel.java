@@ -18,12 +18,14 @@ import java.util.function.Supplier;
  * Wraps a student's kernel (the state machine that implements a lab's algorithm) to capture what it prints, and to
  * rethrow its exceptions as {@link StudentException}.
  *
+ * @param interner makes equal node ids and strings in the kernel's input the same object, in case the student compares
+ *     them with {@code ==}
  * @param kernel the instance of the student's class
  */
 public record StudentKernel(KernelInputInterner interner, Kernel<Object> kernel) implements Kernel<Object> {
 
     /** Creates a kernel with the constructor of the student's class. */
-    @SuppressWarnings("unchecked") // a kernel gets only messages that kernels of its class sent
+    @SuppressWarnings("unchecked") // a kernel receives only messages from kernels of its own class
     static StudentKernel create(Constructor<?> constructor, Setting setting, KernelInputInterner interner) {
         return new StudentKernel(interner, (Kernel<Object>) wrapExceptions(() -> {
             try {

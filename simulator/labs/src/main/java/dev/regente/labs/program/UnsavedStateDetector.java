@@ -8,7 +8,7 @@ import dev.regente.labs.definition.Lab;
 import dev.regente.labs.judge.KernelFactory;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.algorithm.paper.Setting;
-import dev.regente.sim.determinism.UnsavedFields;
+import dev.regente.sim.determinism.UnsavedFieldFinder;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -20,7 +20,10 @@ import java.util.concurrent.ConcurrentSkipListSet;
  * <p>A kernel is the student's algorithm, written as a deterministic state machine.
  */
 public final class UnsavedStateDetector implements KernelFactory {
-    /** How many events of each run are checked. A check costs much more than handling an event. */
+    /**
+     * The number of events at the start of each run after which the kernel's fields are checked. The number is limited
+     * because a check costs much more than handling an event.
+     */
     private static final int CHECKED_EVENTS = 200;
 
     private final KernelFactory kernels;
@@ -77,8 +80,8 @@ public final class UnsavedStateDetector implements KernelFactory {
 
     private void collectUnsavedFields(StudentKernel student, Setting setting) {
         try {
-            fields.addAll(
-                    UnsavedFields.find(student.kernel(), ((StudentKernel) kernels.createKernel(setting)).kernel()));
+            fields.addAll(UnsavedFieldFinder.findUnsavedFields(
+                    student.kernel(), ((StudentKernel) kernels.createKernel(setting)).kernel()));
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             fields.add("(" + e.getClass().getSimpleName() + ")");
         }

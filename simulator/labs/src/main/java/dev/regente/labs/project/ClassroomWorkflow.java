@@ -4,7 +4,10 @@ import dev.regente.labs.definition.Lab;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** Writes a GitHub Actions workflow that tests and scores each push of a student. */
+/**
+ * Generates the GitHub Actions workflow for GitHub Classroom that runs a lab's tests and awards points each time a
+ * student pushes.
+ */
 public final class ClassroomWorkflow {
     /** The path at which GitHub Classroom expects the workflow in a repository. */
     public static final String FILE = ".github/workflows/classroom.yml";

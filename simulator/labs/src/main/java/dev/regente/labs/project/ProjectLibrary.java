@@ -45,7 +45,10 @@ public final class ProjectLibrary {
 
     private ProjectLibrary() {}
 
-    /** Writes the repository into the directory {@code repository}. */
+    /**
+     * Writes a Maven repository with the artifacts {@code election-lib} and {@code simulator-core} into the directory
+     * {@code repository}.
+     */
     public static void write(Path repository, String version) throws IOException {
         write(repository, "election-lib", version, Resources.findCodeLocation(Kernel.class));
         write(repository, "simulator-core", version, Resources.findCodeLocation(Setting.class));
@@ -81,6 +84,7 @@ public final class ProjectLibrary {
         return sources;
     }
 
+    /** Returns the contents of all files below a directory, by their relative paths. */
     public static Map<String, byte[]> readAllFiles(Path directory) throws IOException {
         Map<String, byte[]> files = new TreeMap<>();
         try (Stream<Path> all = Files.walk(directory)) {
@@ -91,6 +95,7 @@ public final class ProjectLibrary {
         return files;
     }
 
+    /** Returns the bytes of a jar that contains the given files, whose keys are the paths within the jar. */
     public static byte[] createJar(Map<String, byte[]> files) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {

@@ -7,7 +7,7 @@ import dev.regente.labs.node.StudentMessageCodec;
 import dev.regente.labs.process.PythonKernelFactory;
 import dev.regente.labs.program.CompiledSubmission;
 import dev.regente.labs.source.PythonSubmission;
-import dev.regente.labs.source.SourceSelection;
+import dev.regente.labs.source.SourceFileSelector;
 import dev.regente.labs.source.SubmissionSources;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
@@ -47,8 +47,10 @@ public record StudentProject(Lab lab, KernelFactory kernels, StudentMessageCodec
             return new StudentProject(lab.withPythonHints(), kernels, StudentMessageCodec.PYTHON, List.of());
         }
         CompiledSubmission program = CompiledSubmission.compile(
-                SourceSelection.of(sources.javaFiles(), lab.kernel(), List.of(), texts), lab.kernel(), texts);
-        List<Class<?>> classes = program.load();
+                SourceFileSelector.selectFiles(sources.javaFiles(), lab.kernel(), List.of(), texts),
+                lab.kernel(),
+                texts);
+        List<Class<?>> classes = program.loadClasses();
         return new StudentProject(
                 lab, program.createLocalFactory(classes), StudentMessageCodec.forJava(classes), program.warnings());
     }

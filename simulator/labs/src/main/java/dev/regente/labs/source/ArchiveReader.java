@@ -98,7 +98,11 @@ public final class ArchiveReader {
         }
     }
 
-    /** Reads a zip file through its central directory, because the header of an entry may omit the entry's size. */
+    /**
+     * Reads a zip archive. The stream is first copied to a temporary file, so that the archive's central directory (its
+     * index, at the end) can be used. Reading the stream directly is unreliable, because the header of an entry may
+     * omit the entry's size.
+     */
     private void readZip(String name, InputStream content, Visitor visitor) throws IOException {
         Path copy = Files.createTempFile("regente-lab", ".zip");
         try {
@@ -123,7 +127,8 @@ public final class ArchiveReader {
     }
 
     /**
-     * Returns whether all entry names are valid UTF-8. Many programs write UTF-8 names without setting the flag for it.
+     * Returns whether all entry names are valid UTF-8. The zip format has a flag for UTF-8 names, but many programs
+     * write such names without setting it.
      */
     private static boolean hasUtf8Names(Path file) throws IOException {
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.UTF_8)) {

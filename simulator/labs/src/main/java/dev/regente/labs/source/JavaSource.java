@@ -63,8 +63,9 @@ public record JavaSource(
     }
 
     /**
-     * Returns whether the keyword at index {@code i} starts a type declaration. "record" may also be an identifier, and
-     * "class" may be part of a class literal.
+     * Returns whether the word at index {@code i} ({@code class}, {@code interface}, {@code enum} or {@code record})
+     * starts a type declaration. This is not always so: {@code record} may be the name of a variable, and {@code class}
+     * also occurs in {@code Foo.class}.
      */
     private static boolean startsDeclaration(List<String> tokens, int i) {
         boolean member = i > 0 && tokens.get(i - 1).equals(".");
@@ -78,8 +79,8 @@ public record JavaSource(
     }
 
     /**
-     * Returns the file name that Java requires, which may differ from {@link #name} because platforms rename submitted
-     * files.
+     * Returns the file name that Java expects, which is derived from the first top-level type. It may differ from
+     * {@link #name}, because learning platforms such as Moodle rename submitted files.
      */
     public String fileName() {
         return (types.isEmpty() ? "package-info" : types.get(0)) + ".java";

@@ -18,8 +18,8 @@ public record PythonSource(String name, String text, List<String> tokens) implem
                             + " send send_to_others start_timer stop_timer persist choose lead follow")
                     .split(" "));
     /**
-     * Statements that the similarity check ignores, because adding or removing them is a trivial way to disguise a
-     * copy.
+     * The first tokens of the statements that the plagiarism check ignores, because adding or removing such statements
+     * is a trivial way to disguise a copy.
      */
     private static final Set<String> IGNORED = Set.of("print", "import", "from", "pass", "assert", "@");
 
@@ -33,13 +33,13 @@ public record PythonSource(String name, String text, List<String> tokens) implem
     }
 
     /** Returns whether the file defines a class named {@code type}. */
-    boolean declares(String type) {
+    boolean declaresClass(String type) {
         return java.util.Collections.indexOfSubList(tokens, List.of("class", type)) >= 0;
     }
 
     /**
-     * Returns the tokens for the similarity check. Identifiers and literals become placeholders, and parameter lists
-     * and ignored statements are dropped.
+     * Returns the tokens in the form in which submissions are compared to detect plagiarism. Identifiers and literals
+     * become placeholders. Parameter lists and the statements in {@link #IGNORED} are dropped.
      */
     public List<String> normalizedTokens() {
         List<String> normalized = new ArrayList<>();

@@ -15,29 +15,31 @@ import java.util.Map;
 public record PythonSubmission(String kernel, Map<String, String> files) {
 
     /**
-     * Selects the files of a Python submission, following the rules of {@link SourceSelection}.
+     * Selects the files of a Python submission: the file that declares the class {@code kernel}, and the files that it
+     * imports. If several files declare that class, unchanged starter files and backups are skipped, as in {@link
+     * SourceFileSelector}.
      *
      * @param starters the starter files that students were given
-     * @return the program, or null if the submission is written in Java or in neither language
+     * @return the selected files, or null if the submission is written in Java or in neither language
      * @throws UnusableSubmissionException if the class is missing, or exists in several different versions
      */
     public static PythonSubmission find(
             SubmissionSources sources, String kernel, List<? extends SourceFile> starters, LocalizedTexts texts)
             throws UnusableSubmissionException {
         List<SourceFile> found = new ArrayList<>(sources.pythonFiles().stream()
-                .filter(file -> file.declares(kernel))
+                .filter(file -> file.declaresClass(kernel))
                 .toList());
         if (found.isEmpty()) {
             if (sources.javaFiles().isEmpty() && !sources.pythonFiles().isEmpty()) {
                 throw UnusableSubmissionException.forReview(
-                        texts.format("no-class-in", kernel, SourceSelection.formatNames(sources.pythonFiles())));
+                        texts.format("no-class-in", kernel, SourceFileSelector.formatNames(sources.pythonFiles())));
             }
             return null;
         }
         sources.javaFiles().stream()
                 .filter(file -> file.types().contains(kernel))
                 .forEach(found::add);
-        if (!(SourceSelection.chooseVersion(kernel, found, starters, texts) instanceof PythonSource main)) {
+        if (!(SourceFileSelector.chooseVersion(kernel, found, starters, texts) instanceof PythonSource main)) {
             return null;
         }
         String name = main.name().substring(main.name().lastIndexOf('/') + 1);
@@ -49,8 +51,9 @@ public record PythonSubmission(String kernel, Map<String, String> files) {
     }
 
     /**
-     * Returns the text of a file in the main file's folder, even if a platform has prefixed its name, or null if there
-     * is none.
+     * Returns the text of the file called {@code name} in the same folder as {@code main}, or null if there is no such
+     * file. The file is also found if a learning platform has put a prefix, such as the student's name and number,
+     * before its name.
      */
     private static String readSibling(PythonSource main, String name, SubmissionSources sources) {
         String folder = main.name().substring(0, main.name().lastIndexOf('/') + 1);

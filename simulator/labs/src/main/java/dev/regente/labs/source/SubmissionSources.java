@@ -36,14 +36,15 @@ public final class SubmissionSources {
     }
 
     /**
-     * Reads all Java and Python files, ignoring the case of their extensions. Tar archives are opened only if there is
-     * no source file outside them, because next to a solution they are usually backups.
+     * Reads all Java and Python files in the given files, folders and archives, ignoring the case of their extensions.
+     * Zip archives are always opened. Tar archives are opened only if no source file is found outside them, because a
+     * tar archive that accompanies source files is usually a backup.
      *
      * @throws IOException if a file cannot be read or the submission is too large; the message gives the reason
      */
     public static SubmissionSources of(List<Path> paths) throws IOException {
         SubmissionSources sources = of(paths, false);
-        return sources.all().isEmpty() && sources.others.stream().anyMatch(ArchiveReader::isTar)
+        return sources.allFiles().isEmpty() && sources.others.stream().anyMatch(ArchiveReader::isTar)
                 ? of(paths, true)
                 : sources;
     }
@@ -51,7 +52,7 @@ public final class SubmissionSources {
     private static SubmissionSources of(List<Path> paths, boolean opensTar) throws IOException {
         SubmissionSources sources = new SubmissionSources(opensTar);
         for (Path path : paths) {
-            sources.add(path);
+            sources.addFileOrDirectory(path);
         }
         return sources;
     }
@@ -67,7 +68,7 @@ public final class SubmissionSources {
     }
 
     /** Returns the Java files followed by the Python files. */
-    public List<SourceFile> all() {
+    public List<SourceFile> allFiles() {
         List<SourceFile> all = new ArrayList<>(files);
         all.addAll(python);
         return all;
@@ -78,7 +79,7 @@ public final class SubmissionSources {
         return others;
     }
 
-    private void add(Path path) throws IOException {
+    private void addFileOrDirectory(Path path) throws IOException {
         if (!Files.isDirectory(path)) {
             addFile(path.getFileName().toString(), path);
             return;

@@ -42,18 +42,19 @@ public record LatePolicy(Instant deadline, int percent, ChronoUnit unit) {
     }
 
     /**
-     * Returns the percentage of the points that a late submission loses.
+     * Returns the percentage of the points that a late submission loses. Call this method only for a submission that is
+     * known to be late.
      *
-     * @param time the time at which the submission was handed in; it is null or before the deadline if only the
-     *     platform's flag shows that the submission is late
+     * @param time the time at which the submission was handed in. If the learning platform has marked the submission as
+     *     late, this time may be null or before the deadline; {@code percent} is then deducted once
      */
     public int computePenalty(Instant time) {
         return computePenalty(time, ZoneId.systemDefault());
     }
 
     /**
-     * Returns the penalty, counting calendar days in {@code zone}. A day has 23 or 25 hours when daylight saving time
-     * changes.
+     * Returns the penalty as {@link #computePenalty(Instant)} does, but counts calendar days in the given time zone.
+     * The zone matters because a day has 23 or 25 hours when daylight saving time changes.
      */
     public int computePenalty(Instant time, ZoneId zone) {
         if (unit == null || !isLate(time)) {

@@ -60,8 +60,9 @@ public record Submission(String id, String name, List<Path> files, boolean late,
     }
 
     /**
-     * Reads all submissions in a directory. The entries are either named by Moodle or Canvas, or there is one folder or
-     * file per student.
+     * Reads all submissions in a directory. Files and folders that Moodle or Canvas has named are grouped by the
+     * student number in their names. Any other folder or submitted file is taken to belong to the student after whom it
+     * is named.
      *
      * @param results the output directory of the grading, which is skipped
      */

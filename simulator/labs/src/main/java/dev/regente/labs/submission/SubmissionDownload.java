@@ -56,7 +56,7 @@ public final class SubmissionDownload implements AutoCloseable {
         if (++files > SubmissionSources.MAX_ENTRIES) {
             throw new IOException("the download has more than " + SubmissionSources.MAX_ENTRIES + " files");
         }
-        Path file = resolve(path.replaceAll("[\\p{Cntrl}:*?\"<>|]", "_"));
+        Path file = resolveUnpackedPath(path.replaceAll("[\\p{Cntrl}:*?\"<>|]", "_"));
         Files.createDirectories(file.getParent());
         Files.copy(
                 archives.limitSize(given.getFileName().toString(), content), file, StandardCopyOption.REPLACE_EXISTING);
@@ -66,7 +66,7 @@ public final class SubmissionDownload implements AutoCloseable {
     }
 
     /** Resolves a path in the temporary directory, and drops its accents if the file system cannot represent them. */
-    private Path resolve(String path) {
+    private Path resolveUnpackedPath(String path) {
         try {
             return unpacked.resolve(path);
         } catch (InvalidPathException e) {
@@ -77,10 +77,10 @@ public final class SubmissionDownload implements AutoCloseable {
     }
 
     /**
-     * Returns the directory that has one folder or file per student. A single folder that wraps the whole archive is
-     * skipped.
+     * Returns the directory that has one folder or file per student. If the archive has all its content in one
+     * enclosing folder, returns that folder, unless Moodle or Canvas has named it after a student.
      */
-    public Path directory() throws IOException {
+    public Path findSubmissionsDirectory() throws IOException {
         if (unpacked == null) {
             return given;
         }

@@ -7,7 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Adapts the pages and hints of a lab, which are written for Java, to the names of Regente's Python package. */
+/**
+ * Rewrites the instructions and hints of a lab for students who use Python. These texts are written for Java, so this
+ * class replaces the Java names in them with the names from Regente's Python package.
+ */
 public final class PythonWording {
     private static final String PAGE_NAMES =
             Resources.readText(PythonWording.class, "/dev/regente/labs/python_names.txt");

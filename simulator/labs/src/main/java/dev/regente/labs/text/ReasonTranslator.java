@@ -14,37 +14,42 @@ import java.util.regex.Pattern;
  */
 public final class ReasonTranslator {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
-    /** Matches a time in seconds. Digits beyond milliseconds are dropped for readability. */
+    /**
+     * Matches a time in seconds. The second group captures at most three decimals, so that times are shown to the
+     * millisecond.
+     */
     private static final Pattern SECONDS = Pattern.compile("(\\d+)\\.(\\d{1,3})\\d*");
 
     private static final int MAX_LENGTH = 2_000;
     private static final ReasonTranslator ENGLISH = new ReasonTranslator("reasons_en.txt", ".");
     private static final ReasonTranslator PORTUGUESE = new ReasonTranslator("reasons_pt.txt", ",");
 
-    private final List<Sentence> sentences;
+    private final List<SentencePattern> sentences;
     private final String decimalSeparator;
 
     /**
-     * A sentence with placeholders.
+     * The pattern of a failure reason, with numbered placeholders such as <code>{1}</code>, and its translation.
      *
-     * @param english the texts before, between and after its placeholders
+     * @param english the fixed parts of the pattern: the texts before, between and after its placeholders
      * @param placeholders the numbers of the placeholders, in the order in which they occur
+     * @param translation the sentence that is shown instead, which refers to the placeholders by their numbers
      */
-    private record Sentence(List<String> english, List<Integer> placeholders, String translation) {
-        static Sentence of(String english, String translation) {
+    private record SentencePattern(List<String> english, List<Integer> placeholders, String translation) {
+        static SentencePattern of(String english, String translation) {
             List<Integer> placeholders = PLACEHOLDER
                     .matcher(english)
                     .results()
                     .map(placeholder -> Integer.valueOf(placeholder.group(1)))
                     .toList();
-            return new Sentence(List.of(PLACEHOLDER.split(english, -1)), placeholders, translation);
+            return new SentencePattern(List.of(PLACEHOLDER.split(english, -1)), placeholders, translation);
         }
 
         /**
-         * Returns the shortest possible value of each placeholder, or null if the reason does not match. Matching never
+         * Matches a reason against this pattern, and returns the text that stands in the place of each placeholder, or
+         * null if the reason does not match. Each placeholder takes as little text as possible. Matching never
          * backtracks, so that arbitrary text from a student's program cannot make it slow.
          */
-        List<String> match(String reason) {
+        List<String> extractPlaceholderValues(String reason) {
             String last = english.get(placeholders.size());
             if (placeholders.isEmpty()) {
                 return reason.equals(last) ? List.of() : null;
@@ -103,8 +108,8 @@ public final class ReasonTranslator {
         if (seconds.matches()) {
             return seconds.group(1) + decimalSeparator + seconds.group(2);
         }
-        for (Sentence sentence : sentences) {
-            List<String> found = sentence.match(reason);
+        for (SentencePattern sentence : sentences) {
+            List<String> found = sentence.extractPlaceholderValues(reason);
             if (found != null) {
                 return sentence.translate(found, this);
             }
@@ -112,14 +117,14 @@ public final class ReasonTranslator {
         return reason;
     }
 
-    private static List<Sentence> readSentences(String file) {
-        List<Sentence> sentences = new ArrayList<>();
+    private static List<SentencePattern> readSentences(String file) {
+        List<SentencePattern> sentences = new ArrayList<>();
         Iterator<String> lines = Resources.readText(ReasonTranslator.class, "/dev/regente/labs/" + file)
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .iterator();
         while (lines.hasNext()) {
-            sentences.add(Sentence.of(lines.next(), lines.next()));
+            sentences.add(SentencePattern.of(lines.next(), lines.next()));
         }
 
         return List.copyOf(sentences);

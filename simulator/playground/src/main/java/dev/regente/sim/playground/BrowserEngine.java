@@ -6,7 +6,7 @@ import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.demo.HeartbeatSystem;
-import dev.regente.sim.live.RunSession;
+import dev.regente.sim.live.InteractiveRunSession;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.yaml.ScenarioYaml;
@@ -16,9 +16,10 @@ import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
 /**
- * The simulator in a browser. Compiled to JavaScript, it creates the object {@code regenteEngine} with the functions
- * {@code open}, {@code act}, {@code describe}, {@code fingerprint} and {@code speed}. Each function takes a string and
- * returns JSON. If it fails, it returns {@code {"problem": ...}}.
+ * The entry point of the simulator when it runs in a browser, compiled to JavaScript. It creates the global object
+ * {@code regenteEngine} with the functions {@code open}, {@code act}, {@code describe}, {@code fingerprint} and {@code
+ * speed}, which the playground's web page calls. Each function takes a string and returns JSON. If it fails, it returns
+ * {@code {"problem": ...}}.
  */
 public final class BrowserEngine {
     private static final long HEARTBEAT_NANOS = 100_000_000;
@@ -34,12 +35,12 @@ public final class BrowserEngine {
 
     /** Creates the global JavaScript object {@code regenteEngine}. */
     public static void main(String[] args) {
-        RunSession session =
-                new RunSession(null, (run, answer) -> toFileName(run.scenario().name()));
+        InteractiveRunSession session = new InteractiveRunSession(
+                null, (run, answer) -> toFileName(run.scenario().name()));
         exportFunctions(
-                wrapErrorsAsJson(session::open),
-                wrapErrorsAsJson(session::act),
-                wrapErrorsAsJson(RunSession::describe),
+                wrapErrorsAsJson(session::openRun),
+                wrapErrorsAsJson(session::performAction),
+                wrapErrorsAsJson(InteractiveRunSession::describe),
                 wrapErrorsAsJson(BrowserEngine::computeFingerprint),
                 wrapErrorsAsJson(BrowserEngine::measureSpeed));
     }
@@ -51,7 +52,10 @@ public final class BrowserEngine {
     private static native void exportFunctions(
             JsFunction open, JsFunction act, JsFunction describe, JsFunction fingerprint, JsFunction speed);
 
-    /** Returns the same file name as {@code PlainText.fileName}, computed by the browser's own functions. */
+    /**
+     * Converts a scenario's name to a file name, such as {@code my-scenario.run} for "My Scenario". It gives the same
+     * result as {@code PlainText.fileName} in the JVM, but uses the browser's own string functions.
+     */
     @JSBody(
             params = "name",
             script = "return (name.normalize('NFD').replace(/\\p{M}+/gu, '').toLowerCase().replace(/[^a-z0-9]+/g, '-')"
@@ -100,7 +104,7 @@ public final class BrowserEngine {
         return text -> {
             try {
                 return answer.apply(text);
-            } catch (RunSession.OldState e) {
+            } catch (InteractiveRunSession.StaleVersionException e) {
                 return new JsonLine()
                         .with("problem", e.getMessage())
                         .with("old", true)

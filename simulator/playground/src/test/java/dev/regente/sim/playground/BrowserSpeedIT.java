@@ -38,7 +38,7 @@ class BrowserSpeedIT {
     @Test
     void largeClustersPlayInRealTime(@TempDir Path folder) {
         Path page = folder.resolve("playground.html");
-        SimCommand.commandLine().execute("playground", "--out", page.toString());
+        SimCommand.createCommandLine().execute("playground", "--out", page.toString());
         Browser browser = Browser.startFreshSession("en");
         double share = 1;
         for (int nodes = 100; nodes <= 500 && share > 0.9; nodes += 100) {

@@ -65,7 +65,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
         open(page());
         scenario("a-partition-makes-two-leaders");
         showAt("page.run.film.end");
-        browser.press(Keys.PAGE_DOWN, Keys.PAGE_DOWN, Keys.PAGE_DOWN);
+        browser.pressKeys(Keys.PAGE_DOWN, Keys.PAGE_DOWN, Keys.PAGE_DOWN);
         browser.awaitText("#said", "The run is over.");
         assertThat(browser.evaluate("playground.time === playground.page.run.film.end"))
                 .isEqualTo(true);
@@ -89,7 +89,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
             assertThat((List<?>) browser.evaluate("randomVisitor.readOn()"))
                     .as("%s of %s", action, actions)
                     .isEmpty();
-            assertThat(browser.text("#said")).isEmpty();
+            assertThat(browser.readText("#said")).isEmpty();
             showAt("page.run.film.end");
         }
     }
@@ -102,8 +102,9 @@ class NeverMisleadsIT extends PlaygroundFixture {
         String arc =
                 "(arc => (arc.lease ? 100 : 0) + Math.floor(100 * arc.share))(playground.page.nodesAt(playground.time)[%d].arcs[0])";
         showAt("2950");
-        assertThat(browser.text("#rule")).contains("row", "No votes").doesNotContain("majority");
-        assertThat(browser.text("[data-node='3'].database")).containsPattern("row: node 1, term 1\n(1.0|0.\\d) s left");
+        assertThat(browser.readText("#rule")).contains("row", "No votes").doesNotContain("majority");
+        assertThat(browser.readText("[data-node='3'].database"))
+                .containsPattern("row: node 1, term 1\n(1.0|0.\\d) s left");
         assertThat(browser.evaluateLong(arc.formatted(1)))
                 .as("the follower's timeout")
                 .isBetween(50L, 99L);
@@ -116,9 +117,9 @@ class NeverMisleadsIT extends PlaygroundFixture {
                 .isBetween(101L, lease - 40);
         browser.saveScreenshot("database-waits");
         showAt("4500");
-        assertThat(browser.text("[data-node='3']")).contains("row: node 2, term 2");
+        assertThat(browser.readText("[data-node='3']")).contains("row: node 2, term 2");
         showAt("13100");
-        assertThat(browser.text("#why")).contains("The database crashes");
+        assertThat(browser.readText("#why")).contains("The database crashes");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
@@ -170,7 +171,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
         setOption("algorithm", "database"); // it has the longest name
         browser.await("!!document.querySelector('.database') && playground.leaders.length === 1");
         assertThat(misplaced()).isEqualTo(List.of());
-        assertThat(browser.count(".crowded")).as("notes without room").isZero();
+        assertThat(browser.countElements(".crowded")).as("notes without room").isZero();
         browser.saveScreenshot("database-" + name);
 
         challenge("two-leaders", ":");
@@ -179,7 +180,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
         browser.await("!playground.page.changing && playground.page.run.course.over");
         redraw();
         browser.awaitText("#tries", language.equals("en") ? "Press Play" : "Aperte Continuar");
-        assertThat(browser.text("#play")).isEqualTo(language.equals("en") ? "Play" : "Continuar");
+        assertThat(browser.readText("#play")).isEqualTo(language.equals("en") ? "Play" : "Continuar");
         browser.evaluate(
                 "playground.page.chapter(1), playground.page.say(playground.page.words.elsewhere), playground.page.play(false)");
         assertThat(misplaced()).isEqualTo(List.of());

@@ -39,7 +39,7 @@ abstract class PlaygroundFixture {
     static String page() {
         Path file = folder.resolve("playground.html");
         if (!Files.exists(file)) {
-            assertThat(SimCommand.commandLine().execute("playground", "--out", file.toString()))
+            assertThat(SimCommand.createCommandLine().execute("playground", "--out", file.toString()))
                     .isZero();
         }
         return file.toUri().toString();

@@ -29,8 +29,8 @@ class PlaygroundIT extends PlaygroundFixture {
     @Test
     void runIsChangedSavedAndOpenedAgain() throws IOException {
         open(page());
-        assertThat(browser.text("#says")).isEqualTo("Node 5 leads");
-        assertThat(browser.text("#tries")).contains("Click node 5");
+        assertThat(browser.readText("#says")).isEqualTo("Node 5 leads");
+        assertThat(browser.readText("#tries")).contains("Click node 5");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.saveScreenshot("playground");
 
@@ -51,14 +51,14 @@ class PlaygroundIT extends PlaygroundFixture {
                   page.play(false);
                 };
                 look()""");
-        browser.press(Keys.SPACE); // the focus is on node 5 again
+        browser.pressKeys(Keys.SPACE); // the focus is on node 5 again
         browser.await("'played' in window");
         assertThat(browser.evaluate("played")).isEqualTo(true);
         playUntil("playground.leaders.join() === '4'");
-        assertThat(browser.text("#says")).isEqualTo("Node 4 leads");
-        assertThat(browser.text("#why"))
+        assertThat(browser.readText("#says")).isEqualTo("Node 4 leads");
+        assertThat(browser.readText("#why"))
                 .contains("Node 5 has a higher number, but did not answer. 4 of 5 nodes vote for it");
-        assertThat(browser.text("#story")).contains("Node 5 crashes", "Node 4 leads");
+        assertThat(browser.readText("#story")).contains("Node 5 crashes", "Node 4 leads");
         assertThat(String.valueOf(browser.evaluate("playground.thoughts.join('\\n')")))
                 .contains("4: “May I lead?”", "1: “Yes, you have my vote”")
                 .containsPattern(
@@ -67,9 +67,9 @@ class PlaygroundIT extends PlaygroundFixture {
         browser.evaluate("playground.page.seek(playground.page.run.film.moments.findLast(time => time < playground.time"
                 + " && playground.page.run.film.node(4, time).role === 'seeking'))");
         browser.await("document.querySelectorAll('.thought').length > 0");
-        browser.press("t");
+        browser.pressKeys("t");
         browser.await("document.querySelectorAll('.thought').length === 0");
-        browser.press("t");
+        browser.pressKeys("t");
         browser.await("document.querySelectorAll('.thought').length > 0");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
         assertThat(browser.evaluate("Thoughts.text(new Thoughts().reason({key: 'waits-for-two', votes: '1'}, 3))"))
@@ -87,13 +87,13 @@ class PlaygroundIT extends PlaygroundFixture {
         playUntil("page.run.film.underWay(page.time).some(each => each.kind !== 'lost')");
         browser.evaluate("(each => playground.page.actions.chooseMessage(each.id, {x: 50, y: 50}))("
                 + "playground.page.run.film.underWay(playground.time).find(each => each.kind !== 'lost'))");
-        assertThat(browser.text("#choices")).contains("“", "”");
+        assertThat(browser.readText("#choices")).contains("“", "”");
         choose("Lose it");
 
         long past = browser.evaluateLong("Math.round(playground.time)");
         playUntil("playground.time > " + (past + 900));
         long later = browser.evaluateLong("Math.round(playground.time)");
-        browser.press(Keys.ARROW_LEFT);
+        browser.pressKeys(Keys.ARROW_LEFT);
         assertThat(browser.evaluateLong("Math.round(playground.time)")).isLessThan(later);
         browser.evaluate("playground.page.seek(" + past + ")");
         browser.click("[data-node='5']");
@@ -105,7 +105,7 @@ class PlaygroundIT extends PlaygroundFixture {
         String recording = (String) browser.evaluate("playground.recording()");
         RunFile run = RunFile.parse(recording);
         assertThat(run.moves()).hasSizeGreaterThan(10);
-        assertThat(Replay.of(run, line -> {}).differences())
+        assertThat(Replay.replayAndCompare(run, line -> {}).differences())
                 .as("the JVM repeats it")
                 .isEmpty();
 
@@ -129,16 +129,16 @@ class PlaygroundIT extends PlaygroundFixture {
         open(page());
         browser.click("[data-do='scenarios']");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
-        browser.type("#scenarios textarea", "name: x\ncluster: { nodez: 5 }");
+        browser.replaceFieldText("#scenarios textarea", "name: x\ncluster: { nodez: 5 }");
         browser.click("#open");
         browser.awaitText("#scenarios .bad", "nodez", "nodes");
         browser.click("[data-name='a-partition-makes-two-leaders']");
         browser.await("!document.querySelector('dialog[open]') && playground.page.run.course.over");
-        assertThat(browser.text("h1")).isEqualTo("a partition makes two leaders");
+        assertThat(browser.readText("h1")).isEqualTo("a partition makes two leaders");
         browser.evaluate("playground.page.seek(6000)");
         browser.awaitText("#why", "two leaders at once");
-        assertThat(browser.text("#says")).isEqualTo("Nodes 2 and 5 lead");
-        assertThat(browser.text("#story"))
+        assertThat(browser.readText("#says")).isEqualTo("Nodes 2 and 5 lead");
+        assertThat(browser.readText("#story"))
                 .as("only what the reader has seen")
                 .contains("Node 2 leads too")
                 .doesNotContain("The partition heals", "At the end");
@@ -147,7 +147,7 @@ class PlaygroundIT extends PlaygroundFixture {
         browser.evaluate("playground.page.seek(6000)");
         browser.awaitText("#why", "two leaders at once");
 
-        browser.press("d");
+        browser.pressKeys("d");
         browser.await("document.querySelector('#details iframe')?.contentWindow.regente?.ready === true");
         browser.await(
                 "!!document.querySelector('#details iframe').contentDocument.getElementById('leave')?.textContent");
@@ -158,10 +158,10 @@ class PlaygroundIT extends PlaygroundFixture {
                 .isEqualTo(browser.evaluateLong("playground.page.run.film.at.length"));
         browser.evaluate("document.querySelector('#details iframe').contentDocument.getElementById('leave').click()");
         browser.await("!playground.page.details.open");
-        browser.press("l");
+        browser.pressKeys("l");
         browser.awaitText("#why", "dois líderes ao mesmo tempo");
-        assertThat(browser.text("h1")).isEqualTo("Uma partição leva a dois líderes");
-        browser.press("l");
+        assertThat(browser.readText("h1")).isEqualTo("Uma partição leva a dois líderes");
+        browser.pressKeys("l");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
@@ -198,7 +198,7 @@ class PlaygroundIT extends PlaygroundFixture {
         browser.click("[data-node='2']");
         choose("Give it a vote");
         playUntil("playground.node(2).votes");
-        assertThat(browser.text("#story")).contains("Node 2 loses its vote", "Node 2 gets a vote");
+        assertThat(browser.readText("#story")).contains("Node 2 loses its vote", "Node 2 gets a vote");
 
         scenario("two-changes-of-members-elect-two-leaders");
         browser.evaluate("playground.page.seek(4500)");
@@ -217,14 +217,14 @@ class PlaygroundIT extends PlaygroundFixture {
         browser.evaluate("playground.page.actions." + action);
         browser.await("!playground.page.changing && playground.page.run.course.over");
         redraw();
-        return browser.text("#tries");
+        return browser.readText("#tries");
     }
 
     @Test
     void challengesAreCheckedByTheSimulator() {
         open(page());
         challenge("two-leaders", "Make two nodes lead at once");
-        assertThat(browser.text("#tries")).contains("press Play");
+        assertThat(browser.readText("#tries")).contains("press Play");
         assertThat(resultOf("change('kill', [{do: 'crash', what: 5}])"))
                 .startsWith(
                         "Not yet: it never happens that two nodes lead at once. At the end node 4 leads. Press Play");
@@ -233,14 +233,14 @@ class PlaygroundIT extends PlaygroundFixture {
                 .startsWith("Done in one move")
                 .endsWith("Press Play to watch.");
         playUntil("playground.leaders.length === 2");
-        assertThat(browser.text("#tries")).startsWith("Done in one move").doesNotContain("Play");
+        assertThat(browser.readText("#tries")).startsWith("Done in one move").doesNotContain("Play");
         String solution = (String) browser.evaluate("playground.text()");
 
         challenge("three-wins", "Let node 3 win");
         assertThat(resultOf("change('kill', [{do: 'crash', what: 4}])"))
                 .startsWith("Not yet: node 4 is killed, which is not allowed. Undo");
         awaitWholeStory("Node 4 is killed, which is not allowed");
-        assertThat(browser.text("main")).doesNotContain("crashed(", "always");
+        assertThat(browser.readText("main")).doesNotContain("crashed(", "always");
         browser.evaluate("playground.page.actions.undo()");
         assertThat(resultOf("cut([[4, 1], [4, 2], [4, 3], [5, 1], [5, 2], [5, 3]])"))
                 .as("one line")
@@ -292,14 +292,14 @@ class PlaygroundIT extends PlaygroundFixture {
                 + "window.release = () => { Worker.prototype.postMessage = post; held.forEach(send => send()) }");
         browser.open(page());
         browser.await("window.isHeld === true");
-        browser.press(" 1hudlst?+", Keys.ARROW_LEFT, Keys.ARROW_RIGHT, Keys.PAGE_UP, Keys.PAGE_DOWN);
-        browser.press(Keys.TAB, Keys.ARROW_DOWN, Keys.ENTER);
+        browser.pressKeys(" 1hudlst?+", Keys.ARROW_LEFT, Keys.ARROW_RIGHT, Keys.PAGE_UP, Keys.PAGE_DOWN);
+        browser.pressKeys(Keys.TAB, Keys.ARROW_DOWN, Keys.ENTER);
         assertThat(browser.evaluate("document.activeElement === document.body")).isEqualTo(true);
         browser.executeScript("release()");
         browser.await("playground.ready");
         assertThat(browser.drainConsoleErrors()).isEmpty();
-        assertThat(browser.count("dialog[open]")).isZero();
-        browser.press("l");
+        assertThat(browser.countElements("dialog[open]")).isZero();
+        browser.pressKeys("l");
         browser.awaitText("#purpose", "elege um líder");
     }
 
@@ -350,7 +350,7 @@ class PlaygroundIT extends PlaygroundFixture {
     @Test
     void publishedFolderOpensInBothLanguagesAndWithScenariosOfItsOwn() throws IOException {
         Path site = folder.resolve("site");
-        assertThat(SimCommand.commandLine()
+        assertThat(SimCommand.createCommandLine()
                         .execute("playground", "--site", site.toString(), "--address", "https://me.example/elections"))
                 .isZero();
         assertThat(Files.size(site.resolve("index.html"))).isLessThan(1_000_000);
@@ -377,7 +377,7 @@ class PlaygroundIT extends PlaygroundFixture {
             assertThat(browser.evaluate("playground.page.playing")).isEqualTo(true);
             browser.reduceMotion(true);
             open(address + "?scenario=exercise-1&lang=en");
-            assertThat(browser.text("h1")).isEqualTo("exercise 1");
+            assertThat(browser.readText("h1")).isEqualTo("exercise 1");
             assertThat((String) browser.evaluate("Sharing.link({})")).startsWith(address + "#");
             browser.open(address + "?scenario=nothing&lang=en");
             browser.awaitText("#loading", "there is no scenario nothing");
@@ -418,7 +418,7 @@ class PlaygroundIT extends PlaygroundFixture {
     @Test
     void serverRejectsMovesOfAnOutdatedWindow() throws IOException {
         try (LiveServer server = new LiveServer(
-                ScenarioSource.find("a-partition-makes-two-leaders").scenario(List.of()),
+                ScenarioSource.find("a-partition-makes-two-leaders").parseScenario(List.of()),
                 3_000_000_000L,
                 0,
                 folder.resolve("runs"))) {
@@ -448,7 +448,7 @@ class PlaygroundIT extends PlaygroundFixture {
             browser.evaluate("playground.recording()");
             try (var files = Files.list(folder.resolve("runs"))) {
                 Path saved = files.findFirst().orElseThrow();
-                assertThat(Replay.of(RunFile.parse(Files.readString(saved)), line -> {})
+                assertThat(Replay.replayAndCompare(RunFile.parse(Files.readString(saved)), line -> {})
                                 .differences())
                         .isEmpty();
             }

@@ -42,7 +42,8 @@ class PlaygroundPicturesIT extends PlaygroundFixture {
     @Test
     void storyOfSplitBrain() {
         Path html = folder.resolve("split.html");
-        assertThat(SimCommand.commandLine().execute("run", "a-partition-makes-two-leaders", "--html", html.toString()))
+        assertThat(SimCommand.createCommandLine()
+                        .execute("run", "a-partition-makes-two-leaders", "--html", html.toString()))
                 .isZero();
         browser.emulateViewport(1280, 760);
         browser.open(html.toUri().toString());

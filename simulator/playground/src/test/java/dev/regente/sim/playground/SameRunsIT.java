@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.page.Browser;
 import dev.regente.sim.files.BundledScenarios;
-import dev.regente.sim.live.RunSession;
+import dev.regente.sim.live.InteractiveRunSession;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
@@ -73,6 +73,6 @@ class SameRunsIT {
                 "system: sales\n");
         Browser browser = engineIn(Browser.startFreshSession("en"));
         assertThat(browser.executeScript("return arguments[0].map(text => regenteEngine.describe(text))", texts))
-                .isEqualTo(texts.stream().map(RunSession::describe).toList());
+                .isEqualTo(texts.stream().map(InteractiveRunSession::describe).toList());
     }
 }

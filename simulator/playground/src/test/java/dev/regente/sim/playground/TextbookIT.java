@@ -42,7 +42,7 @@ class TextbookIT extends PlaygroundFixture {
     }
 
     private void typeIds(String ids) {
-        browser.type("#book-setup [name=ids]", ids);
+        browser.replaceFieldText("#book-setup [name=ids]", ids);
         settle();
     }
 
@@ -59,19 +59,19 @@ class TextbookIT extends PlaygroundFixture {
         clickNode(6);
         clickNode(5);
         act("next");
-        browser.press(Keys.ARROW_RIGHT);
-        assertThat(browser.text("#book-caption")).isEqualTo("0 sends ELECTION [5,0] to 1.");
-        assertThat(browser.text("#book-count")).isEqualTo("Messages: 2 sent (2 ELECTION)");
+        browser.pressKeys(Keys.ARROW_RIGHT);
+        assertThat(browser.readText("#book-caption")).isEqualTo("0 sends ELECTION [5,0] to 1.");
+        assertThat(browser.readText("#book-count")).isEqualTo("Messages: 2 sent (2 ELECTION)");
         browser.saveScreenshot("textbook");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
         act("last");
-        assertThat(browser.text("#book-answer")).contains("Leader: 5; all running nodes agree.", "8 delivered");
+        assertThat(browser.readText("#book-answer")).contains("Leader: 5; all running nodes agree.", "8 delivered");
 
         act("save");
         act("scenario");
         Path scenario = Files.writeString(folder.resolve("ring.yaml"), saved("ring.yaml"));
         Path figure = folder.resolve("ring.svg");
-        assertThat(SimCommand.commandLine()
+        assertThat(SimCommand.createCommandLine()
                         .execute("run", scenario.toString(), "--lang", "en", "--svg", figure.toString()))
                 .isZero();
         assertThat(saved("ring.svg")).isEqualTo(Files.readString(figure));
@@ -87,15 +87,15 @@ class TextbookIT extends PlaygroundFixture {
         act("next");
         act("next");
         clickNode(40);
-        assertThat(browser.text("#book-caption")).contains("40 crashes.");
+        assertThat(browser.readText("#book-caption")).contains("40 crashes.");
         act("last");
-        assertThat(browser.text("#book-answer")).contains("Leader: 30;", "16 sent");
+        assertThat(browser.readText("#book-answer")).contains("Leader: 30;", "16 sent");
         clickNode(50);
-        assertThat(browser.text("#book-caption")).contains("50 comes back.");
+        assertThat(browser.readText("#book-caption")).contains("50 comes back.");
         act("noticeTool");
         act("last");
         clickNode(20);
-        assertThat(browser.text("#book-caption")).contains("20 starts an election.");
+        assertThat(browser.readText("#book-caption")).contains("20 starts an election.");
     }
 
     @Test
@@ -111,12 +111,12 @@ class TextbookIT extends PlaygroundFixture {
         enter();
         act("last");
         clickNode(7);
-        assertThat(browser.text("#book-caption")).contains("7 comes back.");
+        assertThat(browser.readText("#book-caption")).contains("7 comes back.");
         act("share");
         String link = saved("link");
         browser.open("about:blank");
         open(link.replace("#", "?lang=pt#"));
-        assertThat(browser.text("#book-caption")).contains("7 se recupera.");
+        assertThat(browser.readText("#book-caption")).contains("7 se recupera.");
         browser.emulatePhone();
         browser.saveScreenshot("textbook-phone");
         assertThat(browser.isTooWide()).isFalse();
@@ -134,7 +134,7 @@ class TextbookIT extends PlaygroundFixture {
             String[] keyAndLeader = preset.split(" ", -1);
             select("preset", keyAndLeader[0]);
             act("last");
-            assertThat(browser.text("#book-answer"))
+            assertThat(browser.readText("#book-answer"))
                     .as(preset)
                     .startsWith("Leader: " + keyAndLeader[1] + "; all running nodes agree");
         }
@@ -159,11 +159,11 @@ class TextbookIT extends PlaygroundFixture {
                     .isEqualTo("0,1,2,3");
         }
         typeIds("1 2 2");
-        assertThat(browser.text("#book-problem")).contains("2 is there twice");
+        assertThat(browser.readText("#book-problem")).contains("2 is there twice");
         typeIds("1..13");
-        assertThat(browser.text("#book-problem")).contains("2 to 12 ids");
+        assertThat(browser.readText("#book-problem")).contains("2 to 12 ids");
         typeIds("A B C");
-        assertThat(browser.text("#book-problem")).contains("whole numbers");
+        assertThat(browser.readText("#book-problem")).contains("whole numbers");
         browser.executeScript(
                 "playground.page.openTextbook({exercise: {...Exercise.PRESETS.bully, algorithm: 'class:Other'}})");
         browser.awaitText("#book-problem", "no valid exercise");
@@ -176,11 +176,12 @@ class TextbookIT extends PlaygroundFixture {
                 cluster: { algorithm: ring, safety: classic, heartbeat: off, timeout: 2ms, ids: [0, 1, 2, 3, 4], down: [4], starters: [3] }
                 """);
         Path html = folder.resolve("zero.html");
-        assertThat(SimCommand.commandLine().execute("run", scenario.toString(), "--html", html.toString()))
+        assertThat(SimCommand.createCommandLine().execute("run", scenario.toString(), "--html", html.toString()))
                 .isZero();
         browser.open(html.toUri().toString());
         browser.awaitText("#chapters", "Node 3 leads");
-        assertThat(browser.count("#scene [data-node='0']:not(.database)")).isOne();
+        assertThat(browser.countElements("#scene [data-node='0']:not(.database)"))
+                .isOne();
         browser.executeScript("regente.player.seek(3.5)");
         browser.await("regente.player.stage.labels.some(label => label.text === 'ELECTION [3,0]')");
         browser.saveScreenshot("ring-story");

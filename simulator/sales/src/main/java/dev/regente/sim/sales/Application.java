@@ -24,8 +24,8 @@ abstract class Application implements Kernel<Void> {
     static final String STORE = "applied";
 
     /**
-     * The log may be compacted each time this many entries have become durable. The number is small, so that a
-     * simulation compacts often.
+     * The replica is allowed to compact its log whenever the durable state reaches a log index that is a multiple of
+     * this number. The number is small, so that a simulation compacts often.
      */
     private static final int COMPACTION_INTERVAL = 6;
 
@@ -41,29 +41,35 @@ abstract class Application implements Kernel<Void> {
     private final ArrayDeque<Long> tickets = new ArrayDeque<>();
 
     /** Returns {@code state} with the subclass's own data added. By default nothing is added. */
-    Value.Rec withContent(Value.Rec state) {
+    Value.Rec addSubclassState(Value.Rec state) {
         return state;
     }
 
-    /** Restores the data that {@link #withContent} added to {@code state}. */
-    void restoreContent(Value.Rec state) {}
+    /** Restores the data that {@link #addSubclassState} added to {@code state}. */
+    void restoreSubclassState(Value.Rec state) {}
 
     final Position appliedPosition() {
         return applied;
     }
 
-    /** Returns the applied log position that is stored in these disk records. */
+    /**
+     * Returns the position of the last applied log entry, according to the records that this application has written to
+     * disk.
+     */
     static Position readAppliedPosition(List<Value> records) {
         return readPosition(records, "applied");
     }
 
-    /** Returns the position of the last installed snapshot that is stored in these disk records. */
+    /**
+     * Returns the log position at which the last installed snapshot ends, according to the records that this
+     * application has written to disk.
+     */
     static Position readInstalledPosition(List<Value> records) {
         return readPosition(records, "installed");
     }
 
     private static Position readPosition(List<Value> records, String field) {
-        return records.isEmpty() ? Position.START : Position.of(((Value.Rec) records.get(0)).get(field));
+        return records.isEmpty() ? Position.START : Position.fromValue(((Value.Rec) records.get(0)).get(field));
     }
 
     /** Converts a notice of this application to a request for the replica. */
@@ -99,9 +105,12 @@ abstract class Application implements Kernel<Void> {
         return true;
     }
 
-    /** Writes the application's state to disk, and publishes the notice {@code then} once the write is durable. */
+    /**
+     * Writes the application's state to disk, and publishes the notice {@code then} once the write is durable. A {@link
+     * Durable} notice is published only if its index is a multiple of {@link #COMPACTION_INTERVAL}.
+     */
     final void persist(Notice then, Host<Void> host) {
-        tickets.add(host.persist(STORE, withContent(createStateRecord("state"))));
+        tickets.add(host.persist(STORE, addSubclassState(createStateRecord("state"))));
         onDurable.add(then);
     }
 
@@ -112,9 +121,9 @@ abstract class Application implements Kernel<Void> {
     @Override
     public final void on(Event<Void> event, Host<Void> host) {
         if (event instanceof Event.Started<Void> started) {
-            started.restored().all(STORE).forEach(this::load);
+            started.restored().all(STORE).forEach(this::restoreFromRecord);
         } else if (event instanceof Event.Durable<Void> durable) {
-            publishDurable(durable.ticket(), host);
+            publishNoticesOfDurableWrites(durable.ticket(), host);
         } else if (event instanceof Event.Asked<Void> asked) {
             onRequest(asked.ask(), host);
         }
@@ -122,14 +131,14 @@ abstract class Application implements Kernel<Void> {
 
     abstract void onRequest(Ask ask, Host<Void> host);
 
-    private void load(Value state) {
+    private void restoreFromRecord(Value state) {
         Value.Rec rec = (Value.Rec) state;
-        applied = Position.of(rec.get("applied"));
-        installed = Position.of(rec.get("installed"));
-        restoreContent(rec);
+        applied = Position.fromValue(rec.get("applied"));
+        installed = Position.fromValue(rec.get("installed"));
+        restoreSubclassState(rec);
     }
 
-    private void publishDurable(long ticket, Host<Void> host) {
+    private void publishNoticesOfDurableWrites(long ticket, Host<Void> host) {
         while (!tickets.isEmpty() && tickets.peek() <= ticket) {
             tickets.poll();
             Notice notice = onDurable.poll();
@@ -142,12 +151,12 @@ abstract class Application implements Kernel<Void> {
 
     @Override
     public final Value save() {
-        return withContent(createStateRecord("app").with("tickets", Value.seq(tickets, Value::of)));
+        return addSubclassState(createStateRecord("app").with("tickets", Value.seq(tickets, Value::of)));
     }
 
     @Override
     public final void restore(Value saved) {
-        load(saved);
+        restoreFromRecord(saved);
         tickets.clear();
         onDurable.clear();
     }

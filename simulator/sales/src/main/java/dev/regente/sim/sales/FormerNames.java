@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Maps renamed classes of the sales system to their names in earlier releases. Recorded simulation runs contain hashes
- * of class names, and must still replay.
+ * Maps renamed classes of the sales system to the names that they had in earlier releases. Recorded simulation runs
+ * contain hashes that depend on class names. The simulator hashes the former names instead of the current ones, so that
+ * those recordings can still be replayed.
  */
 public final class FormerNames implements RecordReader {
     private static final Map<Class<?>, String> NAMES = Map.of(
@@ -27,6 +28,10 @@ public final class FormerNames implements RecordReader {
             ReplicaRequest.RemindRestartedPeer.class,
             "Remind");
 
+    /**
+     * Always returns null, because this class only supplies former names and does not read the components of any
+     * record.
+     */
     @Override
     public Function<Object, Object[]> findComponentReader(Class<?> type) {
         return null;

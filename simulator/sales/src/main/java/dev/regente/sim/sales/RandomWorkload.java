@@ -7,14 +7,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A workload for {@link WorstCaseElectionRun}: a weighted random mix of requests and faults. A token is the number of a
- * leader's term, which the election grants to one node. A coordinator is a leader.
+ * A weighted random mix of requests and faults for the replicas of the sales log, which {@link WorstCaseElectionSimulation}
+ * executes. That simulation has no real election. Instead, the workload makes a node the leader (coordinator) by
+ * granting it a token, which is the number of the leader's term.
  *
  * @param weights the relative frequency of each action; actions without a weight never happen
  * @param maxIntervalMicros the longest time between two actions
  * @param maxFaultMicros the longest duration of a fault
  * @param steps the number of actions
- * @param batch the maximum number of entries per message
+ * @param batch the maximum number of log entries per message
  */
 record RandomWorkload(
         Map<Action, Integer> weights,
@@ -26,11 +27,11 @@ record RandomWorkload(
 
     /** A request or a fault. */
     enum Action {
-        /** A node gets a new highest token. */
+        /** A node is granted a token that is higher than all earlier tokens. */
         NEW_TOKEN,
         /**
-         * A random token up to one above the highest so far is granted. If a node already holds that token, the same
-         * node gets it again.
+         * A node is granted a random token, which is at most one above the highest token so far. If that token was
+         * granted before, it goes to the same node as before.
          */
         ANY_TOKEN,
         /** A node's token is revoked. */
@@ -56,7 +57,7 @@ record RandomWorkload(
         FAIL_DISK,
         /** One process is paused for a while. */
         PAUSE,
-        /** The disk of one node is restored from an older copy. It is the same node throughout a run. */
+        /** The disk of one node is restored from an older copy. Within a run, this always happens to the same node. */
         RETURN_DISK
     }
 
@@ -147,12 +148,19 @@ record RandomWorkload(
             "late-fetches", LATE_FETCHES,
             "returns", RETURNS));
 
-    /** Returns a network with up to five milliseconds of latency, which loses, duplicates and delays messages. */
+    /**
+     * Returns a network with up to five milliseconds of latency, which loses, duplicates and delays messages.
+     *
+     * @param doublePpm the number of messages per million that are duplicated
+     * @param stragglePpm the number of messages per million that get an extra delay
+     * @param stragglerMicros the longest extra delay
+     */
     static Network createNetwork(int doublePpm, int stragglePpm, long stragglerMicros) {
         return new Network(
                 new Latency.Uniform(200_000, 5_000_000), 10_000, doublePpm, stragglePpm, stragglerMicros * 1_000, true);
     }
 
+    /** Returns a copy of this workload in which the action has the given weight. */
     RandomWorkload with(Action act, int weight) {
         Map<Action, Integer> more = new EnumMap<>(Action.class);
         more.putAll(weights);
@@ -160,10 +168,17 @@ record RandomWorkload(
         return new RandomWorkload(more, maxIntervalMicros, maxFaultMicros, steps, batch, network);
     }
 
+    /** Returns a copy of this workload that uses the given network. */
     RandomWorkload with(Network other) {
         return new RandomWorkload(weights, maxIntervalMicros, maxFaultMicros, steps, batch, other);
     }
 
+    /**
+     * Returns a copy of this workload with other time limits.
+     *
+     * @param gap the longest time between two actions, in microseconds
+     * @param lasting the longest duration of a fault, in microseconds
+     */
     RandomWorkload withTiming(long gap, long lasting) {
         return new RandomWorkload(weights, gap, lasting, steps, batch, network);
     }

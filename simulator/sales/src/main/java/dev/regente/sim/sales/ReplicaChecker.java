@@ -43,10 +43,18 @@ import java.util.function.BooleanSupplier;
 final class ReplicaChecker implements Checker {
     static final String PART = "replica";
 
-    /** An entry that is known to be committed. {@code by} is the smallest term under which it was committed. */
+    /**
+     * An entry that is known to be committed.
+     *
+     * @param by the smallest term in which a node has committed the entry
+     */
     record Fact(Entry entry, long by) {}
 
-    /** Says which entry is committed at an index, for a violation's message. {@code known} is null if none is. */
+    /**
+     * Describes, for the message of a violation, the entry that is committed at some index.
+     *
+     * @param known the committed entry, or null if no entry is committed at that index
+     */
     static String describeCommitted(Fact known) {
         return known == null ? "no entry is committed there" : "the committed entry there is " + known.entry();
     }
@@ -63,10 +71,10 @@ final class ReplicaChecker implements Checker {
         boolean returned;
 
         /**
-         * Applies a record of the replica's log on disk. Returns the first index whose entry may have been removed, or
-         * {@code Long.MAX_VALUE} if there is none.
+         * Updates this content with one record that the replica has written to its log on disk. Returns the first index
+         * whose entry the record may have removed, or {@code Long.MAX_VALUE} if the record removes no entries.
          */
-        long apply(Value.Rec rec) {
+        long applyRecord(Value.Rec rec) {
             switch (rec.name()) {
                 case "append" -> log.add(new Entry(rec.num("term"), (Value.Bytes) rec.get("payload")));
                 case "truncate" -> {
@@ -75,9 +83,9 @@ final class ReplicaChecker implements Checker {
                     return from;
                 }
                 case ReplicaLog.COMPACTED -> {
-                    base = Position.of(rec.get("base"));
+                    base = Position.fromValue(rec.get("base"));
                     log.clear();
-                    rec.seq("entries").forEach(entry -> log.add(Entry.of(entry)));
+                    rec.seq("entries").forEach(entry -> log.add(Entry.fromValue(entry)));
                     promised = Math.max(promised, rec.num("promised"));
                     return 1;
                 }
@@ -89,6 +97,10 @@ final class ReplicaChecker implements Checker {
             return Long.MAX_VALUE;
         }
 
+        /**
+         * Returns whether this disk counts as a copy of the committed entry at {@code index}: it holds the entry, and
+         * its node has promised to refuse all terms below the term that committed the entry.
+         */
         boolean holdsDurably(long index, Fact fact) {
             if (promised < fact.by()) {
                 return false;
@@ -117,8 +129,8 @@ final class ReplicaChecker implements Checker {
     }
 
     /**
-     * Creates a checker. {@code Copies} is checked only while {@code votersAreFixed} reports that the membership has
-     * never changed.
+     * Creates a checker. The property {@code Copies} is checked only while {@code votersAreFixed} reports that the
+     * membership has never changed.
      */
     ReplicaChecker(BooleanSupplier votersAreFixed) {
         this.votersAreFixed = votersAreFixed;
@@ -128,7 +140,7 @@ final class ReplicaChecker implements Checker {
         return committed.isEmpty() ? 0 : committed.lastKey();
     }
 
-    /** Returns the acknowledged requests and their indexes. */
+    /** Returns the log index of each acknowledged proposal, by the number of its request. */
     Map<Long, Long> acknowledgedIndexByRequest() {
         return acknowledged;
     }
@@ -137,9 +149,9 @@ final class ReplicaChecker implements Checker {
     public void after(Occurrence occurrence, World world) {
         if (occurrence.kind() == Occurrence.Kind.DISK && occurrence.detail().startsWith("disk returns")) {
             disks.computeIfAbsent(occurrence.node(), id -> new DiskContent()).returned = true;
-            readDisk(occurrence.node(), world);
+            reloadDiskAndCheckCopies(occurrence.node(), world);
         } else if (occurrence.kind() == Occurrence.Kind.CRASHED) {
-            readDisk(occurrence.node(), world);
+            reloadDiskAndCheckCopies(occurrence.node(), world);
         } else if (PART.equals(occurrence.part())) {
             onReplicaEvent(occurrence, world);
         }
@@ -154,12 +166,12 @@ final class ReplicaChecker implements Checker {
         }
         ReplicaKernel kernel = world.kernel(node, PART, ReplicaKernel.class);
         if (occurrence.kind() == Occurrence.Kind.STARTED) {
-            readDisk(node, world);
+            reloadDiskAndCheckCopies(node, world);
             disk.published = kernel.publishedIndex();
             disk.commit = kernel.publishedIndex();
         }
         if (occurrence.kind() == Occurrence.Kind.DURABLE && !disk.pending.isEmpty()) {
-            long from = disk.apply((Value.Rec) disk.pending.poll().record());
+            long from = disk.applyRecord((Value.Rec) disk.pending.poll().record());
             checkDurableOnMajority(from, world);
         }
         for (Occurrence.Written written : occurrence.written()) {
@@ -296,13 +308,13 @@ final class ReplicaChecker implements Checker {
         }
     }
 
-    private void readDisk(NodeId node, World world) {
+    private void reloadDiskAndCheckCopies(NodeId node, World world) {
         DiskContent disk = disks.computeIfAbsent(node, id -> new DiskContent());
         disk.log.clear();
         disk.base = Position.START;
         disk.pending.clear();
         disk.promised = 0;
-        world.disk(node).durable(PART, ReplicaLog.STORE).forEach(record -> disk.apply((Value.Rec) record));
+        world.disk(node).durable(PART, ReplicaLog.STORE).forEach(record -> disk.applyRecord((Value.Rec) record));
         checkDurableOnMajority(1, world);
     }
 

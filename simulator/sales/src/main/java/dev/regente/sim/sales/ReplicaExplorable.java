@@ -12,7 +12,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Makes the replication protocol of the sales log available to the model checker, as {@code sim explore sales-replica}.
+ * Makes the replication protocol of the sales log available to the model checker, which explores all of its states
+ * within given bounds. The command {@code sim explore sales-replica} runs that search.
  */
 public final class ReplicaExplorable implements Explorable {
     @Override
@@ -48,6 +49,13 @@ public final class ReplicaExplorable implements Explorable {
         return open(bounds, false, 1);
     }
 
+    /**
+     * Creates the model that the model checker explores.
+     *
+     * @param rejoins whether a node that lost its disk votes again at once, which the real server does not allow
+     * @param entries the maximum number of log entries per message
+     * @param holders the nodes that lead in the terms 1, 2 and so on; empty to let any node lead in any term
+     */
     static KernelModel open(Bounds bounds, boolean rejoins, int entries, int... holders) {
         Set<ReplicaRule> removed = EnumSet.noneOf(ReplicaRule.class);
         for (String rule : bounds.without()) {
@@ -58,7 +66,7 @@ public final class ReplicaExplorable implements Explorable {
                         "the replica has no rule '" + rule + "'; its rules are " + EnumSet.allOf(ReplicaRule.class), e);
             }
         }
-        ReplicaCluster cluster = new ReplicaCluster(
+        ExploredReplicaCluster cluster = new ExploredReplicaCluster(
                 bounds.get(Bound.NODES),
                 bounds.get(Bound.TERMS),
                 bounds.get(Bound.VALUES),

@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Checks the safety properties of the replicated log, listed in {@link ReplicaChecker}, during a state-space search.
- * The checks remember only the committed entries, and read everything else from the nodes' states.
+ * Checks the safety properties of the replicated log during a state-space search. {@link ReplicaChecker} defines these
+ * properties. With each state, the search stores the history of committed entries, and passes it to these methods as
+ * {@code memory}. The checks read everything else from the nodes' states.
  */
 final class ReplicaStateChecks implements StateChecks {
     /** The committed entries by index, each with the smallest term under which it is known to be committed. */
@@ -59,7 +60,7 @@ final class ReplicaStateChecks implements StateChecks {
 
     private static List<Entry> readLog(NodeState node) {
         return readSharedState(node).rec("journal").seq("entries").stream()
-                .map(Entry::of)
+                .map(Entry::fromValue)
                 .toList();
     }
 
@@ -101,8 +102,8 @@ final class ReplicaStateChecks implements StateChecks {
     }
 
     /**
-     * Returns the history of committed entries after a step, and reports violations of {@code Agreement} and
-     * {@code NoDouble}.
+     * Returns the history of committed entries after a step. Reports a violation if two different entries are committed
+     * at one index ({@code Agreement}), or if one proposal is committed at two indexes ({@code NoDouble}).
      */
     @Override
     public Object updateMemory(Object memory, Step step, Consumer<BrokenProperty> broken) {
@@ -156,7 +157,7 @@ final class ReplicaStateChecks implements StateChecks {
     @Override
     public Object extractFact(NodeState node, Kernel<?> kernel) {
         ReplicaChecker.DiskContent disk = new ReplicaChecker.DiskContent();
-        node.durable(ReplicaLog.STORE).forEach(record -> disk.apply((Value.Rec) record));
+        node.durable(ReplicaLog.STORE).forEach(record -> disk.applyRecord((Value.Rec) record));
         boolean serves = kernel instanceof ReplicaKernel replica && replica.isServing();
         return new NodeSummary(
                 serves ? readTerm(node) : 0,

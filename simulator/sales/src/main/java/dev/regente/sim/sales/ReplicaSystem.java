@@ -7,9 +7,9 @@ import dev.regente.sim.scenario.ScenarioException;
 import java.util.Set;
 
 /**
- * The system under test that scenarios select with the name {@code replicas}. It tests the replicated log alone with a
- * {@link WorstCaseElectionRun}. The scenario's {@code workload.app} names the mix of requests and faults, which is a
- * {@link RandomWorkload}.
+ * The system under test that scenarios select with the name {@code replicas}. It tests the replicated sales log without
+ * the real election: in a {@link WorstCaseElectionSimulation}, any node may be made the leader at any time. The scenario's
+ * {@code workload.app} names the mix of requests and faults, which is a {@link RandomWorkload}.
  */
 public final class ReplicaSystem implements SystemUnderTest {
     @Override
@@ -29,7 +29,7 @@ public final class ReplicaSystem implements SystemUnderTest {
             throw new ScenarioException("workload.app must be one of " + RandomWorkload.ALL.keySet() + ", not "
                     + scenario.workload().app());
         }
-        return new WorstCaseElectionRun(
+        return new WorstCaseElectionSimulation(
                 scenario.cluster().ids().size(),
                 Set.of(),
                 mix,

@@ -7,8 +7,9 @@ import dev.regente.sim.scenario.Scenario;
 import java.util.Set;
 
 /**
- * The system under test that scenarios select with the name {@code sales-nodes}. It simulates complete sales nodes; see
- * {@link SalesNodesRun}.
+ * The system under test that scenarios select with the name {@code sales-nodes}. It simulates complete sales nodes,
+ * each with a leader election, a replica of the sales log and an application. {@link SalesNodesSimulation} sends the requests
+ * and checks the nodes' internal state.
  */
 public final class SalesNodeSystem implements SystemUnderTest {
 
@@ -36,6 +37,6 @@ public final class SalesNodeSystem implements SystemUnderTest {
 
     @Override
     public SystemRun open(Scenario scenario) {
-        return new SalesNodesRun(scenario, removed);
+        return new SalesNodesSimulation(scenario, removed);
     }
 }

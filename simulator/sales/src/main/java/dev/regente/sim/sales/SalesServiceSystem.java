@@ -6,7 +6,7 @@ import dev.regente.sim.scenario.Scenario;
 import java.util.Set;
 
 /**
- * The system under test that scenarios select with the name {@code sales-service}. It runs a {@link SalesServiceRun} and
+ * The system under test that scenarios select with the name {@code sales-service}. It runs a {@link SalesServiceSimulation} and
  * checks what its clients see.
  */
 public class SalesServiceSystem implements SystemUnderTest {
@@ -23,6 +23,6 @@ public class SalesServiceSystem implements SystemUnderTest {
 
     @Override
     public SystemRun open(Scenario scenario) {
-        return new SalesServiceRun(scenario, Set.of());
+        return new SalesServiceSimulation(scenario, Set.of());
     }
 }

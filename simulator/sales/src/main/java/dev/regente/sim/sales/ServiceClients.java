@@ -27,10 +27,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Simulated clients of the sales service, and the linearizability check of their history. The clients record, void and
- * read a few shared sales, so that their requests conflict. They also read the total of all sales. Each client has one
- * request in flight. Messages are delayed, and responses may be lost; a client that does not know an outcome retries
- * with the same id. After the faults have ended, an auditor client reads every sale again.
+ * Simulates clients of the sales service, and checks at the end of the run that the history of their requests and
+ * answers is linearizable. The clients record, void (cancel) and read a few shared sales, so that their requests
+ * conflict. They also read the total of all sales. Each client has one request in flight. Messages are delayed, and
+ * responses may be lost; a client that does not know an outcome usually retries with the same sale id. After the faults
+ * have ended, an extra client, the auditor, reads every sale again.
  */
 final class ServiceClients implements Checker {
     private static final long MICRO = 1_000;
@@ -41,7 +42,8 @@ final class ServiceClients implements Checker {
     /**
      * How long before the end of the run the auditor starts to read. The nodes must have agreed on a leader by then.
      */
-    private static final long AUDIT_BEFORE_END = SalesNodesRun.FAULT_FREE_NANOS - SalesNodesRun.AGREED_NANOS;
+    private static final long AUDIT_BEFORE_END =
+            SalesNodesSimulation.FAULT_FREE_NANOS - SalesNodesSimulation.AGREED_NANOS;
 
     private final long untilNanos;
     private final Predicate<NodeId> readsLocally;
@@ -85,8 +87,8 @@ final class ServiceClients implements Checker {
         return history;
     }
 
-    /** Returns the result of the check at the end of the run, or null if the run has not ended. */
-    SalesHistory.Judgement checkResult() {
+    /** Returns the result of the linearizability check, or null if the run has not ended yet. */
+    SalesHistory.Judgement linearizabilityResult() {
         return judgement;
     }
 
@@ -94,7 +96,7 @@ final class ServiceClients implements Checker {
         return answers;
     }
 
-    void begin(Simulation simulation) {
+    void scheduleClients(Simulation simulation) {
         sim = simulation;
         draw = simulation.choices().stream("workload/clients");
         for (int i = 1; i <= CLIENTS; i++) {
@@ -116,7 +118,7 @@ final class ServiceClients implements Checker {
     // ---- choosing requests
 
     private void sendNextRequest(Client client) {
-        if (client.planned.isEmpty() && sim.now() >= untilNanos - SalesNodesRun.FAULT_FREE_NANOS) {
+        if (client.planned.isEmpty() && sim.now() >= untilNanos - SalesNodesSimulation.FAULT_FREE_NANOS) {
             return;
         }
         sendAttempt(client, client.planned.isEmpty() ? pickRandomOperation() : client.planned.poll());
@@ -149,7 +151,7 @@ final class ServiceClients implements Checker {
         if (operation.request() == Request.RECORD) {
             known.add(operation.sale());
         }
-        NodeId node = SalesClusterRun.chooseNode(sim, draw);
+        NodeId node = SalesClusterSimulation.chooseNodeForRequest(sim, draw);
         sim.at(sim.now() + pickRandomLatency(), s -> onRequestArrived(request, operation, node));
         sim.at(sim.now() + TIMEOUT, s -> onUnknownOutcome(request));
     }
@@ -160,10 +162,13 @@ final class ServiceClients implements Checker {
 
     private void onRequestArrived(long request, Operation operation, NodeId node) {
         boolean taken = (operation.isRead() && readsLocally.test(node))
-                ? sim.ask(node, SalesApplication.PART, new SalesApplication.Look(request, operation.sale()))
-                : sim.ask(node, SalesClusterRun.REPLICA, toReplicaRequest(request, operation));
+                ? sim.ask(
+                        node,
+                        SimulatedSalesApplication.PART,
+                        new SimulatedSalesApplication.Look(request, operation.sale()))
+                : sim.ask(node, SalesClusterSimulation.REPLICA, toReplicaRequest(request, operation));
         if (!taken) {
-            sim.at(sim.now() + pickRandomLatency(), s -> onNotDone(request));
+            sim.at(sim.now() + pickRandomLatency(), s -> onRequestHadNoEffect(request));
         }
     }
 
@@ -182,14 +187,14 @@ final class ServiceClients implements Checker {
     @Override
     public void after(Occurrence occurrence, World world) {
         for (Notice notice : occurrence.notices()) {
-            if (notice instanceof SalesApplication.Decided decided) {
+            if (notice instanceof SimulatedSalesApplication.Decided decided) {
                 deliverOrDropResponse(() -> onAnswer(decided.request(), decided.decision()));
-            } else if (notice instanceof SalesApplication.Shown shown) {
+            } else if (notice instanceof SimulatedSalesApplication.Shown shown) {
                 deliverOrDropResponse(() -> onAnswer(shown.request(), shown.view()));
             } else if (notice instanceof ReplicaNotice.RequestRefused refused) {
                 deliverOrDropResponse(
                         refused.surelyNotDone()
-                                ? () -> onNotDone(refused.request())
+                                ? () -> onRequestHadNoEffect(refused.request())
                                 : () -> onUnknownOutcome(refused.request()));
             }
         }
@@ -200,7 +205,7 @@ final class ServiceClients implements Checker {
      * finish.
      */
     private void deliverOrDropResponse(Runnable answer) {
-        if (sim.now() >= untilNanos - SalesNodesRun.FAULT_FREE_NANOS || draw.choose(16) != 15) {
+        if (sim.now() >= untilNanos - SalesNodesSimulation.FAULT_FREE_NANOS || draw.choose(16) != 15) {
             sim.at(sim.now() + pickRandomLatency(), s -> answer.run());
         }
     }
@@ -265,7 +270,7 @@ final class ServiceClients implements Checker {
     }
 
     /** Repeats a request that certainly had no effect; the history does not contain the failed attempt. */
-    private void onNotDone(long request) {
+    private void onRequestHadNoEffect(long request) {
         Attempt attempt = waiting.remove(request);
         if (attempt != null) {
             retry(attempt);

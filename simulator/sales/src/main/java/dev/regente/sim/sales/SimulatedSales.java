@@ -58,7 +58,7 @@ class SimulatedSales {
     private void clear() {
         state = new InMemorySalesState();
         machine = new SalesMachine(state);
-        Command.Seed shop = DemoData.createFixedDateSeed("hash");
+        Command.Seed shop = DemoData.createLoadCommandWithFixedDates("hash");
         machine.apply(0, new Command.Seed(shop.users(), shop.chains(), shop.stores(), List.of()));
         ids.clear();
     }
@@ -71,7 +71,11 @@ class SimulatedSales {
         return decision;
     }
 
-    View read(String id) {
+    /**
+     * Reads the sale with the given id. If the id is empty, reads the number and sum of all sales that are not voided
+     * instead.
+     */
+    View readSaleOrTotal(String id) {
         if (!id.isEmpty()) {
             return new View(state.findSale(id), 0, 0);
         }

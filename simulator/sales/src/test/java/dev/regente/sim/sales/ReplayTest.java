@@ -48,7 +48,7 @@ class ReplayTest {
 
     private static void freshRunReplays() {
         RunFile file = RunFile.of(GeneratedRun.check(new ReplicaSystem(), SalesScenarios.replicas("mixed", 3, 7)));
-        Replay.Result again = Replay.of(file, line -> {});
+        Replay.Result again = Replay.replayAndCompare(file, line -> {});
         assertThat(again.differences()).isEmpty();
         assertThat(again.outcome().violations()).isEmpty();
     }
@@ -56,7 +56,7 @@ class ReplayTest {
     private static DynamicTest replay(Path file) {
         return DynamicTest.dynamicTest(file.getFileName().toString(), () -> {
             List<String> trace = new ArrayList<>();
-            Replay.Result result = Replay.of(RunFiles.load(file), trace::add);
+            Replay.Result result = Replay.replayAndCompare(RunFiles.load(file), trace::add);
             if (file.toString().equals(System.getProperty("regente.run"))) {
                 Files.write(Path.of(file + ".trace"), trace);
             }

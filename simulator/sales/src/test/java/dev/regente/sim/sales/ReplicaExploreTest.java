@@ -64,7 +64,7 @@ class ReplicaExploreTest {
         assertThat(shrunk.violation().property()).isEqualTo(found.violation().property());
         assertThat(shrunk.steps()).hasSizeLessThanOrEqualTo(12);
         CounterexampleFile file = CounterexampleFile.of("sales-replica", List.of(), model.bounds(), model, shrunk);
-        CounterexampleFile.Replay<SystemState> again =
+        CounterexampleFile.ReplayResult<SystemState> again =
                 CounterexampleFile.parse(file.toText()).replay(model(bounds, false), (step, state) -> {});
         assertThat(again.differences()).isEmpty();
         assertThat(again.finding().violation()).isEqualTo(shrunk.violation());

@@ -86,7 +86,7 @@ class ReplicaMutantsTest {
     }
 
     private static List<Violation> runWithHiddenReturn(Set<ReplicaRule> removed) {
-        WorstCaseElectionRun election = new WorstCaseElectionRun(NODES, removed, RandomWorkload.MIXED);
+        WorstCaseElectionSimulation election = new WorstCaseElectionSimulation(NODES, removed, RandomWorkload.MIXED);
         Simulation run = new Simulation(Conditions.calm(NODES), election, Choices.unrecorded(1));
         election.attachTo(run);
         run.watch(election.safetyChecker());
@@ -131,7 +131,7 @@ class ReplicaMutantsTest {
     }
 
     private static List<Violation> violations(Set<ReplicaRule> removed, RandomWorkload storm, long seed) {
-        WorstCaseElectionRun election = new WorstCaseElectionRun(NODES, removed, storm);
+        WorstCaseElectionSimulation election = new WorstCaseElectionSimulation(NODES, removed, storm);
         Simulation simulation =
                 new Simulation(Conditions.calm(NODES).with(storm.network()), election, Choices.unrecorded(seed));
         simulation.watch(election.safetyChecker());

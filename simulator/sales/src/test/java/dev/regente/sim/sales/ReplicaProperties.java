@@ -16,7 +16,7 @@ import net.jqwik.api.ShrinkingMode;
 
 /**
  * Checks replicas under an election that guarantees only one holder per token. The properties of {@link ReplicaChecker}
- * always hold, and within {@link WorstCaseElectionRun#FAULT_FREE_NANOS} after the faults a proposal is applied on every
+ * always hold, and within {@link WorstCaseElectionSimulation#FAULT_FREE_NANOS} after the faults a proposal is applied on every
  * node.
  */
 class ReplicaProperties {

@@ -16,7 +16,7 @@ import net.jqwik.api.ShrinkingMode;
 
 /**
  * Whole sales nodes under drawn faults: no acknowledged sale is lost or doubled, and within {@link
- * SalesNodesRun#AGREED_NANOS} of virtual time after the last fault one node that all agree on serves and takes a sale.
+ * SalesNodesSimulation#AGREED_NANOS} of virtual time after the last fault one node that all agree on serves and takes a sale.
  */
 class SalesNodeProperties {
 
@@ -40,6 +40,6 @@ class SalesNodeProperties {
         Duration busy = Duration.ofSeconds(10);
         return SalesScenarios.generated("sales-nodes")
                 .lasting(busy)
-                .set("until=" + (busy.toNanos() + SalesNodesRun.FAULT_FREE_NANOS) + "ns");
+                .set("until=" + (busy.toNanos() + SalesNodesSimulation.FAULT_FREE_NANOS) + "ns");
     }
 }

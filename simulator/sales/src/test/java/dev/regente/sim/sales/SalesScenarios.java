@@ -45,7 +45,7 @@ final class SalesScenarios {
                 .with(Scenario.Cluster.DEFAULT.withNodes(nodes))
                 .with(RandomWorkload.ALL.get(storm).network(), Conditions.Clocks.PERFECT, Conditions.Storage.NORMAL)
                 .with(new Scenario.Workload(storm, 1, 1, true))
-                .until(new WorstCaseElectionRun(nodes, Set.of(), RandomWorkload.ALL.get(storm)).runEndNanos())
+                .until(new WorstCaseElectionSimulation(nodes, Set.of(), RandomWorkload.ALL.get(storm)).runEndNanos())
                 .withSeed(seed);
     }
 
@@ -125,6 +125,6 @@ final class SalesScenarios {
                 .with(network, new Conditions.Clocks(100_000, 1_000_000_000), Conditions.Storage.NORMAL)
                 .withSeed(seed);
         return calm.withFaults(FaultSchedules.draw(calm.cluster().ids(), limits, choices))
-                .until(FAULTS.busyNanos() + SalesNodesRun.FAULT_FREE_NANOS);
+                .until(FAULTS.busyNanos() + SalesNodesSimulation.FAULT_FREE_NANOS);
     }
 }

@@ -32,7 +32,7 @@ class SalesServiceHistoryTest {
 
         @Override
         public SystemRun open(Scenario scenario) {
-            SalesServiceRun service = new SalesServiceRun(scenario, Set.of());
+            SalesServiceSimulation service = new SalesServiceSimulation(scenario, Set.of());
             clients = service.clients();
             return service;
         }
@@ -49,7 +49,7 @@ class SalesServiceHistoryTest {
         LongStream.range(first, first + runs).parallel().forEach(seed -> {
             Watched service = new Watched();
             GeneratedRun.check(service, SalesScenarios.service(seed));
-            SalesHistory.Judgement judgement = service.clients.checkResult();
+            SalesHistory.Judgement judgement = service.clients.linearizabilityResult();
             assertThat(judgement.outcome())
                     .as("seed %s: %s", seed, judgement.faults())
                     .isEqualTo(SalesHistory.Outcome.OK);

@@ -27,7 +27,7 @@ class SupersededReplicaTest {
             for (int i = 0; i < 4; i++) {
                 long number = random.nextLong();
                 run.at(
-                        random.nextLong(scenario.untilNanos() - WorstCaseElectionRun.FAULT_FREE_NANOS),
+                        random.nextLong(scenario.untilNanos() - WorstCaseElectionSimulation.FAULT_FREE_NANOS),
                         s -> s.ask(cloned, ReplicaChecker.PART, new ReplicaRequest.RestoredFromCopy(number)));
             }
             run.watch((occurrence, world) -> lostVotes[0] += (int) occurrence.notices().stream()

@@ -10,7 +10,7 @@ import dev.regente.sim.scenario.Scenario;
 import java.util.List;
 
 /** The simulated sales service with one deliberate bug; see {@link ServiceMutant}. */
-final class WrongService extends SalesServiceRun {
+final class WrongService extends SalesServiceSimulation {
     private final ServiceMutant mutant;
 
     private WrongService(Scenario scenario, ServiceMutant mutant) {
@@ -38,10 +38,11 @@ final class WrongService extends SalesServiceRun {
     List<Routed> routeApplicationNotice(Notice notice) {
         return super.routeApplicationNotice(notice).stream()
                 .map(each -> mutant == ServiceMutant.SNAPSHOT_FORGETS_VOIDS
-                                && each.ask() instanceof SalesApplication.TakeOver taken
+                                && each.ask() instanceof SimulatedSalesApplication.TakeOver taken
                         ? new Routed(
                                 each.part(),
-                                new SalesApplication.TakeOver(taken.position(), withoutVoids((Value.Seq) taken.book())))
+                                new SimulatedSalesApplication.TakeOver(
+                                        taken.position(), withoutVoids((Value.Seq) taken.book())))
                         : each)
                 .toList();
     }
@@ -69,8 +70,8 @@ final class WrongService extends SalesServiceRun {
         }
 
         @Override
-        View read(String id) {
-            View view = super.read(id);
+        View readSaleOrTotal(String id) {
+            View view = super.readSaleOrTotal(id);
             return id.isEmpty() ? new View(view.sale(), view.count() + countedTwice, view.cents()) : view;
         }
 

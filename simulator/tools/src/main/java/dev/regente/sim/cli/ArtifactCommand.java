@@ -37,7 +37,7 @@ final class ArtifactCommand extends SimSubcommand {
     private Path published;
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         if (out == null && published == null) {
             throw new IllegalArgumentException(
                     "use --out DIR to write an artifact, or --compare DIR to compare with one");
@@ -65,7 +65,7 @@ final class ArtifactCommand extends SimSubcommand {
                     "the sweep ran on a build with uncommitted changes, so others cannot get this version; commit them,"
                             + " and run the sweep again"));
         }
-        out().println(merge.runCount() + " runs of " + merge.name() + ": " + out
+        out().println(merge.runCount() + " runs of " + merge.scenarioName() + ": " + out
                 + "; its README.md says how to repeat them");
         return HELD;
     }

@@ -64,13 +64,13 @@ final class CompareCommand extends SimSubcommand {
         List<ScenarioSetting> given = Stream.concat(settings.stream(), more.stream())
                 .map(ScenarioSetting::parse)
                 .toList();
-        Scenario scenario = source.scenario(given);
+        Scenario scenario = source.parseScenario(given);
         printWarnings(source.findIgnoredSettings(scenario, given));
         return scenario;
     }
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         long[] range = parseSeedRange(seeds);
         long from = range[0];
         long to = range[1];
@@ -95,11 +95,11 @@ final class CompareCommand extends SimSubcommand {
                     second,
                     from,
                     to,
-                    seed -> line.show(() -> (seed - from) + " of " + (to - from + 1) + " pairs"));
+                    seed -> line.printIfDue(() -> (seed - from) + " of " + (to - from + 1) + " pairs"));
         }
         PrintWriter out = out();
         out.printf("%-28s %-30s %-30s %-30s %s%n", "metric (pairs)", "A", "B", "B - A", "correlation");
-        for (PairedComparison.Line line : comparison.compareMetrics()) {
+        for (PairedComparison.MetricComparison line : comparison.compareMetrics()) {
             out.printf(
                     Locale.ROOT,
                     "%-28s %-30s %-30s %-30s %s%n",
@@ -126,7 +126,10 @@ final class CompareCommand extends SimSubcommand {
         return HELD;
     }
 
-    /** Counts the runs of one scenario that produced a value for the metric. */
+    /**
+     * Counts the runs of one of the two scenarios that produced a value for the metric. The function {@code side}
+     * selects that scenario's metrics from a pair of runs.
+     */
     private static long countRunsWithMetric(
             String metric, PairedComparison comparison, Function<PairedComparison.Pair, Map<String, Double>> side) {
         return comparison.pairs().stream()

@@ -13,7 +13,8 @@ final class CounterexampleTraces {
     private CounterexampleTraces() {}
 
     /**
-     * Returns the model of the target, after checking that the model executes kernels (the nodes' state machines).
+     * Returns the model that the model checker explores for {@code target}, after checking that the model executes
+     * kernels (the nodes' state machines). Only such a model produces the events of a trace.
      *
      * @throws IllegalArgumentException if the target has a hand-written model that executes no kernels
      */
@@ -33,7 +34,7 @@ final class CounterexampleTraces {
      */
     static TraceFile replayAsTrace(String name, ExploreTarget target, CounterexampleFile file) {
         KernelModel model = requireKernelModel(target);
-        CounterexampleFile.Replay<SystemState> replay = file.replay(model, (step, state) -> {});
+        CounterexampleFile.ReplayResult<SystemState> replay = file.replay(model, (step, state) -> {});
         if (replay.finding() == null) {
             throw new IllegalArgumentException(String.join("; ", replay.differences()));
         }

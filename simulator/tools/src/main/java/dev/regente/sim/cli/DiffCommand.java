@@ -39,7 +39,7 @@ final class DiffCommand extends SimSubcommand {
     private int show;
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         if (show < 0) {
             throw new IllegalArgumentException("--show must be 0 or more, not " + show);
         }
@@ -74,7 +74,7 @@ final class DiffCommand extends SimSubcommand {
         return event < 0 ? "       " : String.format(Locale.ROOT, "%6d ", event);
     }
 
-    private void printUniqueEvents(String name, List<RunDiff.Single> singles, Consumer<String> out) {
+    private void printUniqueEvents(String name, List<RunDiff.UnmatchedEvent> singles, Consumer<String> out) {
         out.accept("only in " + name + ": " + singles.size() + " events");
         singles.stream()
                 .limit(show)
@@ -86,7 +86,7 @@ final class DiffCommand extends SimSubcommand {
 
     private static EventsByNode replayEvents(RunFile recorded) {
         EventsByNode log = new EventsByNode();
-        Replay.of(new ScenarioRun(recorded.scenario()), recorded, List.of(log));
+        Replay.replayAndCompare(new ScenarioRun(recorded.scenario()), recorded, List.of(log));
         return log;
     }
 }

@@ -43,11 +43,11 @@ final class EarlyExitHook {
                     + ", so the simulation has no result; a kernel must not end the program");
             err.flush();
             // The caller of System.exit has already set the exit status, and only halt can override it. Halting may
-            // lose the last results of a sweep (a batch of runs); it repeats those runs when it is resumed.
+            // lose the last results of a sweep (a batch of runs), but the sweep repeats those runs when it is resumed.
             Runtime.getRuntime().halt(SimSubcommand.FAILED);
         }
         traces.stream()
-                .flatMap(trace -> KernelStackFrames.findInStackTrace(trace).stream())
+                .flatMap(trace -> KernelStackFrames.findUserFrame(trace).stream())
                 .findFirst()
                 .ifPresent(line -> {
                     err.println("stopped while a kernel was at " + line);
@@ -56,8 +56,8 @@ final class EarlyExitHook {
     }
 
     /**
-     * Returns the source line that called {@code System.exit}, or empty if the stack trace has no such call, as after a
-     * signal.
+     * Returns the source line that called {@code System.exit}. Returns empty if the stack trace has no such call, for
+     * example because a signal is stopping the JVM.
      */
     private static Optional<String> findExitCaller(StackTraceElement... trace) {
         for (int i = 0; i < trace.length; i++) {

@@ -40,7 +40,7 @@ final class ExperimentCommand extends SimSubcommand {
     private Integer runs;
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         PrintWriter text = out();
         if (name == null) {
             Experiment.all().forEach(each -> text.printf("%-16s %s%n", each.name(), each.summary()));

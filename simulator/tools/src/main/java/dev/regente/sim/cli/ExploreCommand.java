@@ -16,7 +16,7 @@ import dev.regente.sim.explore.search.SearchResult;
 import dev.regente.sim.explore.search.ViolationPath;
 import dev.regente.sim.explore.system.ExplorationCoverage;
 import dev.regente.sim.explore.system.ExploreTarget;
-import dev.regente.sim.view.ViewFiles;
+import dev.regente.sim.view.RunOutputWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -177,7 +177,7 @@ final class ExploreCommand extends SimSubcommand {
     }
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         if (seconds < 1 || seconds > 10_000_000) {
             throw new IllegalArgumentException("--time must be from 1 to 10000000 seconds, not " + seconds);
         }
@@ -188,8 +188,8 @@ final class ExploreCommand extends SimSubcommand {
             throw new IllegalArgumentException("--explore-from must look like failing.run@14.2s, not " + from);
         }
         // Check the output files now, so that an error does not appear only after hours of searching.
-        ViewFiles.checkWritable("--json", json == null || json.equals("-") ? null : Path.of(json));
-        ViewFiles.checkWritable(html, trace);
+        RunOutputWriter.checkWritable("--json", json == null || json.equals("-") ? null : Path.of(json));
+        RunOutputWriter.checkWritable(html, trace);
         ExplorationStrategy order = ExplorationStrategy.of(strategy);
         SearchLimits limits = createLimits(order);
         ExploreTarget target = ExploreTarget.find(from == null ? name : from, parseBounds());
@@ -237,8 +237,8 @@ final class ExploreCommand extends SimSubcommand {
     private <S> SearchResult<S> search(Model<S> model, ExplorationStrategy order, SearchLimits limits) {
         try (ProgressLine line = new ProgressLine(err())) {
             return order == ExplorationStrategy.BFS
-                    ? new BreadthFirstSearch<>(model, limits, all, text -> line.show(() -> text)).run()
-                    : new RandomWalkSearch<>(model, order, seed, limits, text -> line.show(() -> text)).run();
+                    ? new BreadthFirstSearch<>(model, limits, all, text -> line.printIfDue(() -> text)).run()
+                    : new RandomWalkSearch<>(model, order, seed, limits, text -> line.printIfDue(() -> text)).run();
         }
     }
 
@@ -301,7 +301,8 @@ final class ExploreCommand extends SimSubcommand {
     private static String createFileName(ExploreTarget target, CounterexampleFile file) {
         String property = file.property().replaceAll("[^A-Za-z0-9-]+", "-");
         String name = target.name().replaceAll("[^A-Za-z0-9-]+", "-");
-        // Keep the end of a long path. The property name keeps counterexamples from overwriting each other.
+        // If the name is too long, such as a long file path, keep only its end. The property name is appended so that
+        // counterexamples of different properties do not overwrite each other.
         String end = name.substring(Math.max(0, name.length() - Math.max(20, 100 - property.length())));
         return end.replaceFirst("^-+", "") + "-" + property + ".explore";
     }
@@ -314,7 +315,7 @@ final class ExploreCommand extends SimSubcommand {
             out.println("no counterexample was found, so no page or trace was written");
             return;
         }
-        ViewFiles.write(CounterexampleTraces.replayAsTrace(target.name(), target, shortest.get()), html, trace);
+        RunOutputWriter.write(CounterexampleTraces.replayAsTrace(target.name(), target, shortest.get()), html, trace);
         out.println("look at it: " + (html == null ? trace : html));
     }
 

@@ -4,9 +4,9 @@ import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Units;
+import dev.regente.sim.view.RunOutputWriter;
 import dev.regente.sim.view.TraceExporter;
 import dev.regente.sim.view.TraceFile;
-import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,8 +61,9 @@ final class ExportCommand extends SimSubcommand {
         RunFile recorded = loadRunFile(file);
         Path trace = Files.createTempFile("regente", ".jsonl");
         try {
-            try (ViewFiles files = new ViewFiles(recorded.scenario(), null, trace)) {
-                Replay.Result again = Replay.of(new ScenarioRun(recorded.scenario()), recorded, files.checkers());
+            try (RunOutputWriter files = new RunOutputWriter(recorded.scenario(), null, trace)) {
+                Replay.Result again =
+                        Replay.replayAndCompare(new ScenarioRun(recorded.scenario()), recorded, files.checkers());
                 files.finish(again.outcome());
                 printWarnings(again.differences());
             }
@@ -73,9 +74,9 @@ final class ExportCommand extends SimSubcommand {
     }
 
     @Override
-    int run() throws IOException {
-        long toNanos = to == null ? Long.MAX_VALUE : Units.nanos(to);
-        String text = new TraceExporter(format, Units.nanos(from), toNanos, new TreeSet<>(nodes), heartbeats)
+    int runCommand() throws IOException {
+        long toNanos = to == null ? Long.MAX_VALUE : Units.parseNanos(to);
+        String text = new TraceExporter(format, Units.parseNanos(from), toNanos, new TreeSet<>(nodes), heartbeats)
                 .convert(loadTrace());
         if (out == null) {
             out().print(text);

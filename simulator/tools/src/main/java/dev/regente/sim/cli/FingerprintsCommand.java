@@ -42,7 +42,7 @@ final class FingerprintsCommand extends SimSubcommand {
     private List<String> hashedFields;
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         PrintWriter out = out();
         for (String name : names.isEmpty() ? BundledScenarios.names() : names) {
             out.println(formatLine(name, hashedFields));
@@ -52,13 +52,13 @@ final class FingerprintsCommand extends SimSubcommand {
     }
 
     /**
-     * Runs a scenario and returns its output line: the name, the first 16 digits of the scenario's digest, and the
-     * fingerprints of the run.
+     * Runs a scenario and returns its output line: the name, the first 16 digits of a hash of the scenario's
+     * definition, and the fingerprints of the run.
      *
      * @param hashedFields one string per fingerprint, whose letters select the fields of each event that are hashed
      */
     static String formatLine(String name, List<String> hashedFields) throws IOException {
-        Scenario scenario = ScenarioSource.find(name).scenario();
+        Scenario scenario = ScenarioSource.find(name).parseScenario();
         StringBuilder line = new StringBuilder(name).append(' ').append(scenario.digest(), 0, 16);
         for (String letters : hashedFields) {
             line.append(' ').append(letters).append('=').append(computeFingerprint(scenario, letters));

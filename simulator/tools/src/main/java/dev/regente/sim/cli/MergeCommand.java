@@ -39,7 +39,7 @@ final class MergeCommand extends SimSubcommand {
     private Path stem;
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         List<Path> shards = findShards(inputs);
         Path target = stem != null ? stem : shards.get(0).resolveSibling(stripShardSuffix(shards.get(0)));
         MergedSweep merge = MergedSweep.of(shards);
@@ -107,13 +107,16 @@ final class MergeCommand extends SimSubcommand {
         return shard.getFileName().toString().replaceFirst("(\\.\\d+-of-\\d+)?\\.shard$", "");
     }
 
-    /** Writes the rows as JSON Lines and as CSV, and prints a summary. */
+    /**
+     * Writes the merged results, one row per run, to the files {@code STEM.jsonl} and {@code STEM.csv}, and prints a
+     * summary.
+     */
     static void writeResults(MergedSweep merge, Path stem, PrintWriter out) throws IOException {
         Path rows = stem.resolveSibling(stem.getFileName() + ".jsonl");
         Path table = stem.resolveSibling(stem.getFileName() + ".csv");
         merge.writeJsonLines(rows);
         merge.writeCsv(table);
         merge.summarize().forEach(line -> out.println("  " + line));
-        out.println(merge.runCount() + " runs of " + merge.name() + ": " + rows + " and " + table);
+        out.println(merge.runCount() + " runs of " + merge.scenarioName() + ": " + rows + " and " + table);
     }
 }

@@ -2,7 +2,7 @@ package dev.regente.sim.cli;
 
 import dev.regente.sim.view.PlaygroundPage;
 import dev.regente.sim.view.PlaygroundSite;
-import dev.regente.sim.view.ViewFiles;
+import dev.regente.sim.view.RunOutputWriter;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ final class PlaygroundCommand extends SimSubcommand {
     private URI address;
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         if (site == null && address != null) {
             throw new IllegalArgumentException("--address needs --site DIR");
         }
@@ -45,7 +45,7 @@ final class PlaygroundCommand extends SimSubcommand {
         }
         if (site == null || out != null) {
             Path page = out == null ? DEFAULT_FILE : out;
-            ViewFiles.checkWritable("--out", page);
+            RunOutputWriter.checkWritable("--out", page);
             Files.writeString(page, PlaygroundPage.renderOffline(""));
             out().println("open " + page.toAbsolutePath().toUri());
         }

@@ -22,7 +22,7 @@ final class ProgressLine implements AutoCloseable {
     }
 
     /** Prints the text, or does nothing if the refresh interval has not passed since the previous update. */
-    synchronized void show(Supplier<String> text) {
+    synchronized void printIfDue(Supplier<String> text) {
         long now = System.nanoTime();
         if (now - shownAt < (terminal ? REDRAW_NANOS : LINE_NANOS)) {
             return;

@@ -8,7 +8,7 @@ import dev.regente.sim.explore.system.ExploreTarget;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.replay.ReplayBranch;
-import dev.regente.sim.replay.StopCondition;
+import dev.regente.sim.replay.StopConditionParser;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.ScenarioStepper;
@@ -29,8 +29,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim replay}: repeats a recorded run or a counterexample of {@code sim explore}, in full, step by step, or with
- * a different outcome for one random choice.
+ * {@code sim replay}: repeats a recorded run in full, step by step, or with a different outcome for a random choice. It
+ * also repeats a counterexample that the model checker ({@code sim explore}) has saved.
  */
 @Command(
         name = "replay",
@@ -78,7 +78,7 @@ final class ReplayCommand extends SimSubcommand {
     private Path target;
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         PrintWriter out = out();
         checkExists(file);
         boolean isFullReplay = !step && until == null && branches.isEmpty();
@@ -101,7 +101,7 @@ final class ReplayCommand extends SimSubcommand {
         }
         AtomicReference<Replay.Result> replayed = new AtomicReference<>();
         view.runAndWriteFiles(recorded.scenario(), out, watchers -> {
-            replayed.set(Replay.of(new ScenarioRun(recorded.scenario()), recorded, watchers));
+            replayed.set(Replay.replayAndCompare(new ScenarioRun(recorded.scenario()), recorded, watchers));
             return replayed.get().outcome();
         });
         Replay.Result result = replayed.get();
@@ -121,7 +121,7 @@ final class ReplayCommand extends SimSubcommand {
         ScenarioStepper run = new ScenarioStepper(recorded.scenario(), choices);
         Trace.Tail tail = new Trace.Tail(LINES_BEFORE);
         if (until != null) {
-            Predicate<ScenarioStepper> place = StopCondition.parse(until);
+            Predicate<ScenarioStepper> place = StopConditionParser.parse(until);
             boolean reached = false;
             while (!reached && run.step()) {
                 reached = place.test(run);
@@ -156,7 +156,7 @@ final class ReplayCommand extends SimSubcommand {
         String events = "";
         for (String text : branches) {
             ReplayBranch branch = ReplayBranch.parse(text);
-            outcome = branch.run(scenario, choices, seed == null ? scenario.seed() : seed);
+            outcome = branch.runWithChangedChoice(scenario, choices, seed == null ? scenario.seed() : seed);
             choices = outcome.choices().recording();
             events += "-" + branch.event();
         }
@@ -183,7 +183,7 @@ final class ReplayCommand extends SimSubcommand {
     private static <S> int replayCounterexample(CounterexampleFile counterexample, Model<S> model, PrintWriter out) {
         List<String> before = new ArrayList<>();
         int[] number = {0};
-        CounterexampleFile.Replay<S> replay = counterexample.replay(model, (step, state) -> {
+        CounterexampleFile.ReplayResult<S> replay = counterexample.replay(model, (step, state) -> {
             out.println(number[0]++ + "  " + step);
             List<String> now = model.show(state);
             now.stream().filter(line -> !before.contains(line)).forEach(line -> out.println("     " + line));

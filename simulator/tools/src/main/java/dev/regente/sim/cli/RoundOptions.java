@@ -6,7 +6,7 @@ import dev.regente.sim.textbook.ElectionFigure;
 import dev.regente.sim.textbook.ElectionRounds;
 import dev.regente.sim.textbook.Round;
 import dev.regente.sim.textbook.RoundCaptions;
-import dev.regente.sim.view.ViewFiles;
+import dev.regente.sim.view.RunOutputWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Option;
 
-/** The options that describe an election round by round, as text ({@code --steps}) or as a figure ({@code --svg}). */
+/**
+ * The command-line options with which the user asks to see a simulated election round by round, as text ({@code
+ * --steps}) or as a figure ({@code --svg}).
+ */
 final class RoundOptions {
     @Option(names = "--steps", description = "Describe the election round by round, in sentences.")
     private boolean steps;
@@ -66,7 +69,7 @@ final class RoundOptions {
                     "--steps and --json - both write to standard output; give --json a file");
         }
         if (svg != null) {
-            ViewFiles.checkWritable("--svg", svg);
+            RunOutputWriter.checkWritable("--svg", svg);
             ElectionFigure.selectNodes(
                     scenario.cluster().ids().stream()
                             .map(NodeLabels.of(scenario)::labelOf)
@@ -86,7 +89,7 @@ final class RoundOptions {
     /** Prints the rounds if {@code --steps} was given. Returns whether they were printed. */
     boolean printRoundsIfRequested(ElectionRounds rounds, PrintWriter out) {
         if (steps) {
-            for (Round round : rounds.range(parseFirstRound(), parseLastRound())) {
+            for (Round round : rounds.selectRounds(parseFirstRound(), parseLastRound())) {
                 out.println(createCaptions().formatHeading(round));
                 createCaptions().describeRound(round).forEach(sentence -> out.println("  " + sentence));
             }
@@ -105,7 +108,7 @@ final class RoundOptions {
         Files.writeString(
                 svg,
                 new ElectionFigure(rounds, createCaptions(), nodes).drawRounds(parseFirstRound(), parseLastRound()));
-        int count = rounds.range(parseFirstRound(), parseLastRound()).size();
+        int count = rounds.selectRounds(parseFirstRound(), parseLastRound()).size();
         if (count > ElectionFigure.SLIDE_PANELS) {
             String cut =
                     count > ElectionFigure.MAX_PANELS ? "only the first " + ElectionFigure.MAX_PANELS + " of " : "";

@@ -50,7 +50,8 @@ final class RunPrinter {
     /**
      * Prints the violations, the result of each expectation, and the overall verdict.
      *
-     * @param problem a problem with the election's result that violates no property, such as having no leader
+     * @param problem a remark about the election's result that violates no property, for example that there is no
+     *     leader. It is appended to the verdict of a passing run
      */
     static void printVerdict(ScenarioRun.Outcome outcome, Optional<String> problem, PrintWriter out) {
         NodeLabels labels = NodeLabels.of(outcome.scenario());
@@ -116,9 +117,9 @@ final class RunPrinter {
     }
 
     /**
-     * Lists the parts of a scenario that have no effect: faults and expectations after the end of the run, and
-     * expectations about stale writes when the workload never writes. A run might pass only because these were never
-     * checked.
+     * Returns a warning for each part of a scenario that has no effect: faults and expectations that are scheduled
+     * after the end of the run, and expectations about stale writes when the workload never writes. The user needs
+     * these warnings, because the run might pass only because these parts were never executed or checked.
      */
     private static List<String> describeIneffectiveParts(Scenario scenario) {
         Expect.Goals goals = scenario.expect().at(scenario.cluster().safety());

@@ -8,8 +8,8 @@ import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.stats.RunReport;
-import dev.regente.sim.textbook.Answer;
-import dev.regente.sim.textbook.AnswerRecorder;
+import dev.regente.sim.textbook.ExerciseResult;
+import dev.regente.sim.textbook.ExerciseResultRecorder;
 import dev.regente.sim.textbook.RoundCaptions;
 import dev.regente.sim.textbook.RoundRecorder;
 import java.io.IOException;
@@ -71,7 +71,7 @@ final class RunScenarioCommand extends SimSubcommand {
     }
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         Scenario scenario = changes.loadScenario(scenarioName, err());
         if (json != null && !json.equals("-") && Files.isDirectory(Path.of(json))) {
             throw new IllegalArgumentException("--json " + json + " is a directory; name a file");
@@ -84,14 +84,15 @@ final class RunScenarioCommand extends SimSubcommand {
         Choices choices = Choices.seeded(scenario.seed());
         RunTimeline timeline = new RunTimeline(scenario);
         RoundRecorder rounds = byRound.isRequested() ? new RoundRecorder(scenario) : null;
-        AnswerRecorder answers =
-                byRound.isRequested() || AnswerRecorder.isExercise(scenario) ? new AnswerRecorder(scenario) : null;
+        ExerciseResultRecorder answers = byRound.isRequested() || ExerciseResultRecorder.isExercise(scenario)
+                ? new ExerciseResultRecorder(scenario)
+                : null;
         ScenarioRun.Outcome outcome = view.runAndWriteFiles(scenario, out, watchers -> {
             List<Checker> all = new ArrayList<>(watchers);
             Stream.of(timeline, rounds, answers).filter(Objects::nonNull).forEach(all::add);
             return run.run(choices, all);
         });
-        Answer answer = answers == null ? null : answers.computeAnswer();
+        ExerciseResult answer = answers == null ? null : answers.computeAnswer();
         if (json != null) {
             Map<String, Object> report = RunReport.of(outcome);
             if (answer != null) {
@@ -101,7 +102,7 @@ final class RunScenarioCommand extends SimSubcommand {
         }
         if (!"-".equals(json)) {
             RunPrinter.printHeader(outcome, out);
-            if (rounds == null || !byRound.printRoundsIfRequested(rounds.rounds(), out)) {
+            if (rounds == null || !byRound.printRoundsIfRequested(rounds.buildElectionRounds(), out)) {
                 timeline.print(out);
             }
             RunPrinter.printMetrics(outcome, out);
@@ -112,7 +113,7 @@ final class RunScenarioCommand extends SimSubcommand {
                     outcome, Optional.ofNullable(answer).flatMap(new RoundCaptions(false)::describeProblem), out);
         }
         if (rounds != null) {
-            byRound.writeFigureIfRequested(rounds.rounds(), err());
+            byRound.writeFigureIfRequested(rounds.buildElectionRounds(), err());
         }
         if (record != null) {
             RunFiles.save(RunFile.of(run, outcome), record);

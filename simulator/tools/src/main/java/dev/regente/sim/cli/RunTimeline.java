@@ -22,12 +22,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Observes a run and summarizes it in a few lines: leader changes, node and link failures, and the reason if the run
- * ends without a leader.
+ * Observes a run and summarizes it in a few lines, which show leader changes and the failures of nodes and links. If
+ * the run ends without a leader, the summary also explains why.
  */
 final class RunTimeline implements Checker {
     private static final int MAX_LINES = 14;
-    /** The largest cluster for which network partitions are shown. With more nodes, the lines would be unreadable. */
+    /** The number of nodes up to which network partitions are shown. With more nodes, the lines would be unreadable. */
     private static final int MAX_NODES = 30;
 
     private record Line(long atNanos, String text) {}
@@ -177,7 +177,7 @@ final class RunTimeline implements Checker {
     /** Replays a recorded run and explains why it ends without a leader. Returns empty if it ends with a leader. */
     static Optional<String> explainMissingLeader(RunFile recorded) {
         RunTimeline timeline = new RunTimeline(recorded.scenario());
-        Replay.of(new ScenarioRun(recorded.scenario()), recorded, List.of(timeline));
+        Replay.replayAndCompare(new ScenarioRun(recorded.scenario()), recorded, List.of(timeline));
         return timeline.leaders.isEmpty()
                 ? Optional.of("nobody leads at the end" + timeline.describeMissingMajority())
                 : Optional.empty();

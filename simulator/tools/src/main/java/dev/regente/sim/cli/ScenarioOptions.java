@@ -37,7 +37,7 @@ final class ScenarioOptions {
         ScenarioSource source = ScenarioSource.find(name);
         List<ScenarioSetting> given =
                 settings.stream().map(ScenarioSetting::parse).toList();
-        Scenario scenario = source.scenario(given);
+        Scenario scenario = source.parseScenario(given);
         source.files().notes().forEach(err::println);
         source.findIgnoredSettings(scenario, given).forEach(each -> err.println("warning: " + each));
         warnOfUnusedKeys(
@@ -48,8 +48,8 @@ final class ScenarioOptions {
     }
 
     /**
-     * Prints a warning if the scenario sets any of {@code keys}, which are the keys that the command ignores. Otherwise
-     * the user might assume that the result takes them into account.
+     * Prints a warning if the scenario sets any of {@code keys}, which are the keys that the command ignores. Without
+     * the warning, the user might assume that these settings affect the result.
      */
     static void warnOfUnusedKeys(Scenario scenario, PrintWriter err, List<String> keys) {
         List<String> given = ScenarioFormat.findNonDefaultKeys(scenario, keys);

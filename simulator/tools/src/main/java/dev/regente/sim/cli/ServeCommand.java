@@ -43,7 +43,7 @@ final class ServeCommand extends SimSubcommand {
     private Path out = Path.of("regente-runs");
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         if (port < 0 || port > 65_535) {
             throw new IllegalArgumentException("--port " + port + " is invalid; use 0 to 65535");
         }
@@ -51,7 +51,7 @@ final class ServeCommand extends SimSubcommand {
         PrintWriter printed = out();
         // Without TCP_NODELAY, each response would wait 40 ms for the acknowledgement of its header.
         System.setProperty("sun.net.httpserver.nodelay", "true");
-        try (LiveServer server = new LiveServer(scenario, Units.nanos(at), port, out)) {
+        try (LiveServer server = new LiveServer(scenario, Units.parseNanos(at), port, out)) {
             printed.println("open " + server.url());
             printed.flush();
             new CountDownLatch(1).await();

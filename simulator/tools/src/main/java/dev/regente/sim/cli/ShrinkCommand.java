@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim shrink}: reduces a failing run to a small one that violates the same property, and explains the violation.
+ * The command {@code sim shrink}. It takes a recorded run that violates a property, searches for a smaller run that
+ * violates the same property, and explains what led to the violation.
  */
 @Command(
         name = "shrink",
@@ -46,12 +47,12 @@ final class ShrinkCommand extends SimSubcommand {
     private String property;
 
     @Override
-    int run() throws IOException {
-        long timeLimitNanos = Units.nanos(time);
+    int runCommand() throws IOException {
+        long timeLimitNanos = Units.parseNanos(time);
         RunFile recorded = loadRunFile(file);
         Path target = out == null ? chooseDefaultOutputFile(file) : out;
         PrintWriter err = err();
-        String broken = chooseProperty(recorded, property);
+        String broken = replayAndChooseProperty(recorded, property);
         long begun = System.nanoTime();
         AtomicBoolean saved = new AtomicBoolean();
         Thread stopped = new Thread(() -> {
@@ -68,10 +69,10 @@ final class ShrinkCommand extends SimSubcommand {
                     .continueWhile(() -> System.nanoTime() - begun < timeLimitNanos)
                     .withProgressListener(progress -> {
                         progress.best().ifPresent(best -> {
-                            saveUnchecked(best, target);
+                            saveOrThrowUnchecked(best, target);
                             saved.set(true);
                         });
-                        line.show(() -> String.format(
+                        line.printIfDue(() -> String.format(
                                 Locale.ROOT,
                                 "%.0f s, %d runs tried; best: %s",
                                 (System.nanoTime() - begun) / 1e9,
@@ -93,13 +94,13 @@ final class ShrinkCommand extends SimSubcommand {
                         : "stopped after " + time + " and " + result.tries()
                                 + " runs; to continue, use a longer --time on " + target);
         to.println("What led to it:");
-        CausalHistory.explain(result.shrunk(), result.property()).forEach(to::println);
+        CausalHistory.explainViolation(result.shrunk(), result.property()).forEach(to::println);
         RunTimeline.explainMissingLeader(result.shrunk()).ifPresent(to::println);
         to.println("replay it: " + formatShellCommand(recorded.scenario(), "replay", target));
         return HELD;
     }
 
-    private static void saveUnchecked(RunFile best, Path target) {
+    private static void saveOrThrowUnchecked(RunFile best, Path target) {
         try {
             RunFiles.save(best, target);
         } catch (IOException e) {
@@ -108,8 +109,8 @@ final class ShrinkCommand extends SimSubcommand {
     }
 
     /**
-     * Returns the default output file, which is next to the input file. If the input is already a shrunk run, returns
-     * the input file itself.
+     * Returns the default output file: for {@code x.run}, the file {@code x-shrunk.run} in the same directory. If the
+     * input's name already ends in {@code -shrunk.run}, returns the input file itself.
      */
     static Path chooseDefaultOutputFile(Path file) {
         String name = file.getFileName().toString().replaceAll("\\.run$", "");

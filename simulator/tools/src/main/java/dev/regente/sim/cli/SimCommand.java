@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
             ShrinkCommand.class,
             WhyCommand.class,
             DiffCommand.class,
-            TwinCommand.class,
+            CheckDeterminismCommand.class,
             FingerprintsCommand.class,
             SweepCommand.class,
             MergeCommand.class,
@@ -54,7 +54,7 @@ public class SimCommand implements Callable<Integer> {
 
     /** Runs one command and exits the JVM with the command's exit status. */
     public static void main(String[] args) {
-        System.exit(commandLine().execute(args));
+        System.exit(createCommandLine().execute(args));
     }
 
     /**
@@ -66,14 +66,14 @@ public class SimCommand implements Callable<Integer> {
     }
 
     /** Creates the picocli {@link CommandLine} for {@code sim}. */
-    public static CommandLine commandLine() {
+    public static CommandLine createCommandLine() {
         return new CommandLine(new SimCommand()).setCaseInsensitiveEnumValuesAllowed(true);
     }
 
     @Command(name = "list", description = "Lists bundled scenarios and systems.")
     static final class ListCommand extends SimSubcommand {
         @Override
-        int run() throws IOException {
+        int runCommand() throws IOException {
             PrintWriter out = out();
             out.println("scenarios:");
             int width = BundledScenarios.names().stream()

@@ -7,8 +7,8 @@ import dev.regente.sim.determinism.UserKernelChecks;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.jvm.HandlerWatchdog;
 import dev.regente.sim.process.KernelProgramRegistry;
-import dev.regente.sim.replay.LauncherCommand;
 import dev.regente.sim.replay.Replay;
+import dev.regente.sim.replay.ShellCommandFormatter;
 import dev.regente.sim.replay.Shrinker;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.scenario.NodeLabels;
@@ -48,8 +48,9 @@ abstract class SimSubcommand implements Callable<Integer> {
     /** The exit status if the command line, the scenario or a file is wrong. */
     static final int INVALID_INPUT = 2;
     /**
-     * The exit status after an internal error or an {@code OutOfMemoryError}. It says nothing about the scenario, so a
-     * batch system must not treat it as a result. The value is {@code EX_SOFTWARE} from sysexits.h.
+     * The exit status after an internal error or an {@code OutOfMemoryError}. This status says nothing about whether
+     * the scenario passes, so a script that runs many simulations must not count it as a result. The value is {@code
+     * EX_SOFTWARE} from sysexits.h.
      */
     static final int FAILED = 70;
 
@@ -68,7 +69,7 @@ abstract class SimSubcommand implements Callable<Integer> {
     private List<String> kernels = new ArrayList<>();
 
     /** Runs the command and returns the exit status. */
-    abstract int run() throws IOException;
+    abstract int runCommand() throws IOException;
 
     /**
      * Runs the command and returns its exit status. After a user error, prints a message and returns {@link
@@ -79,7 +80,7 @@ abstract class SimSubcommand implements Callable<Integer> {
         EarlyExitHook watch = new EarlyExitHook(err());
         try (KernelProgramRegistry programs = KernelProgramRegistry.open(kernels)) {
             try {
-                int status = HandlerWatchdog.call(this::run);
+                int status = HandlerWatchdog.callWithTimeLimit(this::runCommand);
                 printWarnings(programs.describeUnusedPrograms());
                 return status;
             } finally {
@@ -91,7 +92,7 @@ abstract class SimSubcommand implements Callable<Integer> {
             err().println(PlainText.sanitizeKeepingLines(describeIoError(e)));
         } catch (UncheckedIOException e) {
             err().println(PlainText.sanitizeKeepingLines(describeIoError(e.getCause())));
-        } catch (HandlerWatchdog.NoReturn e) {
+        } catch (HandlerWatchdog.HandlerTimeoutException e) {
             err().println(e.getMessage());
             return FAILED;
         } catch (OutOfMemoryError e) {
@@ -144,8 +145,9 @@ abstract class SimSubcommand implements Callable<Integer> {
     }
 
     /**
-     * Warns that latencies will be longer than configured if links preserve order, because a slow message then delays
-     * the next one.
+     * Prints a warning if a scenario's messages will take longer than its configured latency. This happens when the
+     * links deliver messages in order and the latency is not uniformly distributed, because an unusually slow message
+     * then delays the messages behind it.
      */
     final void warnIfOrderingAddsLatency(Scenario... scenarios) {
         boolean delays = Stream.of(scenarios)
@@ -165,27 +167,30 @@ abstract class SimSubcommand implements Callable<Integer> {
      */
     final void warnIfNonDeterministic(Scenario... scenarios) {
         printWarnings(Stream.of(scenarios)
-                .flatMap(each -> UserKernelChecks.findClass(each).stream())
+                .flatMap(each -> UserKernelChecks.findUserKernelClass(each).stream())
                 .distinct()
                 .flatMap(kernel -> UserKernelChecks.findWarnings(kernel).stream())
                 .toList());
     }
 
     /**
-     * Returns a shell command that the user can paste to run {@code sim NAME FILE}. The command includes the user's
-     * class path if the scenario uses a user-written kernel.
+     * Returns a shell command that the user can paste to run {@code sim NAME FILE}, where {@code name} is a subcommand
+     * such as {@code replay}. The command includes the user's class path if the scenario uses a kernel (a node's state
+     * machine) that the user wrote.
      */
     static String formatShellCommand(Scenario scenario, String name, Path file) {
         return formatShellCommand(AlgorithmCatalog.usesKernelClass(scenario.cluster()), name, file);
     }
 
     /**
-     * Returns a shell command that the user can paste to run {@code sim NAME FILE}. The command includes the user's
-     * class path if {@code ownKernel} is true.
+     * Returns a shell command that the user can paste to run {@code sim NAME FILE}.
+     *
+     * @param ownKernel whether the run uses a kernel that the user wrote; if so, the command includes the user's class
+     *     path
      */
     static String formatShellCommand(boolean ownKernel, String name, Path file) {
         String classes = ownKernel ? Objects.requireNonNullElse(System.getenv("REGENTE_CLASSPATH"), "") : "";
-        return LauncherCommand.of(
+        return ShellCommandFormatter.formatRegenteCommand(
                 toAbsoluteClassPath(classes), KernelProgramRegistry.appendKernelOptions("sim", name, file.toString()));
     }
 
@@ -211,8 +216,8 @@ abstract class SimSubcommand implements Callable<Integer> {
     }
 
     /**
-     * Saves a failing run and returns true on success. An I/O error is printed instead of thrown, so that the exit
-     * status still reports the result of the run.
+     * Executes the given action, which saves a failing run to a file, and returns true on success. An I/O error is
+     * printed instead of thrown, so that the exit status still reports the result of the run.
      */
     final boolean trySave(SaveAction run) {
         try {
@@ -250,20 +255,21 @@ abstract class SimSubcommand implements Callable<Integer> {
     }
 
     /**
-     * Replays a failing run and returns the property that the command should examine. Prints any differences from the
-     * recording, and lists the violated properties if there are several.
+     * Replays a failing run, and returns the name of the violated property that the command should examine: the
+     * property that the user named, or else the first that was violated. Prints any differences between the replay and
+     * the recording. If the user named no property and several were violated, also prints their names.
      *
      * @param wanted the property that the user named, or null
      */
-    final String chooseProperty(RunFile recorded, String wanted) {
-        Replay.Result replayed = Replay.of(recorded, trace -> {});
+    final String replayAndChooseProperty(RunFile recorded, String wanted) {
+        Replay.Result replayed = Replay.replayAndCompare(recorded, trace -> {});
         replayed.differences().forEach(difference -> err().println("replay differs from the recording: " + difference));
         NodeLabels labels = NodeLabels.of(recorded.scenario());
         List<String> broken = Shrinker.findViolatedProperties(replayed.outcome());
         String chosen;
         try {
-            chosen =
-                    Shrinker.chooseProperty(wanted == null ? null : labels.propertyWithIds(wanted), replayed.outcome());
+            chosen = Shrinker.chooseProperty(
+                    wanted == null ? null : labels.convertPropertyToIds(wanted), replayed.outcome());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(labels.relabelText(e.getMessage()), e);
         }

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/** An interactive console for stepping through a run. It reads one command per line from standard input. */
+/**
+ * An interactive console with which the user steps through a simulated run, event by event. It reads one command per
+ * line from {@code in}, and prints to {@code out}.
+ */
 record StepConsole(ScenarioStepper run, BufferedReader in, PrintWriter out) {
     private static final String HELP =
             "enter = next event, n = next election, v = next violation or finding, s NODE = state of a node and what its last"
@@ -112,8 +115,8 @@ record StepConsole(ScenarioStepper run, BufferedReader in, PrintWriter out) {
             return;
         }
 
-        Map<String, String> now = flattenState(run.state(node));
-        Map<String, String> before = flattenState(run.stateBefore(node));
+        Map<String, String> now = flattenState(run.stateAfterLastEvent(node));
+        Map<String, String> before = flattenState(run.stateBeforeLastEvent(node));
         Map<String, String> change = StateFlattener.diff(before, now);
         out.println("n" + number
                 + (now.isEmpty() ? " has not started" : run.simulation().isUp(node) ? ":" : " is down; it was:"));
@@ -128,7 +131,7 @@ record StepConsole(ScenarioStepper run, BufferedReader in, PrintWriter out) {
 
     private Map<String, String> flattenState(Map<String, Value> parts) {
         Map<String, String> flat = new TreeMap<>();
-        parts.forEach((part, state) -> StateFlattener.of(state)
+        parts.forEach((part, state) -> StateFlattener.flatten(state)
                 .forEach((path, value) -> flat.put(
                         parts.size() == 1 ? path : part + "." + path,
                         run.labels().relabelStateValue(path, value))));

@@ -22,8 +22,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim summary}: prints the statistics of a sweep (many runs of one scenario) for each combination of parameter
- * values, and optionally draws a chart.
+ * The command {@code sim summary}. It reads the results of a sweep, which runs one scenario many times with different
+ * parameter values and seeds. It prints statistics for each combination of parameter values, and optionally draws a
+ * chart.
  */
 @Command(
         name = "summary",
@@ -79,7 +80,7 @@ final class SummaryCommand extends SimSubcommand {
     private String logarithmic;
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         Path file = findSingleSweepFile();
         if (svg != null && ((axis == null) != distribution || metrics.size() != 1)) {
             throw new IllegalArgumentException("--svg needs one --metric, and either --x AXIS or --cdf");
@@ -116,7 +117,7 @@ final class SummaryCommand extends SimSubcommand {
             }
         }
         ResultTable table = summary.toTable(metrics);
-        if (table.size() == 0) {
+        if (table.rowCount() == 0) {
             throw new IllegalArgumentException(
                     file + " has no numeric results" + (metrics.isEmpty() ? "" : " for " + metrics));
         }

@@ -1,7 +1,7 @@
 package dev.regente.sim.cli;
 
 import dev.regente.sim.files.ScenarioSource;
-import dev.regente.sim.replay.LauncherCommand;
+import dev.regente.sim.replay.ShellCommandFormatter;
 import dev.regente.sim.scenario.PlainText;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.ScenarioSetting;
@@ -69,7 +69,7 @@ final class SweepCommand extends SimSubcommand {
     private boolean quiet;
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         int parallelism = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
         if (parallelism < 1 || parallelism > 1_024) {
             throw new IllegalArgumentException("--jobs must be from 1 to 1024, not " + parallelism);
@@ -80,7 +80,7 @@ final class SweepCommand extends SimSubcommand {
         source.files().notes().forEach(err()::println);
         printWarnings(plan.warnings());
         warnIfOrderingAddsLatency(plan.createScenario(0));
-        ScenarioOptions.warnOfUnusedKeys(source.scenario(forAll), err(), List.of("seed"));
+        ScenarioOptions.warnOfUnusedKeys(source.parseScenario(forAll), err(), List.of("seed"));
         Shard part = Shard.parse(shard);
         String stem = PlainText.toFileName(plan.name()) + "-" + plan.digest();
         Path file = out.resolve(stem + "." + part.number() + "-of-" + part.of() + ".shard");
@@ -88,9 +88,9 @@ final class SweepCommand extends SimSubcommand {
         long begun = System.nanoTime();
         SweepRunner.Progress end;
         try (ProgressLine line = new ProgressLine(err())) {
-            end = runner.run(state -> {
+            end = runner.executeMissingRuns(state -> {
                 if (!quiet) {
-                    line.show(() -> ProgressBar.format(state, (System.nanoTime() - begun) / 1e9));
+                    line.printIfDue(() -> ProgressBar.format(state, (System.nanoTime() - begun) / 1e9));
                 }
             });
         }
@@ -105,15 +105,19 @@ final class SweepCommand extends SimSubcommand {
     }
 
     /**
-     * Returns the settings given with {@code --set}, which apply to all runs. If {@code --vary} replaces an invalid
-     * {@code sweep} section of the scenario, the result also has a setting that removes the parameters of that section.
+     * Returns the settings given with {@code --set}, which apply to all runs.
+     *
+     * <p>There is one special case. If the scenario's own {@code sweep} section is invalid, but the user replaces its
+     * parameters with {@code --vary}, the command must still work. The result then begins with an extra setting that
+     * removes the parameters from that section.
      */
     private List<ScenarioSetting> parseCommonSettings(ScenarioSource source) {
         List<ScenarioSetting> all = new ArrayList<>();
         settings.forEach(each -> all.add(ScenarioSetting.parse(each)));
         try {
-            // A valid sweep section is kept, because the names of the result files contain a hash that covers it.
-            source.scenario(all);
+            // Test whether the scenario is valid as it is. A valid sweep section must stay unchanged, because the names
+            // of the result files contain a hash that includes this section.
+            source.parseScenario(all);
         } catch (ScenarioException e) {
             YamlTree own = YamlTree.parse(source.name(), source.text()).get("sweep");
             if (axes.isEmpty() || own == null) {
@@ -128,6 +132,10 @@ final class SweepCommand extends SimSubcommand {
         return all;
     }
 
+    /**
+     * Prints how many runs failed, and returns the exit status. If this process ran the whole sweep, also writes the
+     * final result files. If it ran only one part (a shard), tells the user how to merge the parts.
+     */
     private int mergeAndReport(SweepPlan plan, Shard part, Path file, SweepRunner.Progress end) throws IOException {
         PrintWriter text = out();
         long failed = SweepRunner.countFailedRuns(file);
@@ -137,7 +145,7 @@ final class SweepCommand extends SimSubcommand {
                     MergedSweep.of(List.of(file)), out.resolve(MergeCommand.stripShardSuffix(file)), text);
         } else {
             text.println("shard " + part + " is in " + file + "; when all shards are done, run: "
-                    + LauncherCommand.of("", "sim", "merge", out.toString()));
+                    + ShellCommandFormatter.formatRegenteCommand("", "sim", "merge", out.toString()));
         }
         if (failed > 0) {
             text.println("failing runs are saved for sim replay in " + out.resolve("failures"));
@@ -153,7 +161,7 @@ final class SweepCommand extends SimSubcommand {
         if (axes.isEmpty() && seeds == null) {
             return null;
         }
-        Sweep own = source.scenario(forAll).sweep();
+        Sweep own = source.parseScenario(forAll).sweep();
         List<Sweep.Axis> varied = axes.isEmpty() ? own.axes() : new ArrayList<>();
         for (String axis : axes) {
             ScenarioSetting setting = ScenarioSetting.parse(axis);

@@ -23,7 +23,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code sim validate}: uses the model checker TLC to check that simulated runs are behaviours of a TLA+ model. */
+/**
+ * The command {@code sim validate}. It checks that simulated runs conform to a TLA+ specification (the model), that is,
+ * that the model allows every step that a run took. The TLA+ model checker TLC does the checking.
+ */
 @Command(
         name = "validate",
         header = "Checks runs against a TLA+ model.",
@@ -63,7 +66,7 @@ final class ValidateCommand extends SimSubcommand {
     private Path directory;
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         boolean isRecorded = name.endsWith(".run");
         if (isRecorded && (seeds != null || changes.hasOverrides())) {
             throw new IllegalArgumentException(name + " is a recorded run; --seed, --seeds and --set need a scenario");
@@ -99,7 +102,8 @@ final class ValidateCommand extends SimSubcommand {
 
     private void addRecordedRun(TraceValidation validation, RunFile recorded) {
         validation.recordRun(name, watcher -> {
-            Replay.Result replayed = Replay.of(new ScenarioRun(recorded.scenario()), recorded, List.of(watcher));
+            Replay.Result replayed =
+                    Replay.replayAndCompare(new ScenarioRun(recorded.scenario()), recorded, List.of(watcher));
             replayed.differences()
                     .forEach(difference -> err().println("replay differs from the recording: " + difference));
             return replayed.outcome();
@@ -127,16 +131,16 @@ final class ValidateCommand extends SimSubcommand {
                 throw new IllegalArgumentException(
                         "--out " + directory + " contains your own TLA+ modules; choose another directory");
             }
-            return validation.check(tlc, directory, progress::show);
+            return validation.check(tlc, directory, progress::printIfDue);
         }
         CompletableFuture<Void> deleted = new CompletableFuture<>();
         Path temporary = Files.createTempDirectory("regente-tlc");
         try {
-            // Ctrl-C also stops TLC. This hook makes the JVM wait until the current thread has deleted the temporary
-            // files.
+            // Ctrl-C stops TLC as well as this JVM. This hook delays the JVM's exit, for at most 30 seconds, until the
+            // finally block below has deleted the temporary files.
             Runtime.getRuntime().addShutdownHook(new Thread(() -> deleted.completeOnTimeout(null, 30, TimeUnit.SECONDS)
                     .join()));
-            return validation.check(tlc, temporary, progress::show);
+            return validation.check(tlc, temporary, progress::printIfDue);
         } finally {
             try {
                 Directories.delete(temporary);
@@ -146,6 +150,10 @@ final class ValidateCommand extends SimSubcommand {
         }
     }
 
+    /**
+     * Prints the runs that were rejected or could not be checked, followed by a summary, and returns the command's exit
+     * status.
+     */
     private int printVerdicts(TlaTraceMapping mapping, List<TraceValidation.Verdict> verdicts, String extraSteps) {
         PrintWriter out = out();
         int rejected = 0;

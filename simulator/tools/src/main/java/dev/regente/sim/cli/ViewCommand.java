@@ -1,8 +1,8 @@
 package dev.regente.sim.cli;
 
+import dev.regente.sim.view.RunOutputWriter;
 import dev.regente.sim.view.TraceFile;
 import dev.regente.sim.view.TraceMerger;
-import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim view}: writes a trace, or the merged traces of several real nodes, as an HTML page or a single trace file.
+ * The command {@code sim view}. It reads the trace (the log of events) of a simulated run, or merges the traces that
+ * the nodes of a real cluster have written. It writes the result as an HTML page, as a single trace file, or as both.
  */
 @Command(name = "view", description = "Shows a trace, or the merged traces of several nodes.")
 final class ViewCommand extends SimSubcommand {
@@ -31,7 +32,7 @@ final class ViewCommand extends SimSubcommand {
     private Path trace;
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         if (html == null && trace == null) {
             throw new IllegalArgumentException(
                     "name an output: --html FILE for a web page, or --trace FILE for a" + " single merged trace");
@@ -43,8 +44,8 @@ final class ViewCommand extends SimSubcommand {
         boolean oneRun = all.size() == 1
                 && all.get(0).size() == 1
                 && !all.get(0).get(0).head().path("origin").asText().equals("node");
-        TraceFile shown = oneRun ? all.get(0).get(0) : TraceMerger.of(all);
-        ViewFiles.write(shown, html, trace);
+        TraceFile shown = oneRun ? all.get(0).get(0) : TraceMerger.mergeTraces(all);
+        RunOutputWriter.write(shown, html, trace);
         PrintWriter printed = out();
         printed.printf(
                 Locale.ROOT,

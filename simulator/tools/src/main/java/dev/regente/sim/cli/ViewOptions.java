@@ -5,8 +5,8 @@ import dev.regente.sim.core.Trace;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.view.RunOutputWriter;
 import dev.regente.sim.view.TraceFile;
-import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -34,8 +34,10 @@ final class ViewOptions {
     private Path html;
 
     /**
-     * Throws if a page or a trace file was requested. Commands that do not run a scenario to its end call this method,
-     * because both files show a whole run.
+     * Throws if the user requested an HTML page or a trace file. Commands that do not run a scenario to its end call
+     * this method, because both files must show a whole run.
+     *
+     * @param why the explanation to add to the error message
      */
     void rejectFileOptions(String why) {
         if (wantsFiles()) {
@@ -50,15 +52,19 @@ final class ViewOptions {
 
     /** Writes an existing trace to the requested HTML page and trace file. */
     void write(TraceFile shown) throws IOException {
-        ViewFiles.write(shown, html, trace == null || PRINTED.equals(trace) ? null : Path.of(trace));
+        RunOutputWriter.write(shown, html, trace == null || PRINTED.equals(trace) ? null : Path.of(trace));
     }
 
-    /** Executes a run, and writes the page and the trace that these options ask for. */
+    /**
+     * Executes a run, and writes the HTML page and the trace that the user requested.
+     *
+     * @param run executes the run with the given additional checkers, which record its events
+     */
     ScenarioRun.Outcome runAndWriteFiles(
             Scenario scenario, PrintWriter out, Function<List<Checker>, ScenarioRun.Outcome> run) throws IOException {
         boolean printed = PRINTED.equals(trace);
         Path file = trace == null || printed ? null : Path.of(trace);
-        try (ViewFiles files = new ViewFiles(scenario, html, file)) {
+        try (RunOutputWriter files = new RunOutputWriter(scenario, html, file)) {
             List<Checker> watchers = new ArrayList<>(files.checkers());
             if (printed) {
                 watchers.add(

@@ -4,7 +4,7 @@ import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.stats.ConfidenceInterval;
-import dev.regente.sim.why.FailureCurve;
+import dev.regente.sim.why.FailureProbabilityCurve;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -15,8 +15,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim why}: shows how the probability of failure grew during a recorded run, and names the event at which it
- * rose most.
+ * The command {@code sim why}. It looks for the event that made a recorded run fail. From several events of the run, it
+ * continues the run many times with new random choices, and counts how many of these continuations fail. It prints this
+ * probability of failure over the course of the run, and names the event at which the probability rose most.
  */
 @Command(
         name = "why",
@@ -57,22 +58,23 @@ final class WhyCommand extends SimSubcommand {
     private Path svg;
 
     @Override
-    int run() throws IOException {
+    int runCommand() throws IOException {
         if (points < 2 || points > MAX || runs < 2 || runs > MAX) {
             throw new IllegalArgumentException("--points and --runs must be from 2 to " + MAX);
         }
         RunFile recorded = loadRunFile(file);
-        String broken = chooseProperty(recorded, property);
-        FailureCurve.Result curve;
+        String broken = replayAndChooseProperty(recorded, property);
+        FailureProbabilityCurve.Result curve;
         try (ProgressLine line = new ProgressLine(err())) {
-            curve = new FailureCurve(SystemUnderTest.named(recorded.scenario().system()), recorded, points, runs)
-                    .compute(broken, done -> line.show(() -> done + " points, " + done * runs + " runs"));
+            curve = new FailureProbabilityCurve(
+                            SystemUnderTest.named(recorded.scenario().system()), recorded, points, runs)
+                    .compute(broken, done -> line.printIfDue(() -> done + " points, " + done * runs + " runs"));
         }
         PrintWriter out = out();
         out.println("share of " + runs + " runs in which "
                 + NodeLabels.of(recorded.scenario()).relabelText(curve.property())
                 + " is broken when the run continues at random from each event:");
-        for (FailureCurve.Point point : curve.points()) {
+        for (FailureProbabilityCurve.Point point : curve.points()) {
             ConfidenceInterval interval = point.failed().confidenceInterval();
             out.printf(
                     Locale.ROOT,

@@ -40,8 +40,9 @@ public record DeterminismChecks(Scenario scenario) {
     }
 
     /**
-     * Handles a sample of the events twice and compares the results. The second time, the event is handled by a new
-     * kernel (a node's state machine), restored from the state saved before the event.
+     * Runs the scenario, and checks for a sample of the events that a node reacts in the same way when it gets the same
+     * event in the same state. Each sampled event is handled a second time by a new kernel (a node's state machine),
+     * which is restored from the state that was saved before the event.
      *
      * @param ppm the share of events to handle twice, in parts per million
      */
@@ -61,14 +62,15 @@ public record DeterminismChecks(Scenario scenario) {
     }
 
     /**
-     * Runs the scenario in this JVM and in a differently configured one (see {@link HostileTwin}), and compares each
+     * Runs the scenario in this JVM and in a differently configured one (see {@link SecondJvmComparison}), and compares each
      * event.
      *
      * @param javaHome the Java installation to use for the other JVM
      * @throws IOException if the other JVM cannot be started
      */
     public Result compareWithOtherJvm(Path javaHome) throws IOException {
-        Optional<HostileTwin.Difference> found = new HostileTwin(javaHome).compare(scenario);
+        Optional<SecondJvmComparison.Difference> found =
+                new SecondJvmComparison(javaHome).findFirstDifference(scenario);
         return new Result(
                 "hostile JVM " + javaHome, found.stream().map(Object::toString).toList());
     }
@@ -77,7 +79,10 @@ public record DeterminismChecks(Scenario scenario) {
         return SystemUnderTest.named(scenario.system()).open(scenario).program();
     }
 
-    /** Scans the byte code of the nodes' initial kernels for sources of non-determinism. */
+    /**
+     * Scans the byte code of the nodes' kernels for sources of non-determinism, such as reading a clock. The scan
+     * covers the kernel classes that the nodes use when they first start.
+     */
     public Result scanByteCode() {
         if (AlgorithmCatalog.processName(scenario.cluster()).isPresent()) {
             return new Result("kernels' byte code (skipped for an external program)", List.of());

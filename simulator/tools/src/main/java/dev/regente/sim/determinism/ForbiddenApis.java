@@ -18,7 +18,13 @@ final class ForbiddenApis {
     static final String ORDER = "its order differs from launch to launch: use TreeMap, TreeSet or a list";
     private static final String REFLECTION = "do not use reflection: its order and its results vary";
 
-    /** Forbidden members of classes, and what to use instead. */
+    /**
+     * A rule that forbids some methods or fields.
+     *
+     * @param owner matches the internal names of the classes, such as {@code java/lang/System}
+     * @param member matches the names of the forbidden methods or fields
+     * @param instead advice on what to use instead
+     */
     private record Rule(Pattern owner, Pattern member, String instead) {}
 
     private static final List<Rule> RULES = List.of(
@@ -62,7 +68,10 @@ final class ForbiddenApis {
             createRule(
                     "java/util/(HashMap|HashSet|IdentityHashMap|WeakHashMap|Hashtable|EnumSet)", "hashCode", IDENTITY));
 
-    /** Matches the descriptor of a {@code Set.of} call with at most one element, whose iteration order cannot vary. */
+    /**
+     * Matches the JVM method descriptor of {@code Set.of} with at most one element. Such a set is allowed, because its
+     * iteration order cannot vary.
+     */
     private static final String AT_MOST_ONE = "\\((Ljava/lang/Object;)?\\).*";
 
     private static final String AT_MOST_ONE_PAIR = "\\((Ljava/lang/Object;Ljava/lang/Object;)?\\).*";
@@ -73,7 +82,11 @@ final class ForbiddenApis {
         return new Rule(Pattern.compile(owner), Pattern.compile(member), instead);
     }
 
-    /** Returns advice on what to use instead of a method or field, or empty if kernels may use it. */
+    /**
+     * Returns advice on what to use instead of the given method or field, or empty if kernels may use that member.
+     *
+     * @param owner the internal name of the member's class, such as {@code java/lang/System}
+     */
     static Optional<String> findAdvice(String owner, String member) {
         for (Rule rule : RULES) {
             if (rule.owner().matcher(owner).matches()
@@ -102,7 +115,10 @@ final class ForbiddenApis {
         };
     }
 
-    /** Returns true if the call iterates over a {@code Set} or {@code Map} whose implementation is unknown. */
+    /**
+     * Returns true if the called method iterates over a collection through the interface {@code Set} or {@code Map}.
+     * The call alone does not show whether the collection has a defined order.
+     */
     static boolean isIterationCall(String owner, String member) {
         return switch (owner) {
             case "java/util/Set" -> member.matches("iterator|stream|forEach|toArray|toString");
@@ -111,7 +127,10 @@ final class ForbiddenApis {
         };
     }
 
-    /** Returns true if objects of the type are known to be mutable, so that even a final field can change. */
+    /**
+     * Returns true if the type with the given JVM descriptor is known to be mutable. The content of a field of such a
+     * type can change even if the field is final.
+     */
     static boolean isMutableType(String descriptor) {
         return descriptor.matches(
                 "Ljava/util/(Array(List|Deque)|LinkedList|HashMap|HashSet|TreeMap|TreeSet|LinkedHash.*|PriorityQueue|BitSet|EnumMap|StringJoiner);"

@@ -25,8 +25,8 @@ import org.objectweb.asm.Type;
 /**
  * Scans the byte code of a kernel (a simulated node's state machine), and of the classes that it uses, for sources of
  * non-determinism: clocks, random numbers, threads, identity hashes, I/O, state shared between nodes, and the iteration
- * order of hash collections. Classes of the JDK and of the kernel API are skipped. A finding is a hint rather than a
- * proof, because the scan is static.
+ * order of hash collections. Classes of the JDK and of the kernel API are skipped. A finding is only a hint, because
+ * the scan does not execute the code and cannot tell whether it really affects a run.
  */
 public final class KernelLint {
     static final String STATIC_STATE = "is static and can change: all nodes of a run share it, and so do runs";
@@ -39,7 +39,7 @@ public final class KernelLint {
     // The order of this set does not matter, because it is never iterated.
     private final Set<String> seen = new HashSet<>();
     private final List<Finding> findings = new ArrayList<>();
-    private final Map<String, HashCollections> hashes = new TreeMap<>();
+    private final Map<String, HashCollectionUses> hashes = new TreeMap<>();
     private final Map<String, byte[]> code = new TreeMap<>();
 
     /**
@@ -57,8 +57,11 @@ public final class KernelLint {
         }
     }
 
-    /** Where a source file creates hash collections, and where it iterates over maps and sets. */
-    private static final class HashCollections {
+    /**
+     * Records, for one source file, where it first creates a hash collection and where it iterates over maps and sets.
+     * The iterations are reported only if the file also creates a hash collection.
+     */
+    private static final class HashCollectionUses {
         private String creationSite;
         private final List<Finding> iterations = new ArrayList<>();
     }
@@ -68,8 +71,8 @@ public final class KernelLint {
     }
 
     /**
-     * Returns the findings in the kernel class and in all classes that it uses directly or indirectly, except those of
-     * the JDK and the kernel API.
+     * Returns the findings in the kernel class and in all classes that it uses directly or indirectly. Classes of the
+     * JDK and of the kernel API are not scanned.
      */
     public static List<Finding> scan(Class<?> kernel) {
         KernelLint lint = new KernelLint(kernel.getClassLoader());
@@ -149,14 +152,15 @@ public final class KernelLint {
 
     private final class ClassScanner extends ClassVisitor {
         private final String type;
-        private final HashCollections file;
+        private final HashCollectionUses file;
         private boolean isEnum;
 
         ClassScanner(String type) {
             super(API);
             this.type = type;
             int nested = type.indexOf('$');
-            file = hashes.computeIfAbsent(nested < 0 ? type : type.substring(0, nested), name -> new HashCollections());
+            file = hashes.computeIfAbsent(
+                    nested < 0 ? type : type.substring(0, nested), name -> new HashCollectionUses());
         }
 
         @Override

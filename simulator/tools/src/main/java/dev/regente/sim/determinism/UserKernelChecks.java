@@ -20,7 +20,7 @@ public final class UserKernelChecks {
      * Returns the class of the user-written kernel in a scenario. Returns empty if the scenario has none, or if the
      * kernel's constructor throws an exception.
      */
-    public static Optional<Class<?>> findClass(Scenario scenario) {
+    public static Optional<Class<?>> findUserKernelClass(Scenario scenario) {
         if (!AlgorithmCatalog.usesKernelClass(scenario.cluster())) {
             return Optional.empty();
         }
@@ -38,8 +38,9 @@ public final class UserKernelChecks {
     }
 
     /**
-     * Returns warnings about byte code that may make runs non-deterministic. Commands always print them, because
-     * results could be wrong: with a static field, for example, they depend on the number of parallel runs.
+     * Returns warnings about the kernel's byte code that may make runs non-deterministic. The commands always print
+     * these warnings, because their results could be wrong. For example, if a kernel has a mutable static field, the
+     * results depend on how many runs execute in parallel.
      */
     public static List<String> findWarnings(Class<?> kernel) {
         try {
@@ -61,7 +62,7 @@ public final class UserKernelChecks {
     public static void requireFullySavedState(Kernel<?> kernel, Kernel<?> fresh, Supplier<String> when) {
         List<String> unsaved;
         try {
-            unsaved = UnsavedFields.find(kernel, fresh);
+            unsaved = UnsavedFieldFinder.findUnsavedFields(kernel, fresh);
         } catch (RuntimeException e) {
             throw new ScenarioException(
                     kernel.getClass().getName() + " cannot restore the state that it saved " + when.get() + ": " + e);

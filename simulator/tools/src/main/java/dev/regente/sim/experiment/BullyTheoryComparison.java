@@ -7,9 +7,9 @@ import dev.regente.sim.core.Latency;
 import java.util.List;
 
 /**
- * Compares theoretical message counts with simulated ones for three versions of the Bully algorithm: the textbook
- * version, Garcia-Molina's original of 1982, and a modified version in which the initiator grants leadership to the
- * highest node that answers.
+ * Compares the message counts that theory predicts with those measured in the simulator, for three versions of the
+ * Bully algorithm: the textbook version, Garcia-Molina's original of 1982, and a modified version in which the
+ * initiator grants leadership to the highest node that answers. The results are added as rows to {@code table}.
  */
 record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
     private static final String BULLY = "bully";
@@ -21,7 +21,7 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
         table.startSection("Bully as described in textbooks");
         for (int n = 3; n <= 16; n++) {
             for (int i = 1; i <= n; i++) {
-                compareSingleStarter(n, i);
+                compareWithSingleStarter(n, i);
             }
         }
         for (int n = 32; n <= largest; n *= 2) {
@@ -39,7 +39,7 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
         }
         for (int n : new int[] {5, 8, 12}) {
             for (int i = 1; i < n; i++) {
-                compareRandomDelays(n, i);
+                compareUnderRandomDelays(n, i);
             }
         }
         table.startSection("Bully as published in 1982, and a modified version");
@@ -74,7 +74,8 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
         }
     }
 
-    private void compareSingleStarter(int n, int i) {
+    /** Adds the rows for a cluster of {@code n} nodes in which only node {@code i} starts an election. */
+    private void compareWithSingleStarter(int n, int i) {
         IdealCluster up = IdealCluster.of(BULLY, n).withStarters(List.of(i));
         table.forAlgorithm(BULLY, n)
                 .addExactValue(
@@ -82,7 +83,7 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
                         TheoreticalFormulas.bullyMessagesWithoutCrash(n, i),
                         countSentMessages(up));
         if (i < n) {
-            IdealClusterMeasurements run = up.withDownNodes(List.of(n)).run(seed);
+            IdealClusterMeasurements run = up.withDownNodes(List.of(n)).simulate(seed);
             String what = "node n crashed, node " + i + " starts the election: ";
             table.forAlgorithm(BULLY, n)
                     .addExactValue(
@@ -101,22 +102,23 @@ record BullyTheoryComparison(TheoryComparisonTable table, long seed) {
     }
 
     /**
-     * Checks that the number of sent messages depends only on the lowest node that starts an election, and neither on
-     * message delays nor on the other nodes that start one.
+     * Adds a row for a run with random message delays, in which several nodes start an election. Theory predicts that
+     * the number of messages depends only on the lowest of these nodes, {@code lowest}, and neither on the delays nor
+     * on the other starting nodes.
      */
-    private void compareRandomDelays(int n, int lowest) {
+    private void compareUnderRandomDelays(int n, int lowest) {
         IdealCluster world = IdealCluster.of(BULLY, n)
                 .withDownNodes(List.of(n))
                 .withStarters(idRange(lowest, Math.min(n, lowest + 2)))
                 .withTiming(new Latency.Uniform(0, 5 * MILLI), 10 * MILLI);
         String what =
                 "random delays, several nodes start the election and the lowest is node " + lowest + ": messages sent";
-        double sent = world.run(seed + lowest).totalMessages();
+        double sent = world.simulate(seed + lowest).totalMessages();
         table.forAlgorithm(BULLY, n).addExactValue(what, TheoreticalFormulas.bullySentMessages(n, lowest), sent);
     }
 
     private double countSentMessages(IdealCluster world) {
-        return world.run(seed).totalMessages();
+        return world.simulate(seed).totalMessages();
     }
 
     private double countSentMessages(IdealCluster world, int starter) {

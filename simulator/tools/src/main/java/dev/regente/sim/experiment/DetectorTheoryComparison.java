@@ -30,8 +30,8 @@ import java.util.function.Function;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
- * Compares theory and simulation of failure detectors: how often they suspect a healthy node, for how long, and how
- * quickly they detect a crash.
+ * Compares what theory predicts about failure detectors with what the simulator measures: how often a detector suspects
+ * a healthy node, for how long, and how quickly it detects a crash. The results are added as rows to {@code table}.
  */
 record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
     private static final long ETA = 1_000 * MILLI;
@@ -57,7 +57,7 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
         }
         table.startSection("Without failures: messages per heartbeat period");
         for (int n : sizes) {
-            compareSteadyState(n);
+            compareMessagesWithoutFailures(n);
         }
     }
 
@@ -107,14 +107,15 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
             for (double time : wrong) {
                 shares.add(1 - time / batch);
             }
-            return shares.meanInterval();
+            return shares.meanWithConfidenceInterval();
         }
     }
 
     /**
-     * Compares the failure detector NFD-S (Chen, Toueg and Aguilera 2002) with its predicted quality of service.
+     * Compares the simulated failure detector NFD-S (Chen, Toueg and Aguilera 2002) with the paper's predictions of how
+     * often and for how long it suspects a healthy node.
      *
-     * @param bound the maximum detection time, in heartbeat periods
+     * @param bound the maximum time to detect a crash, in heartbeat periods
      */
     private void compareNfdS(double bound) {
         long heartbeats = 400L * runs;
@@ -125,7 +126,7 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
         createSimulation(world, setting -> new NfdS(setting, ETA, Math.round(delta * ETA)), (int) (LOSS * 1e6), seed)
                 .watch(mistakes)
                 .run(heartbeats * ETA);
-        TheoreticalFormulas.Quality quality =
+        TheoreticalFormulas.DetectorQuality quality =
                 TheoreticalFormulas.computeNfdSQuality(1, delta, LOSS, x -> Math.exp(-x / DELAY));
         String what = "crash detected within " + bound + ": ";
         table.forAlgorithm("nfd-s", 2)
@@ -144,6 +145,7 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
                         BATCHES);
     }
 
+    /** Compares the simulated phi accrual failure detector with theory, for the suspicion threshold {@code phi}. */
     private void comparePhiAccrual(double phi) {
         int times = Math.max(20, runs / 5);
         int count = 1_200;
@@ -156,7 +158,8 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
                     .mapToLong(share -> (long) (normal.inverseCumulativeProbability(share) * MILLI))
                     .toArray();
             long end = MILLI + Arrays.stream(intervals).sum();
-            // By the middle of the run, the detector's sliding window contains enough heartbeat intervals.
+            // Count false suspicions only in the second half of the run. By then the detector has seen enough heartbeat
+            // intervals to estimate their distribution.
             long settled = end / 2;
             long[] found = new long[2];
             Checker watch = (occurrence, world) -> {
@@ -179,7 +182,11 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
                 + " within 0.5 %)";
         table.forAlgorithm("phi-accrual", 2)
                 .addApproximation(
-                        0.005, wait, TheoreticalFormulas.phiTimeout(100, 10, phi), silence.meanInterval(), times);
+                        0.005,
+                        wait,
+                        TheoreticalFormulas.phiTimeout(100, 10, phi),
+                        silence.meanWithConfidenceInterval(),
+                        times);
         if (phi <= 3) {
             String what = at + "false suspicions per heartbeat (must match the formula within 10 %)";
             ConfidenceInterval wrong = new Proportion(suspicions, (long) times * count / 2).confidenceInterval();
@@ -187,7 +194,10 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
         }
     }
 
-    /** Measures the number of SWIM probe periods until a node that is down from the start is suspected. */
+    /**
+     * Compares the simulated failure detector SWIM with theory: measures the number of probe periods until a node that
+     * is down from the start is first suspected.
+     */
     private void compareSwim(int n) {
         IdealCluster world = IdealCluster.of("swim", n).withDownNodes(List.of(n));
         Sample periods = new Sample();
@@ -204,7 +214,7 @@ record DetectorTheoryComparison(TheoryComparisonTable table, long seed, int runs
         table.forAlgorithm("swim", n).addMean(what, TheoreticalFormulas.swimMeanDetectionPeriods(n), periods);
     }
 
-    private void compareSteadyState(int n) {
+    private void compareMessagesWithoutFailures(int n) {
         int periods = 10;
         Simulation everybody =
                 createSimulation(IdealCluster.of("all-to-all", n), setting -> new AllToAll(setting, ETA), 0, seed);

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Counts changes of leader while the preferred leader, which is the highest of five nodes, crashes and restarts
- * repeatedly, for ten minutes.
+ * An experiment that counts how often the leader changes while the preferred leader is flapping, that is, crashing and
+ * restarting repeatedly. The preferred leader is the highest of five nodes, and each run lasts ten minutes of virtual
+ * time.
  */
 public final class FlappingExperiment implements Experiment {
     private static final int PREFERRED_LEADER = 5;
@@ -46,17 +47,18 @@ public final class FlappingExperiment implements Experiment {
     }
 
     /**
-     * The number of changes of leader.
+     * The number of changes of leader in one run.
      *
-     * @param toPrincipal how often the new leader was the preferred leader (the highest node)
+     * @param all the total number of changes
+     * @param toPrincipal how many of the changes made the preferred leader (the highest node) the leader
      */
-    record Changes(int all, int toPrincipal) {}
+    record LeaderChangeCounts(int all, int toPrincipal) {}
 
     /**
-     * Counts the leader changes in ten minutes, while the preferred leader is alternately up for {@code up} and down
-     * for one second.
+     * Simulates ten minutes, and counts the leader changes. The preferred leader is alternately up for the duration
+     * {@code up}, such as {@code 4s}, and down for one second.
      */
-    static Changes countLeaderChanges(String up, long seed, String... settings) {
+    static LeaderChangeCounts countLeaderChanges(String up, long seed, String... settings) {
         ScenarioRun.Outcome outcome = Experiment.simulate(SCENARIO.formatted(up), seed, settings);
         int all = 0;
         int toPrincipal = 0;
@@ -69,7 +71,7 @@ public final class FlappingExperiment implements Experiment {
             }
             last = node;
         }
-        return new Changes(all, toPrincipal);
+        return new LeaderChangeCounts(all, toPrincipal);
     }
 
     @Override
@@ -100,7 +102,7 @@ public final class FlappingExperiment implements Experiment {
         Sample all = new Sample();
         Sample toPrincipal = new Sample();
         for (int i = 0; i < runs; i++) {
-            Changes counted = countLeaderChanges(up, settings.seed() + i, changes);
+            LeaderChangeCounts counted = countLeaderChanges(up, settings.seed() + i, changes);
             all.add(counted.all());
             toPrincipal.add(counted.toPrincipal());
         }

@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * A cluster under the idealized assumptions of the literature: no failure detector, a delay of one millisecond for each
- * message, and a timeout of three milliseconds.
+ * Describes a simulated cluster under the idealized assumptions of the literature, so that measurements can be compared
+ * with theory. The cluster has no failure detector. By default each message takes one millisecond, and the timeout is
+ * three milliseconds.
  *
  * @param ids the ids of the nodes; for a ring algorithm, in the order in which messages travel
+ * @param down the nodes that are down from the start
  * @param starters the nodes that start an election at time 0, or null for the algorithm's default, which is usually all
  *     nodes
  */
@@ -85,7 +87,8 @@ record IdealCluster(
                 new Conditions.Storage(Latency.fixed(0), true));
     }
 
-    IdealClusterMeasurements run(long seed) {
+    /** Simulates the cluster once and returns the measurements. Throws if the run violates a property. */
+    IdealClusterMeasurements simulate(long seed) {
         ScenarioRun.Outcome outcome = new ScenarioRun(SYSTEM, toScenario()).run(Choices.unrecorded(seed));
         if (!outcome.held()) {
             throw new IllegalStateException(algorithm + " on " + ids + ": " + outcome.firstFailure());

@@ -7,7 +7,7 @@ import dev.regente.sim.stats.RunReport;
 
 /**
  * The measurements of one run of an {@link IdealCluster} (a cluster under textbook assumptions). Times are in
- * milliseconds, and each message takes one millisecond.
+ * milliseconds. By default each message takes one millisecond, so a time is also a number of message delays.
  */
 record IdealClusterMeasurements(ScenarioRun.Outcome outcome) {
     /** Returns the number of messages sent to elect a leader and to announce it. */

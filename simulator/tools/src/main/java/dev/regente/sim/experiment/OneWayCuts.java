@@ -44,8 +44,9 @@ public final class OneWayCuts implements Experiment {
     record Effect(int leader, int changes, double settledMillis, double leaderlessMillis) {}
 
     /**
-     * Lists the cuts to try: each single directed link and, for each node, all its incoming links and all its outgoing
-     * links.
+     * Lists the cuts to try, in the notation of scenario files. There is one cut for each direction of each link, such
+     * as {@code 1->2}. For each node there are two more: all its incoming links ({@code any->1}), and all its outgoing
+     * links ({@code 1->any}).
      */
     static List<String> listCuts() {
         List<String> cuts = new ArrayList<>();
@@ -67,7 +68,7 @@ public final class OneWayCuts implements Experiment {
      * Runs the cluster with one cut and measures the effect. The seed determines whether and when the nodes at both
      * ends of a link detect the cut.
      */
-    static Effect measure(String algorithm, String safety, String cut, long seed) {
+    static Effect measureEffectOfCut(String algorithm, String safety, String cut, long seed) {
         ScenarioRun.Outcome outcome = Experiment.simulate(
                 SCENARIO.formatted(cut), seed, "cluster.algorithm=" + algorithm, "cluster.safety=" + safety);
         List<?> leaders = (List<?>) outcome.report().get("leaders");
@@ -92,7 +93,7 @@ public final class OneWayCuts implements Experiment {
             for (String[] column : COLUMNS) {
                 List<Effect> own = new ArrayList<>();
                 for (int i = 0; i < runs; i++) {
-                    own.add(measure(column[0], column[1], cut, settings.seed() + i));
+                    own.add(measureEffectOfCut(column[0], column[1], cut, settings.seed() + i));
                 }
                 row.add(formatCell(own));
                 effects.addAll(own);
@@ -118,7 +119,7 @@ public final class OneWayCuts implements Experiment {
                 was violated.
                 """.formatted(
                         runs,
-                        listCuts().size() - table.size(),
+                        listCuts().size() - table.rowCount(),
                         listCuts().size(),
                         table.toMarkdown(),
                         all.size(),

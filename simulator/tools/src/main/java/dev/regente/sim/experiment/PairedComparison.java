@@ -21,7 +21,12 @@ import java.util.stream.LongStream;
  * The difference between them therefore varies less than the difference between independent runs.
  */
 public record PairedComparison(List<Pair> pairs) {
-    /** The measurements of both runs with one seed. */
+    /**
+     * The measurements of the two runs that used the same seed.
+     *
+     * @param a the metrics of the first scenario's run, by name
+     * @param b the metrics of the second scenario's run, by name
+     */
     public record Pair(long seed, Map<String, Double> a, Map<String, Double> b) {
         private TreeSet<String> metricNames() {
             TreeSet<String> names = new TreeSet<>(a.keySet());
@@ -33,15 +38,16 @@ public record PairedComparison(List<Pair> pairs) {
     }
 
     /**
-     * The comparison of one metric, over the pairs in which both runs have it.
+     * The comparison of one metric between the two scenarios. Only pairs in which both runs report the metric are used.
      *
+     * @param pairs the number of such pairs
      * @param a the mean in the first scenario
      * @param b the mean in the second scenario
      * @param difference the mean over all pairs of the second scenario's value minus the first scenario's value
-     * @param correlation the correlation between the two scenarios' values, or NaN if either is constant. The closer it
-     *     is to 1, the more the shared seeds narrow the confidence interval of the difference
+     * @param correlation the correlation between the two scenarios' values, or NaN if either is constant. The closer
+     *     the correlation is to 1, the more the shared seeds narrow the confidence interval of the difference
      */
-    public record Line(
+    public record MetricComparison(
             String metric,
             int pairs,
             ConfidenceInterval a,
@@ -49,7 +55,11 @@ public record PairedComparison(List<Pair> pairs) {
             ConfidenceInterval difference,
             double correlation) {}
 
-    /** Runs both scenarios with the seeds from {@code from} to {@code to}, inclusive. */
+    /**
+     * Runs both scenarios with each seed from {@code from} to {@code to}, inclusive.
+     *
+     * @param done is called with each seed as its turn comes, so that the caller can show progress
+     */
     public static PairedComparison runPairs(Scenario a, Scenario b, long from, long to, LongConsumer done) {
         ScenarioRun one = new ScenarioRun(a);
         ScenarioRun other = new ScenarioRun(b);
@@ -64,10 +74,10 @@ public record PairedComparison(List<Pair> pairs) {
     }
 
     /** Compares each metric that at least one of the scenarios reports. The result is sorted by metric name. */
-    public List<Line> compareMetrics() {
+    public List<MetricComparison> compareMetrics() {
         TreeSet<String> names = new TreeSet<>();
         pairs.forEach(pair -> names.addAll(pair.metricNames()));
-        List<Line> lines = new ArrayList<>();
+        List<MetricComparison> lines = new ArrayList<>();
         for (String name : names) {
             Sample a = new Sample();
             Sample b = new Sample();
@@ -81,12 +91,12 @@ public record PairedComparison(List<Pair> pairs) {
                     differences.add(y - x);
                 }
             }
-            lines.add(new Line(
+            lines.add(new MetricComparison(
                     name,
                     a.size(),
-                    a.meanInterval(),
-                    b.meanInterval(),
-                    differences.meanInterval(),
+                    a.meanWithConfidenceInterval(),
+                    b.meanWithConfidenceInterval(),
+                    differences.meanWithConfidenceInterval(),
                     computeCorrelation(a, b)));
         }
         return lines;
@@ -118,7 +128,7 @@ public record PairedComparison(List<Pair> pairs) {
                 "low",
                 "high",
                 "correlation");
-        for (Line line : compareMetrics()) {
+        for (MetricComparison line : compareMetrics()) {
             List<Object> row = new ArrayList<>(List.of(line.metric(), line.pairs()));
             for (ConfidenceInterval each : List.of(line.a(), line.b(), line.difference())) {
                 row.addAll(List.of(each.estimate(), each.low(), each.high()));

@@ -21,8 +21,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Compares theoretical results with simulated ones for randomized elections: elections among anonymous nodes, split
- * votes in Raft and, for comparison, the view change of Viewstamped Replication.
+ * Compares what theory predicts about randomized elections with what the simulator measures. It covers elections among
+ * nodes that have no ids, and split votes in Raft. As a deterministic contrast, it also covers the leader change (view
+ * change) of Viewstamped Replication. The results are added as rows to {@code table}.
  */
 record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
     private static final String ITAI_RODEH = "itai-rodeh-synchronous";
@@ -58,7 +59,7 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
             IdealCluster world =
                     IdealCluster.of(RAFT, n).withDownNodes(List.of(n)).withStarters(List.of(1));
             double sent = world.withTiming(Latency.fixed(MILLI), 100 * MILLI)
-                    .run(seed)
+                    .simulate(seed)
                     .totalMessages();
             table.forAlgorithm(RAFT, n).addExactValue("one node down, no split vote: 3n-4 messages", 3 * n - 4, sent);
         }
@@ -67,7 +68,7 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
             IdealClusterMeasurements run = IdealCluster.of(VIEW_CHANGE, n)
                     .withDownNodes(List.of(1))
                     .withStarters(List.of(n))
-                    .run(seed);
+                    .simulate(seed);
             int messages = (n - 1) * (n - 1) + 2 * n - 3;
             table.forAlgorithm(VIEW_CHANGE, n)
                     .addExactValue("leader down: (n-1)^2 + 2n-3 messages", messages, run.totalMessages());
@@ -79,6 +80,7 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
         }
     }
 
+    /** Runs an election among {@code n} nodes repeatedly, and returns the number of rounds that each run needed. */
     private Sample sampleRounds(int n, Function<Setting, Kernel<?>> kernel) {
         SimulatedAlgorithm algorithm = new PaperAlgorithm("rounds", "rounds", Map.of(), true, true, kernel);
         Scenario scenario = IdealCluster.of("rounds", n).toScenario();
@@ -94,8 +96,11 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
     }
 
     /**
-     * Measures how often Raft's first term has no leader, because votes were split. Election timeouts are uniform
-     * between 1 and 2 seconds, and {@code latency} is in seconds too.
+     * Compares with theory how often Raft's first term ends without a leader because the votes were split. Election
+     * timeouts are uniformly distributed between 1 and 2 seconds.
+     *
+     * @param down how many of the {@code n} nodes are down
+     * @param latency the one-way delay of a message, in seconds
      */
     private void compareSplitVotes(int n, int down, double latency) {
         long unit = 1_000 * MILLI;
@@ -105,7 +110,7 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
         long splits = 0;
         Sample elected = new Sample();
         for (int i = 0; i < runs; i++) {
-            IdealClusterMeasurements run = world.run(seed + i);
+            IdealClusterMeasurements run = world.simulate(seed + i);
             splits += run.readNumber("phases") > 1 ? 1 : 0;
             elected.add(run.readNumber("electedAtMillis") * MILLI / unit);
         }
@@ -125,7 +130,7 @@ record RandomizedElectionTheoryComparison(TheoryComparisonTable table, long seed
                             0.05,
                             mean,
                             TheoreticalFormulas.raftMeanElectionTime(n, n - down, latency),
-                            elected.meanInterval(),
+                            elected.meanWithConfidenceInterval(),
                             runs);
         }
     }

@@ -27,10 +27,17 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
     private static final String STARTERS = "chang-roberts-starters";
 
     /**
-     * Reference values for random rings of n distinct ids, which were sampled without the simulator. The columns are:
-     * (0) n; (1) the mean number of phases until one id is left, if each phase keeps only the ids that are larger than
-     * both neighbours; (2) the standard error of that mean; (3) the mean number n(k+1) of messages of Peterson's
-     * alternating algorithm, where k is its number of phases; (4) the standard error of that mean.
+     * The values that theory expects for rings of n distinct ids in random order. They were estimated by random
+     * sampling, without the simulator. Each row has these columns:
+     *
+     * <ul>
+     * <li>0: the number of nodes, n
+     * <li>1: the mean number of phases until one id is left, if each phase keeps only the ids that are larger than both
+     * neighbours
+     * <li>2: the standard error of column 1
+     * <li>3: the mean number of messages of Peterson's alternating algorithm, which is n(k+1) for k phases
+     * <li>4: the standard error of column 3
+     * </ul>
      */
     private static final double[][] REFERENCE_MEANS = {
         {16, 2.68845, 0.00232, 72.5264, 0.0413},
@@ -70,12 +77,12 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         }
     }
 
-    private IdealClusterMeasurements run(String algorithm, List<Integer> ring) {
-        return IdealCluster.of(algorithm, ring).run(seed);
+    private IdealClusterMeasurements simulateRing(String algorithm, List<Integer> ring) {
+        return IdealCluster.of(algorithm, ring).simulate(seed);
     }
 
     private IdealClusterMeasurements runWithSingleStarter(String algorithm, int n, int starter) {
-        return IdealCluster.of(algorithm, n).withStarters(List.of(starter)).run(seed);
+        return IdealCluster.of(algorithm, n).withStarters(List.of(starter)).simulate(seed);
     }
 
     private void compareAllOrders(int n) {
@@ -87,9 +94,9 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         Sample phases = new Sample();
         for (int[] ring : rings) {
             List<Integer> ids = Arrays.stream(ring).boxed().toList();
-            chang.add(run(CHANG_ROBERTS, ids).electionMessages());
-            hirschberg.add(run(HIRSCHBERG_SINCLAIR, ids).electionMessages());
-            phases.add(run("dkr", ids).readNumber("phases"));
+            chang.add(simulateRing(CHANG_ROBERTS, ids).electionMessages());
+            hirschberg.add(simulateRing(HIRSCHBERG_SINCLAIR, ids).electionMessages());
+            phases.add(simulateRing("dkr", ids).readNumber("phases"));
         }
         table.forAlgorithm(CHANG_ROBERTS, n).addExactValue("best case: 2n-1 messages", 2 * n - 1, chang.min());
         table.forAlgorithm(CHANG_ROBERTS, n)
@@ -106,26 +113,26 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
                         hirschberg.mean());
         table.forAlgorithm("dkr", n)
                 .addExactValue("maximum number of phases: floor(lg n)", Math.getExponent((double) n), phases.max());
-        checkFormula(
+        compareWithFormula(
                 n,
                 rings,
                 "dkr",
                 "2nP + 2n",
                 ring -> 2L * n * TheoreticalFormulas.countLocalMaximaPhases(ring) + 2L * n);
-        checkFormula(
+        compareWithFormula(
                 n,
                 rings,
                 "peterson",
                 "2nP + 2n",
                 ring -> 2L * n * TheoreticalFormulas.countLocalMaximaPhases(ring) + 2L * n);
-        checkFormula(
+        compareWithFormula(
                 n,
                 rings,
                 "franklin",
                 "2nP + 3n",
                 ring -> 2L * n * TheoreticalFormulas.countLocalMaximaPhases(ring) + 3L * n);
         // This formula includes the n messages that announce the leader.
-        checkFormula(
+        compareWithFormula(
                 n,
                 rings,
                 "peterson-alternating",
@@ -133,10 +140,18 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
                 ring -> n * (TheoreticalFormulas.countAlternatingPhases(ring) + 2.0));
     }
 
-    private void checkFormula(
+    /**
+     * Runs the algorithm on each of the given rings, and adds a row that counts the rings for which the number of
+     * messages differs from the formula. Theory expects a count of zero.
+     *
+     * @param formula the formula as text, for the row's title
+     * @param messages computes the formula for a ring
+     */
+    private void compareWithFormula(
             int n, List<int[]> rings, String algorithm, String formula, ToDoubleFunction<int[]> messages) {
         Predicate<int[]> differs = ring ->
-                run(algorithm, Arrays.stream(ring).boxed().toList()).totalMessages() != messages.applyAsDouble(ring);
+                simulateRing(algorithm, Arrays.stream(ring).boxed().toList()).totalMessages()
+                        != messages.applyAsDouble(ring);
         table.forAlgorithm(algorithm, n)
                 .addExactValue(
                         "number of id orders whose message count differs from the" + " formula " + formula, 0, (double)
@@ -199,7 +214,7 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         List<Integer> ring = new ArrayList<>(idRange(1, n));
         for (int i = 0; i < Math.max(20, Math.min(runs, 64L * runs / n)); i++) {
             Collections.shuffle(ring, random);
-            sample.add(what.applyAsDouble(run(algorithm, List.copyOf(ring))));
+            sample.add(what.applyAsDouble(simulateRing(algorithm, List.copyOf(ring))));
         }
         return sample;
     }
@@ -210,12 +225,14 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         IdealCluster leLann = IdealCluster.of("le-lann", n);
         table.forAlgorithm("le-lann", n)
                 .addExactValue(
-                        "all nodes start: n^2 messages", n * n, leLann.run(seed).totalMessages());
+                        "all nodes start: n^2 messages",
+                        n * n,
+                        leLann.simulate(seed).totalMessages());
         table.forAlgorithm("le-lann", n)
                 .addExactValue(
                         "k nodes start: kn messages",
                         k * n,
-                        leLann.withStarters(half).run(seed).totalMessages());
+                        leLann.withStarters(half).simulate(seed).totalMessages());
         IdealClusterMeasurements one = runWithSingleStarter(LIST, n, 2);
         table.forAlgorithm(LIST, n).addExactValue("one node starts: 2n messages", 2 * n, one.totalMessages());
         table.forAlgorithm(LIST, n)
@@ -227,11 +244,11 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
                 .addExactValue(
                         "all nodes start: 2n^2 messages",
                         2 * n * n,
-                        run(LIST, idRange(1, n)).totalMessages());
+                        simulateRing(LIST, idRange(1, n)).totalMessages());
         IdealClusterMeasurements down = IdealCluster.of(LIST, n)
                 .withDownNodes(List.of(n))
                 .withStarters(List.of(1))
-                .run(seed);
+                .simulate(seed);
         table.forAlgorithm(LIST, n)
                 .addExactValue("node n is down, one node starts: 2n messages sent", 2 * n, down.totalMessages());
         table.forAlgorithm(LIST, n)
@@ -262,7 +279,7 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         for (int i = 0; i < runs; i++) {
             Collections.shuffle(order, random);
             IdealCluster world = IdealCluster.of(STARTERS, List.copyOf(order)).withStarters(half);
-            some.add(world.run(seed).electionMessages());
+            some.add(world.simulate(seed).electionMessages());
         }
         table.forAlgorithm(STARTERS, n)
                 .addMean(
@@ -272,7 +289,7 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
     }
 
     private void compareElectionTimes(int n) {
-        IdealClusterMeasurements chang = run(CHANG_ROBERTS, idRange(1, n));
+        IdealClusterMeasurements chang = simulateRing(CHANG_ROBERTS, idRange(1, n));
         table.forAlgorithm(CHANG_ROBERTS, n)
                 .addExactValue(
                         "all nodes start: time until a leader is elected, n message delays",
@@ -290,7 +307,7 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
                         2 * n - 1,
                         worst);
         int levels = 32 - Integer.numberOfLeadingZeros(n - 1);
-        double hirschberg = run(HIRSCHBERG_SINCLAIR, idRange(1, n)).readNumber("electedAtMillis");
+        double hirschberg = simulateRing(HIRSCHBERG_SINCLAIR, idRange(1, n)).readNumber("electedAtMillis");
         String what = "time until a leader is elected, 2(2^ceil(lg n)-1) + n message delays";
         table.forAlgorithm(HIRSCHBERG_SINCLAIR, n).addExactValue(what, 2 * ((1 << levels) - 1) + n, hirschberg);
         double list = runWithSingleStarter(LIST, n, 1).readNumber("agreedAtMillis");

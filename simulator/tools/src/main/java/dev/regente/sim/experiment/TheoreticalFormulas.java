@@ -38,8 +38,8 @@ public final class TheoreticalFormulas {
     }
 
     /**
-     * Returns the number of messages that the modified Bully algorithm (with answers and grants) sends if node n has
-     * crashed and node i starts the election.
+     * Returns the number of messages that the modified Bully algorithm sends if node n has crashed and node i starts
+     * the election. In this version, the starting node grants leadership to the highest node that answers.
      */
     public static int modifiedBullyMessages(int n, int i) {
         return i == n - 1 ? n - 1 : 2 * (n - i) + n - 2;
@@ -48,14 +48,17 @@ public final class TheoreticalFormulas {
     // ------------------------------------------------------------------ rings
 
     /**
-     * Returns the mean number of election messages of Chang and Roberts in a random ring, if only k random nodes
-     * compete.
+     * Returns the mean number of election messages of the Chang-Roberts algorithm, in a ring with the ids in random
+     * order, if only k random nodes compete.
      */
     public static double changRobertsMeanMessages(int n, int k) {
         return n * IntStream.rangeClosed(1, k).mapToDouble(i -> 1.0 / i).sum();
     }
 
-    /** Returns the mean number of election messages of Hirschberg and Sinclair in a random ring, if all nodes start. */
+    /**
+     * Returns the mean number of election messages of the Hirschberg-Sinclair algorithm, in a ring with the ids in
+     * random order, if all nodes start the election.
+     */
     public static double hirschbergSinclairMeanMessages(int n) {
         double sum = 2.0 * n;
         for (long r = 1; r < n; r *= 2) {
@@ -70,8 +73,9 @@ public final class TheoreticalFormulas {
     }
 
     /**
-     * Returns how many ids a probe has compared so far: its own, {@code a} on one side, and {@code x} (at least {@code
-     * a}) on the other.
+     * Returns the number of ids among which a Hirschberg-Sinclair candidate must be the largest for its probe message
+     * to get further. These are its own id, the {@code a} ids on each side that the previous phase has covered, and any
+     * further ids among the {@code x} nodes that the probe has now visited on one side. The result is at most n.
      */
     private static long countComparedIds(int n, long a, long x) {
         return Math.min(n, a + Math.max(x, a) + 1);
@@ -79,14 +83,18 @@ public final class TheoreticalFormulas {
 
     // ------------------------------------------------------------------ nodes without ids
 
-    /** Returns the mean number of rounds of synchronous Itai-Rodeh, if n nodes draw numbers from 1 to k. */
+    /**
+     * Returns the mean number of rounds of the synchronous Itai-Rodeh election, in which each of n nodes draws a number
+     * from 1 to k in each round.
+     */
     public static double itaiRodehMeanRounds(int n, int k) {
         return 1 / (1 - probabilityOfNoUniqueNumber(n, k));
     }
 
     /**
-     * Returns the probability that no number is drawn exactly once, n! [x^n] (e^(x/k) - x/k)^k, computed by adding the
-     * numbers one at a time.
+     * Returns the probability that no number is drawn by exactly one node, when n nodes each draw a number from 1 to k.
+     * The method goes through the k numbers one at a time, and considers how many nodes drew each. In closed form, the
+     * result is n! times the coefficient of x^n in (e^(x/k) - x/k)^k.
      */
     private static double probabilityOfNoUniqueNumber(int n, int k) {
         // ways[m] is the probability that m nodes drew the numbers considered so far, and none of those numbers was
@@ -110,9 +118,12 @@ public final class TheoreticalFormulas {
     }
 
     /**
-     * Returns the mean number M(n) of rounds of an election in which each of the m remaining nodes volunteers with
-     * probability 1/m, and only the volunteers continue: M(1) = 0 and M(m) = 1 + sum over v of P(v) M(v), if v of m
-     * nodes volunteer with probability P(v). A round is repeated if none or all volunteer.
+     * Returns the mean number of rounds of an election by volunteering among n nodes. In each round, each of the m
+     * remaining nodes volunteers with probability 1/m, and only the volunteers go on to the next round. A round is
+     * repeated if no node or every node volunteers.
+     *
+     * <p>The mean M follows from M(1) = 0 and M(m) = 1 + the sum over v of P(v) M(v), where P(v) is the probability
+     * that v of the m nodes go on.
      */
     public static double volunteerElectionMeanRounds(int n) {
         double[] rounds = new double[n + 1];
@@ -130,8 +141,9 @@ public final class TheoreticalFormulas {
     // ------------------------------------------------------------------ Raft
 
     /**
-     * Returns the mean duration of a Raft election, measured from the moment when all timers start, without disk
-     * latency. Election timeouts are uniform between 1 and 2 time units.
+     * Returns the mean duration of a Raft election if {@code up} of n servers run. The duration is measured from the
+     * moment when all timers start, and disk writes take no time. Election timeouts are uniformly distributed between 1
+     * and 2 time units, and the one-way {@code latency} is in the same unit.
      */
     public static double raftMeanElectionTime(int n, int up, double latency) {
         return (1 + 1.0 / (up + 1) + latency) / (1 - raftSplitVoteProbability(n, up, latency)) + latency;
@@ -148,7 +160,7 @@ public final class TheoreticalFormulas {
 
     // ------------------------------------------------------------------ failure detectors
 
-    /** Returns the mean number of periods after which SWIM detects a crashed node. */
+    /** Returns the mean number of probe periods after which the failure detector SWIM detects a crashed node. */
     public static double swimMeanDetectionPeriods(int n) {
         return 1 / (1 - Math.pow(1 - 1.0 / (n - 1), n - 1));
     }
@@ -160,7 +172,7 @@ public final class TheoreticalFormulas {
      * @param duration the mean duration of a false suspicion
      * @param accuracy the probability that the detector's output is correct at a random time
      */
-    public record Quality(double recurrence, double duration, double accuracy) {}
+    public record DetectorQuality(double recurrence, double duration, double accuracy) {}
 
     /**
      * Computes the quality of service of the failure detector NFD-S, which expects a heartbeat every {@code eta} time
@@ -169,7 +181,7 @@ public final class TheoreticalFormulas {
      * @param loss the probability that a heartbeat is lost
      * @param above a function that returns the probability that a message delay exceeds its argument
      */
-    public static Quality computeNfdSQuality(double eta, double delta, double loss, DoubleUnaryOperator above) {
+    public static DetectorQuality computeNfdSQuality(double eta, double delta, double loss, DoubleUnaryOperator above) {
         int k = (int) Math.ceil(delta / eta - 1e-12);
         DoubleUnaryOperator u = x -> {
             double product = 1;
@@ -182,7 +194,7 @@ public final class TheoreticalFormulas {
         double arrived = (1 - loss) * (1 - above.applyAsDouble(delta + eta));
         double mistake = arrived * u.applyAsDouble(0);
         double integral = integrate(u, eta);
-        return new Quality(eta / mistake, integral / mistake, 1 - integral / eta);
+        return new DetectorQuality(eta / mistake, integral / mistake, 1 - integral / eta);
     }
 
     private static double integrate(DoubleUnaryOperator f, double to) {
@@ -198,18 +210,24 @@ public final class TheoreticalFormulas {
 
     /**
      * Returns the time from the last heartbeat until the phi accrual failure detector (Hayashibara et al. 2004) reaches
-     * the threshold {@code phi}.
+     * the threshold {@code phi} and suspects the node.
+     *
+     * @param mean the mean interval between heartbeats
+     * @param deviation the standard deviation of that interval
      */
     public static double phiTimeout(double mean, double deviation, double phi) {
         return mean + deviation * phiQuantile(phi);
     }
 
-    /** Returns {@link #phiTimeout} as a number of standard deviations above the mean. */
+    /**
+     * Returns by how many standard deviations the silence after a heartbeat must exceed the mean interval for the phi
+     * accrual failure detector to reach the threshold {@code phi}.
+     */
     static double phiQuantile(double phi) {
         return NormalDistribution.of(0, 1).inverseSurvivalProbability(Math.pow(10, -phi));
     }
 
-    // ------------------------------------------------------------------ local maxima of a circle
+    // ------------------------------------------------------------------ phases of ring algorithms
 
     /**
      * Counts the phases until one id is left in the ring, if each phase keeps only the ids that are larger than both

@@ -20,9 +20,11 @@ final class TheoryComparisonTable {
     private String section = "";
 
     /**
-     * A theoretical value and its measurement.
+     * One row of the table: a theoretical value and the corresponding measurement.
      *
-     * @param runs the number of runs; 1 for an exact value
+     * @param what the description of the quantity that is compared
+     * @param runs the number of runs that were measured; 1 for an exact value
+     * @param agrees whether the measurement is close enough to the theoretical value
      */
     record Row(
             String section,
@@ -40,7 +42,7 @@ final class TheoryComparisonTable {
         }
     }
 
-    /** Starts a section for the following rows. */
+    /** Starts a new section. All rows that are added from now on belong to this section. */
     void startSection(String title) {
         section = title;
     }
@@ -59,6 +61,10 @@ final class TheoryComparisonTable {
             add(what, theory, new ConfidenceInterval(measured, measured, measured), 1, agrees);
         }
 
+        /**
+         * Adds a row for a measured mean. It agrees with theory if it is at most {@code MAX_STANDARD_ERRORS} standard
+         * errors away from the theoretical value.
+         */
         void addMean(String what, double theory, Sample sample) {
             addMean(what, theory, 0, sample);
         }
@@ -70,7 +76,7 @@ final class TheoryComparisonTable {
         void addMean(String what, double theory, double theoryError, Sample sample) {
             double error = Math.hypot(sample.standardError(), theoryError);
             boolean agrees = Math.abs(sample.mean() - theory) <= MAX_STANDARD_ERRORS * error + 1e-9 * Math.abs(theory);
-            add(what, theory, sample.meanInterval(), sample.size(), agrees);
+            add(what, theory, sample.meanWithConfidenceInterval(), sample.size(), agrees);
         }
 
         /**
@@ -84,8 +90,9 @@ final class TheoryComparisonTable {
         }
 
         /**
-         * Adds a row for a theoretical approximation. Theory and measurement agree if the approximation lies outside
-         * the measured confidence interval by at most the fraction {@code share} of its value.
+         * Adds a row for a theoretical value that is only an approximation. Theory and measurement agree if the
+         * theoretical value lies in the measured confidence interval, or misses the interval by at most {@code share}
+         * times the theoretical value. For example, a share of 0.05 tolerates 5 %.
          */
         void addApproximation(double share, String what, double theory, ConfidenceInterval measured, int runs) {
             double slack = share * theory;

@@ -2,7 +2,10 @@ package dev.regente.sim.experiment;
 
 import java.util.List;
 
-/** Compares theoretical results with runs in the simulator. */
+/**
+ * An experiment that checks the simulator against theory. It runs election algorithms and failure detectors, and
+ * compares their message counts, times and probabilities with the values from the literature.
+ */
 public final class TheoryExperiment implements Experiment {
     @Override
     public String name() {

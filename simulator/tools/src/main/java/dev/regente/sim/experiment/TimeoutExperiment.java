@@ -5,7 +5,10 @@ import dev.regente.sim.stats.Sample;
 import java.util.List;
 import java.util.Locale;
 
-/** Measures how often a healthy leader loses leadership, for different timeouts and networks. */
+/**
+ * An experiment that measures how often a healthy leader loses leadership because other nodes wrongly suspect it, for
+ * different timeouts, network latencies and rates of message loss.
+ */
 public final class TimeoutExperiment implements Experiment {
     private static final String SCENARIO = """
             name: timeouts
@@ -50,7 +53,10 @@ public final class TimeoutExperiment implements Experiment {
         return Math.max(0, ((Number) outcome.report().get("leaderChanges")).intValue() - 1);
     }
 
-    /** Returns the share of time without a leader, including the first election. */
+    /**
+     * Returns the fraction of the run during which there was no leader. This includes the time before the first leader
+     * was elected.
+     */
     static double computeLeaderlessFraction(ScenarioRun.Outcome outcome) {
         return 1 - (double) outcome.report().get("availability");
     }

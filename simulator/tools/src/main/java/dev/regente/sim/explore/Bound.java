@@ -2,28 +2,35 @@ package dev.regente.sim.explore;
 
 import java.util.Locale;
 
-/** A limit that keeps the model checker's state space finite, such as the number of crashes or the highest term. */
+/**
+ * A kind of limit for the model checker, such as the number of crashes or the highest term. The model checker explores
+ * every possible run of a cluster, and these limits keep the number of states finite.
+ */
 public enum Bound {
     /** The number of nodes, or 0 to use the number in the scenario. */
     NODES(0, "N", "Number of nodes (default: as in the scenario)."),
     /**
-     * The number of messages that may be lost. This matters mainly in a FIFO network, because in the other network
-     * models a message can stay undelivered forever anyway.
+     * The maximum number of lost messages. This limit matters mainly if the network delivers messages in order (FIFO).
+     * In the other network models a message can stay undelivered forever anyway, which has the same effect as losing
+     * it.
      */
     LOSSES(
             0,
             "N|any",
             "Maximum number of lost messages (default: 0). Not needed with --network set, which already"
                     + " loses and duplicates messages without limit."),
-    /** Number of messages that are delivered again. */
+    /** The maximum number of messages that are delivered a second time. */
     DUPLICATES(
             0,
             "N|any",
             "Maximum number of duplicated messages (default: 0). Not needed with --network set, which already loses"
                     + " and duplicates messages without limit."),
-    /** Number of crashes. */
+    /** The maximum number of crashes. */
     CRASHES(0, "N", "Maximum number of crashes (default: 1 for Regente's own election, otherwise 0)."),
-    /** The number of restarts. By default, there is one for each crash and each lost or restored disk. */
+    /**
+     * The maximum number of restarts. By default, one restart is allowed for each crash and for each lost or restored
+     * disk.
+     */
     RESTARTS(-1, "N", "Maximum number of restarts (default: the sum of --crashes, --wipes and --returns)."),
     /** Number of crashes in which the node also loses its disk. */
     WIPES(0, "N", "Maximum number of crashes in which the node loses its disk (default: 0)."),
@@ -49,7 +56,10 @@ public enum Bound {
     ASKS(0, "N", "Maximum number of application requests, such as a leadership transfer or a sale (default: 0)."),
     /** Number of different values that the application writes, such as sales. */
     VALUES(1, "N", "Number of different values, such as sales, that the application writes (default: 1)."),
-    /** Whether writes take time (1), so that a crash may lose them, or are durable at once (0). */
+    /**
+     * A switch rather than a limit: 1 if a disk write takes time, so that a crash may lose it, and 0 if writes are
+     * durable at once.
+     */
     SLOW_DISK(
             1,
             "0|1",
@@ -86,7 +96,7 @@ public enum Bound {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns the bound whose {@link #word} is {@code word}. */
+    /** Returns the bound with the given name, as returned by {@link #word}. */
     static Bound of(String word) {
         for (Bound bound : values()) {
             if (bound.word().equals(word)) {

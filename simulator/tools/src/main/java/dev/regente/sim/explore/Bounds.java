@@ -10,16 +10,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The limits that keep the model checker's state space finite, together with the network model and the disabled
- * protocol rules.
+ * The settings for one search of the model checker: the limits that keep its state space finite, the network model, and
+ * the protocol rules that are disabled.
  *
- * @param numbers the value of each bound that was set explicitly; -1 means unlimited
+ * @param numbers the value of each bound that was set explicitly; -1 means unlimited, which the user writes as "any"
  * @param network the order in which messages may arrive, or null to use the default of the explored system
  * @param without the names of the protocol rules that are disabled
  */
 public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> without) {
     private static final int MAX = 1_000_000;
-    /** Bounds that must be a number: "any" would have no meaning, or make the state space infinite. */
+    /**
+     * The bounds that cannot be unlimited ("any"), because that would have no meaning or would make the state space
+     * infinite.
+     */
     private static final Set<Bound> NEVER_ANY =
             Collections.unmodifiableSet(EnumSet.of(Bound.NODES, Bound.TERMS, Bound.TICK_MILLIS, Bound.VALUES));
 

@@ -64,7 +64,10 @@ public record CounterexampleFile(
         this(system, scenario, bounds, violation, begin, steps, NEWEST);
     }
 
-    /** Returns the scenario adjusted to behave as it did in the release that wrote this file. */
+    /**
+     * Returns the given scenario, adjusted to behave as it did in the release that wrote this file. For format 1, this
+     * turns off the delays by which nodes start elections in order of rank.
+     */
     public Scenario applyFormatDefaults(Scenario written) {
         return format == 1 ? written.with(written.cluster().withStagger(false)) : written;
     }
@@ -92,24 +95,25 @@ public record CounterexampleFile(
     /**
      * The result of a replay.
      *
-     * @param finding the violation that the replay found; null if there is none
+     * @param finding the violation that the replay found, with the steps that led to it; null if the replay found none
      * @param differences a sentence for each way in which the replay differs from the file; empty if they agree
      */
-    public record Replay<S>(ViolationPath<S> finding, List<String> differences) {}
+    public record ReplayResult<S>(ViolationPath<S> finding, List<String> differences) {}
 
     /**
-     * Executes the steps until a property is violated or a step is not possible.
+     * Replays the file's steps in the given model. Stops after the last step, or earlier if a property is violated or a
+     * step is not possible.
      *
      * @param model the model of the system that the file names
-     * @param listener receives the description of each step and the state after it. It is first called with "begin" and
-     *     the initial state
+     * @param listener receives the description of each step and the state after the step. The listener is first called
+     *     with "begin" and the initial state
      */
-    public <S> Replay<S> replay(Model<S> model, BiConsumer<String, S> listener) {
+    public <S> ReplayResult<S> replay(Model<S> model, BiConsumer<String, S> listener) {
         List<S> starts = model.initial();
         if (begin < 0 || begin >= starts.size()) {
             String none =
                     "initial state " + begin + " does not exist; the number of initial states is " + starts.size();
-            return new Replay<>(null, List.of(none));
+            return new ReplayResult<>(null, List.of(none));
         }
         S start = starts.get(begin);
         S state = start;
@@ -127,7 +131,7 @@ public record CounterexampleFile(
                                         .limit(MAX_SHOWN)
                                         .map(action -> model.describe(here, action))
                                         .toList();
-                return new Replay<>(null, List.of(refused, "recorded: " + violation + "; now: none"));
+                return new ReplayResult<>(null, List.of(refused, "recorded: " + violation + "; now: none"));
             }
             taken.add(step);
             state = step.outcome().state();
@@ -135,10 +139,11 @@ public record CounterexampleFile(
             broken = model.violation(step.outcome());
         }
         String now = broken == null ? "none" : broken.toString();
-        // The descriptions are not compared, because another release may word them differently.
+        // Only the names of the violated properties are compared. The details of the violation are not, because another
+        // release may word them differently.
         boolean isSameViolation =
                 taken.size() == steps.size() && propertyOf(now).equals(property());
-        return new Replay<>(
+        return new ReplayResult<>(
                 broken == null ? null : new ViolationPath<>(broken, start, taken),
                 isSameViolation ? List.of() : List.of("recorded: " + violation + "; now: " + now));
     }
@@ -157,7 +162,7 @@ public record CounterexampleFile(
         return null;
     }
 
-    // ------------------------------------------------------------------ the text
+    // ------------------------------------------------------------------ reading and writing the file
 
     /** Returns true if the file starts with the header of a counterexample file. */
     public static boolean isCounterexample(Path file) throws IOException {

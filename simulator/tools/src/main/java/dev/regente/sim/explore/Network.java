@@ -5,8 +5,8 @@ public enum Network {
     /** Messages arrive in any order, and each arrives as often as it was sent. */
     MULTISET,
     /**
-     * Messages arrive in any order, and each may arrive any number of times or never. Losses and duplicates therefore
-     * need no bound.
+     * Messages arrive in any order, and each may arrive any number of times or never. This already includes all losses
+     * and duplicates, so the user need not set limits for them.
      */
     SET,
     /** On each link, messages arrive in the order in which they were sent. */

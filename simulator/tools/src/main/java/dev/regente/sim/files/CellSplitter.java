@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 final class CellSplitter {
     private CellSplitter() {}
 
-    /** A line that is neither empty nor a comment, with its number and its cells. */
+    /** A line of the file that is neither empty nor a comment, with its line number, its text and its cells. */
     record Row(int line, String text, List<String> cells) {
         String cell(int index) {
             return index < cells.size() ? cells.get(index) : "";
@@ -21,7 +21,8 @@ final class CellSplitter {
     }
 
     /**
-     * Splits a line in linear time; a separator inside quotes belongs to the cell. Empty cells at the end are left out.
+     * Splits a line into cells, and removes their quotes and surrounding spaces. A separator inside quotes is part of
+     * the cell. Empty cells at the end of the line are left out. The time taken is linear in the length of the line.
      */
     static List<String> split(String line, Pattern separator) {
         List<String> cells = new ArrayList<>();

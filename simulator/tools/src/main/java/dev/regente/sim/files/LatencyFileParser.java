@@ -23,17 +23,16 @@ final class LatencyFileParser {
     private static final BigDecimal HOUR = BigDecimal.valueOf(3_600_000_000_000L);
     private static final BigDecimal TWO = BigDecimal.valueOf(2);
     /**
-     * Matches {@code time=12.3 ms} in any language. It does not match the summary line of Windows {@code ping}, which
-     * has spaces around the equals sign.
+     * Matches the time in a {@code ping} reply, such as {@code time=12.3 ms}, whatever the language of the word before
+     * the equals sign. It does not match the summary line of Windows {@code ping}, which has spaces around the equals
+     * sign.
      */
     private static final Pattern REPLY = Pattern.compile("\\p{L}([=<])([0-9]+(?:[.,][0-9]+)?) ?ms\\b");
 
-    /**
-     * Matches the sequence number of a {@code ping} probe. {@link #LOSS} matches the loss rate in the summary that
-     * {@code ping} prints.
-     */
+    /** Matches the sequence number of a probe (one request) in the output of {@code ping}. */
     private static final Pattern SEQUENCE = Pattern.compile("(?:seq|req)=([0-9]{1,9})");
 
+    /** Matches the percentage of lost probes in the summary that {@code ping} prints. */
     private static final Pattern LOSS = Pattern.compile("[ (]([0-9]{1,3}(?:[.,][0-9]{1,9})?)%(?:\\s|$)");
     /** A whole number with commas or points between thousands. */
     private static final Pattern GROUPS = Pattern.compile("^[1-9][0-9]{0,2}(?:[,.][0-9]{3})++(?![0-9eE])");
@@ -45,7 +44,10 @@ final class LatencyFileParser {
 
     private static final Pattern VALUE = Pattern.compile(
             "([-+]?[0-9]+(?:[.,][0-9]+)?(?:[eE][-+]?[0-9]{1,3})?)\\s*(ns|us|ms|s)?", Pattern.CASE_INSENSITIVE);
-    /** Spaces separate columns only before a number, so that a unit stays with its time. */
+    /**
+     * Matches spaces that separate two columns. Only spaces before a number count, so that a value such as {@code 12
+     * ms} stays in one cell.
+     */
     private static final String SPACES = "(?<!\\s)\\s++(?=[-+0-9])";
 
     private static final Pattern LOST = Pattern.compile("|nan|na|n/a|null|none|-|\\*|inf", Pattern.CASE_INSENSITIVE);
@@ -213,10 +215,12 @@ final class LatencyFileParser {
     }
 
     /**
-     * Rejects values such as 1,012 or 1.012 next to 980, where the separator could mark either thousands or decimals. A
-     * point usually marks decimals, so a value with a point is rejected only if reading the point as a thousands
-     * separator brings the value closer to the column's integers. For example, 12.345 next to 12 is accepted as a
-     * decimal.
+     * Rejects a column in which a comma or point could be either a thousands separator or a decimal separator. For
+     * example, in a column that also contains 980, the value 1,012 or 1.012 may mean 1012.
+     *
+     * <p>A point usually marks decimals. A value with a point is therefore rejected only if reading the point as a
+     * thousands separator brings the value closer to the column's whole numbers. For example, 12.345 in a column that
+     * also contains 12 is accepted as a decimal.
      */
     private void rejectAmbiguousSeparators(List<Row> rows, int columnIndex) {
         int largestWhole = rows.stream()
@@ -248,7 +252,10 @@ final class LatencyFileParser {
         }
     }
 
-    /** Returns the column separator as a regular expression. A comma between digits may be a decimal comma instead. */
+    /**
+     * Detects the column separator, and returns it as a regular expression. A comma is not always a separator: in a
+     * file with one number per line, it is a decimal comma.
+     */
     private String detectSeparator(List<String> data) {
         String second = data.isEmpty() ? "" : data.get(Math.min(1, data.size() - 1));
         if (second.contains("\t") || second.contains(";")) {
@@ -259,7 +266,8 @@ final class LatencyFileParser {
                 || !data.get(0).contains(",")
                 || (isDuration(data.get(0)) && column == null && !startsWithRowNumbers(data));
         if (numbers && single) {
-            // No line contains a line feed, so each line stays a single cell.
+            // The file has a single column. Return a separator that occurs in no line, so that each line stays one
+            // cell.
             return "\n";
         }
         return second.contains(",") ? "," : SPACES;

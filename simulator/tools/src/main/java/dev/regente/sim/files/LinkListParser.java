@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Parses a file that lists the links of a network, with two node numbers per line. They may be separated by spaces, a
- * tab, a comma, a semicolon or hyphens. The nodes are taken from columns with headings such as Source and Target, or
- * else from the first two. Other columns, comments and duplicate links are ignored. If the file numbers nodes from 0,
- * all numbers are increased by one.
+ * Parses a file that lists the links of a network, with two node numbers per line. The numbers may be separated by
+ * spaces, a tab, a comma, a semicolon or hyphens. If the file has columns with headings such as Source and Target, the
+ * nodes are taken from those columns, and otherwise from the first two columns. Other columns, comments and duplicate
+ * links are ignored. If the file numbers nodes from 0, all numbers are increased by one, because node ids start at 1.
  */
 final class LinkListParser {
     private static final Pattern COMMENT = Pattern.compile("(?:#|%|//).*|[,;]*");
@@ -78,8 +78,9 @@ final class LinkListParser {
     }
 
     /**
-     * Splits the text into rows. If the header uses a tab, semicolon or comma as its separator, lines that contain this
-     * separator are split at no other character. So cells may be empty or contain spaces.
+     * Splits the text into rows of cells. Normally any of the supported separators splits a line. But if the header
+     * uses a tab, semicolon or comma, each line that contains this character is split only there, so that cells may be
+     * empty or contain spaces.
      */
     private static List<Row> splitRows(String text) {
         List<Row> rows = new ArrayList<>();

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** Reads and writes files of recorded runs. */
+/** Saves recorded simulation runs to disk and loads them again. */
 public final class RunFiles {
     private RunFiles() {}
 
@@ -21,7 +21,7 @@ public final class RunFiles {
                 ProcessHandle.current().pid() + "-" + Thread.currentThread().getId();
         Path temporary = absolute.resolveSibling("." + absolute.getFileName() + "." + suffix + ".tmp");
         try {
-            Files.writeString(temporary, run.write());
+            Files.writeString(temporary, run.toText());
             try {
                 Files.move(temporary, absolute, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             } catch (AtomicMoveNotSupportedException e) {

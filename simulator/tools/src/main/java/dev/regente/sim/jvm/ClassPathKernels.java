@@ -11,8 +11,8 @@ import java.lang.reflect.Modifier;
 import java.util.function.Function;
 
 /**
- * Loads user-written kernels (the state machines of simulated nodes): Java classes from the class path, and external
- * programs given with {@code --kernel}.
+ * Finds user-written kernels (the state machines of simulated nodes) by name. A kernel is either a Java class on the
+ * class path, or an external program that was given with the option {@code --kernel}.
  */
 public final class ClassPathKernels implements KernelClasses {
 
@@ -51,7 +51,7 @@ public final class ClassPathKernels implements KernelClasses {
         if (!Modifier.isPublic(type.getModifiers())) {
             throw new ScenarioException("class " + name + " is not public");
         }
-        return setting -> create(constructor, setting);
+        return setting -> instantiateKernel(constructor, setting);
     }
 
     @Override
@@ -64,7 +64,7 @@ public final class ClassPathKernels implements KernelClasses {
         return context == null ? ClassPathKernels.class.getClassLoader() : context;
     }
 
-    private static Kernel<?> create(Constructor<?> constructor, Setting setting) {
+    private static Kernel<?> instantiateKernel(Constructor<?> constructor, Setting setting) {
         try {
             return (Kernel<?>) constructor.newInstance(setting);
         } catch (InvocationTargetException e) {

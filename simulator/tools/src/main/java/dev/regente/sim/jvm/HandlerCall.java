@@ -6,13 +6,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Tracks which event a simulated node's kernel (its state machine) is handling on a thread, so that a watchdog thread
- * can detect a handler that never returns. The cost for the handling thread is two plain writes per event.
+ * Tracks the event that one thread is currently passing to a kernel (a simulated node's state machine). A watchdog
+ * thread reads this information to detect an event handler that never returns. Each thread has its own instance.
+ * Tracking is cheap: it costs the handling thread two plain writes per event.
  */
 public final class HandlerCall implements HandlerObserver {
     /**
-     * The watcher that receives the {@code HandlerCall} of each thread that handles events. Child threads inherit the
-     * watcher.
+     * The callback through which a watchdog learns of the threads to watch. It is called with each thread's {@code
+     * HandlerCall} when that instance is created. Child threads inherit the callback.
      */
     private static final InheritableThreadLocal<Consumer<HandlerCall>> WATCHER = new InheritableThreadLocal<>();
 
@@ -30,7 +31,7 @@ public final class HandlerCall implements HandlerObserver {
         }
     }
 
-    /** Returns the instance of the calling thread. */
+    /** Returns the calling thread's instance, and creates it on the first call. */
     public static HandlerCall forCurrentThread() {
         return OWN.get();
     }

@@ -14,9 +14,11 @@ import java.util.function.Supplier;
 
 /**
  * A watchdog that limits how long a kernel (a simulated node's state machine) may take to handle one event, so that an
- * endless loop does not block the caller for ever. Kernels run on a daemon thread, because Java cannot stop a thread:
- * after a timeout, that thread keeps running until the JVM exits. The limit never changes the result of a run; it can
- * only abort the run.
+ * endless loop does not block the caller for ever. The limit never changes the result of a run; it can only abort the
+ * run.
+ *
+ * <p>Java cannot stop a thread, so after a timeout the kernel's thread keeps running. It is a daemon thread, so that it
+ * does not prevent the JVM from exiting.
  *
  * <p>The limit is 30 seconds by default. The system property {@code regente.handler} overrides it, and 0 disables it.
  * Time during which the machine sleeps, or a debugger or the garbage collector suspends the JVM, does not count.
@@ -33,8 +35,8 @@ public final class HandlerWatchdog {
     }
 
     /** Thrown if a kernel does not finish handling an event within the time limit. */
-    public static final class NoReturn extends RuntimeException {
-        NoReturn(String message) {
+    public static final class HandlerTimeoutException extends RuntimeException {
+        HandlerTimeoutException(String message) {
             super(message);
         }
     }
@@ -42,20 +44,20 @@ public final class HandlerWatchdog {
     /**
      * Runs the work on another thread and waits for its result, while watching all kernels that the work executes.
      *
-     * @throws NoReturn if a kernel exceeds the time limit; the message names the kernel, the event and the source line
+     * @throws HandlerTimeoutException if a kernel exceeds the time limit; the message names the kernel, the event and the source line
      * @throws Exception if the work throws it
      */
-    public static <T> T call(Callable<T> work) throws Exception {
-        long maxNanos = Units.nanos(System.getProperty("regente.handler", "30s"));
+    public static <T> T callWithTimeLimit(Callable<T> work) throws Exception {
+        long maxNanos = Units.parseNanos(System.getProperty("regente.handler", "30s"));
         return maxNanos == 0
                 ? work.call()
                 : new HandlerWatchdog(Math.max(1, TimeUnit.NANOSECONDS.toSeconds(maxNanos))).runWithWatchdog(work);
     }
 
-    /** Like {@link #call}, for work that throws no checked exception. */
-    public static <T> T callUnchecked(Supplier<T> work) {
+    /** Like {@link #callWithTimeLimit}, for work that throws no checked exception. */
+    public static <T> T callUncheckedWithTimeLimit(Supplier<T> work) {
         try {
-            return call(work::get);
+            return callWithTimeLimit(work::get);
         } catch (RuntimeException e) {
             throw e;
         } catch (InterruptedException e) {
@@ -100,10 +102,10 @@ public final class HandlerWatchdog {
             before[1] = 0;
         } else if (++before[1] >= maxSeconds) {
             StackTraceElement[] trace = call.thread().getStackTrace();
-            String line = KernelStackFrames.findInStackTrace(trace)
+            String line = KernelStackFrames.findUserFrame(trace)
                     .orElseGet(() -> trace.length == 0 ? "" : KernelStackFrames.formatFrame(trace[0]));
-            throw new NoReturn("a kernel did not return within " + maxSeconds + " s, and there is no result: "
-                    + event.get() + call.runDescription() + "; it is at " + line);
+            throw new HandlerTimeoutException("a kernel did not return within " + maxSeconds
+                    + " s, and there is no result: " + event.get() + call.runDescription() + "; it is at " + line);
         }
     }
 }

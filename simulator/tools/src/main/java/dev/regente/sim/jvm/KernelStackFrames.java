@@ -15,10 +15,10 @@ public final class KernelStackFrames {
     private KernelStackFrames() {}
 
     /**
-     * Returns the innermost stack frame that is in a user's class, or empty if there is none or the simulator did not
-     * call it.
+     * Finds the innermost stack frame that is in a user's class, and returns it as text. The result is empty if there
+     * is no such frame, or if the user's code was not called by the simulator.
      */
-    public static Optional<String> findInStackTrace(StackTraceElement... trace) {
+    public static Optional<String> findUserFrame(StackTraceElement... trace) {
         for (int i = 0; i < trace.length; i++) {
             String name = trace[i].getClassName();
             if (NON_USER_PACKAGES.stream().noneMatch(name::startsWith)) {

@@ -25,7 +25,7 @@ public final class ReflectionReader implements RecordReader {
         } catch (IllegalAccessException e) {
             throw new IllegalArgumentException("cannot read the components of " + type, e);
         }
-        return record -> read(record, accessors);
+        return record -> readComponents(record, accessors);
     }
 
     @Override
@@ -33,7 +33,7 @@ public final class ReflectionReader implements RecordReader {
         return true;
     }
 
-    private static Object[] read(Object record, MethodHandle[] accessors) {
+    private static Object[] readComponents(Object record, MethodHandle[] accessors) {
         Object[] values = new Object[accessors.length];
         try {
             for (int i = 0; i < values.length; i++) {

@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntFunction;
 
-/** A pool of daemon threads that run numbered tasks. */
+/** A pool of daemon threads that runs a batch of tasks in parallel and returns their results in a fixed order. */
 public final class WorkerPool implements AutoCloseable {
     private final ExecutorService threads;
 

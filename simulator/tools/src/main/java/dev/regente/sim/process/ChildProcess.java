@@ -68,7 +68,10 @@ final class ChildProcess implements AutoCloseable {
         return new EOFException("closed its standard input or output");
     }
 
-    /** Kills the process and its descendants, because the process may be only a wrapper script for the real program. */
+    /**
+     * Kills the process and all its descendants. The descendants are included because the process may be only a wrapper
+     * script that has started the real program.
+     */
     @Override
     public void close() {
         ProcessHandle[] descendants = process.descendants().toArray(ProcessHandle[]::new);

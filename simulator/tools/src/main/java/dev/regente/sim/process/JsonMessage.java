@@ -4,8 +4,10 @@ import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.CountedMessage;
 
 /**
- * A message sent by a kernel (a node's state machine) that runs in an external process. Its content is any JSON value,
- * and traffic statistics count it under its {@code $type} field.
+ * A message sent by a kernel (a node's state machine) that runs in an external process.
+ *
+ * @param content any JSON value. If it is an object with a {@code $type} field, the traffic statistics use that field
+ *     as the message's type
  */
 public record JsonMessage(Value content) implements CountedMessage {
     @Override

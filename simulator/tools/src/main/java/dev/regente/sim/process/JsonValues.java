@@ -27,7 +27,8 @@ import java.util.regex.Pattern;
  *
  * <p>{@code Value} has no booleans, null or floating-point numbers, so these are represented as text values such as
  * {@code true}, {@code null} or {@code 0.5}, which are easy to read in a trace. To avoid ambiguity, a JSON string that
- * looks like one of them is prefixed with a quotation mark.
+ * looks like such a value is prefixed with a quotation mark: the JSON string {@code "true"} becomes the text {@code
+ * "true}.
  */
 public final class JsonValues {
     /** JSON's {@code null}. */
@@ -52,7 +53,7 @@ public final class JsonValues {
 
     /** Converts a string to a value. */
     public static Value of(String text) {
-        return Value.of(isLiteral(text) || text.startsWith("\"") ? "\"" + text : text);
+        return Value.of(isBooleanNullOrFloat(text) || text.startsWith("\"") ? "\"" + text : text);
     }
 
     /** Converts a boolean to a value. */
@@ -60,7 +61,7 @@ public final class JsonValues {
         return Value.of(Boolean.toString(flag));
     }
 
-    /** Returns a floating-point number as a value, with the same digits in every version of Java. */
+    /** Converts a floating-point number to a value, whose text has the same digits in every version of Java. */
     public static Value of(double number) {
         if (!Double.isFinite(number) || number == 0) {
             return Value.of(Double.toString(number));
@@ -108,7 +109,7 @@ public final class JsonValues {
 
     /** Converts a value to a string, or throws {@code IllegalArgumentException} if it has another type. */
     public static String asString(Value value) {
-        if (value instanceof Value.Text text && !isLiteral(text.value())) {
+        if (value instanceof Value.Text text && !isBooleanNullOrFloat(text.value())) {
             return text.value().startsWith("\"") ? text.value().substring(1) : text.value();
         }
         throw createTypeMismatch(value, "a string");
@@ -133,7 +134,7 @@ public final class JsonValues {
 
     /** Converts an integer or floating-point value to a {@code double}. */
     static double asDouble(Value value) {
-        return value instanceof Value.Text text && isLiteral(text.value()) && !WORDS.contains(text.value())
+        return value instanceof Value.Text text && isBooleanNullOrFloat(text.value()) && !WORDS.contains(text.value())
                 ? Double.parseDouble(text.value())
                 : (double) asLong(value);
     }
@@ -158,7 +159,7 @@ public final class JsonValues {
         return new IllegalArgumentException(KernelFailure.abbreviate(write(value)) + " is not " + expected);
     }
 
-    private static boolean isLiteral(String text) {
+    private static boolean isBooleanNullOrFloat(String text) {
         char first = text.isEmpty() ? ' ' : text.charAt(0);
         return WORDS.contains(text)
                 || NOT_FINITE.contains(text)
@@ -258,7 +259,7 @@ public final class JsonValues {
         } else if (value instanceof Value.Text text) {
             if (NOT_FINITE.contains(text.value())) {
                 json.append("{\"$float\":\"").append(text.value()).append("\"}");
-            } else if (isLiteral(text.value())) {
+            } else if (isBooleanNullOrFloat(text.value())) {
                 json.append(text.value());
             } else {
                 appendQuoted(asString(text), json);

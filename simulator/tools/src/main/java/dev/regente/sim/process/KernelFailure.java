@@ -18,7 +18,10 @@ public final class KernelFailure extends RuntimeException {
         this.processEnded = processEnded;
     }
 
-    /** Returns true if the process exited or was killed, and false if the program itself reported the error. */
+    /**
+     * Returns true if the program's process has exited or was killed, and false if the failure is an error that the
+     * program itself reported.
+     */
     public boolean hasProcessEnded() {
         return processEnded;
     }
@@ -30,7 +33,8 @@ public final class KernelFailure extends RuntimeException {
     }
 
     @Override
-    // The simulator reports exceptions with toString(), and the class name would mean nothing to the program's author.
+    // The simulator reports exceptions with toString(). The name of this Java class is left out, because it would mean
+    // nothing to the author of the external program.
     @SuppressWarnings("OverrideThrowableToString")
     public String toString() {
         return getMessage();

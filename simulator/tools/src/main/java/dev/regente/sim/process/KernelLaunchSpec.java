@@ -18,8 +18,10 @@ public record KernelLaunchSpec(String name, Starter starter, String preamble, bo
     @FunctionalInterface
     public interface Starter {
         /**
-         * Starts the process. If {@code twin} is true, the process is the second one, and must be started with
-         * different settings that should not affect the kernel, such as another hash seed.
+         * Starts a process of the program.
+         *
+         * @param twin whether this is the second process, which checks the first one for determinism. It must be
+         *     started with different settings that should not affect the kernel, such as another hash seed
          */
         Process start(boolean twin) throws IOException;
     }

@@ -13,10 +13,14 @@ import java.util.function.Consumer;
 
 /**
  * The connection to one process of an external program that implements a kernel (a simulated node's state machine). The
- * program may have a twin: a second process that detects non-determinism. Each request then goes to both processes, and
- * their replies are compared. A reply lists effects, which are the actions that the kernel requests, such as sending a
- * message. Callers must hold this object's lock from sending a request until they have read its last reply. After a
- * protocol violation the process is killed, and every later request fails.
+ * simulator sends requests as lines of JSON. A reply lists effects, which are the actions that the kernel asks for,
+ * such as sending a message.
+ *
+ * <p>The process may have a twin: a second process of the same program, which is used to detect non-determinism. Each
+ * request then goes to both processes, and their replies are compared.
+ *
+ * <p>Callers must hold this object's lock from sending a request until they have read its last reply. After a protocol
+ * violation the process is killed, and every later request fails.
  */
 final class KernelProcessConnection implements AutoCloseable {
     /** The version of the protocol. */
@@ -57,7 +61,7 @@ final class KernelProcessConnection implements AutoCloseable {
      * @throws KernelFailure if the program reports an error, or speaks another protocol
      */
     synchronized void handshake(String preamble) {
-        write(preamble);
+        writeToAllProcesses(preamble);
         Value.Rec reply = sendRequest(createRequest("hello").with("version", VERSION));
         if (reply.has("error")) {
             close();
@@ -79,8 +83,9 @@ final class KernelProcessConnection implements AutoCloseable {
     }
 
     /**
-     * Allocates an id for a new kernel. After {@code owner} has been garbage-collected, the process is told to discard
-     * that kernel.
+     * Allocates an id for a new kernel in the process, and registers {@code owner} as the Java object that represents
+     * that kernel. Before that, it tells the process to discard the kernels whose owners have been garbage-collected
+     * since the last call.
      */
     long allocateKernelId(Object owner) {
         List<Value> gone = new ArrayList<>();
@@ -96,18 +101,21 @@ final class KernelProcessConnection implements AutoCloseable {
         return kernels;
     }
 
-    /** Sends a request, and returns the first reply. */
+    /**
+     * Sends a request, and returns the first reply. More replies follow if the program needs the result of an effect;
+     * see {@link #sendEffectResult}.
+     */
     Value.Rec sendRequest(Value.Rec request) {
         answerCount = 0;
-        return exchange(request);
+        return sendAndReadReply(request);
     }
 
     /**
-     * Sends the result of the {@code choose} (draw a random number) or {@code persist} (write to disk) effect that
-     * ended the last reply, and returns the next reply.
+     * Sends a result that the program is waiting for, and returns the next reply. The program waits for a result when
+     * its last reply ended with the effect {@code choose} (draw a random number) or {@code persist} (write to disk).
      */
     Value.Rec sendEffectResult(long answer) {
-        return exchange(createEffectResultRequest(answer));
+        return sendAndReadReply(createEffectResultRequest(answer));
     }
 
     private Value.Rec createEffectResultRequest(long answer) {
@@ -128,10 +136,10 @@ final class KernelProcessConnection implements AutoCloseable {
      */
     static boolean awaitsEffectResult(Value.Rec reply) {
         List<Value> effects = readEffects(reply);
-        return !effects.isEmpty() && !reply.has("error") && hasResult(effects.get(effects.size() - 1));
+        return !effects.isEmpty() && !reply.has("error") && effectReturnsResult(effects.get(effects.size() - 1));
     }
 
-    static boolean hasResult(Value effect) {
+    static boolean effectReturnsResult(Value effect) {
         return isEffectOfType(effect, "choose") || isEffectOfType(effect, "persist");
     }
 
@@ -140,8 +148,8 @@ final class KernelProcessConnection implements AutoCloseable {
                 && Value.of(type).equals(rec.fields().get("type"));
     }
 
-    private Value.Rec exchange(Value.Rec request) {
-        write(JsonValues.write(request) + "\n");
+    private Value.Rec sendAndReadReply(Value.Rec request) {
+        writeToAllProcesses(JsonValues.write(request) + "\n");
         try {
             byte[] line = children.get(0).readLine();
             Value.Rec reply = parseReply(line);
@@ -155,7 +163,7 @@ final class KernelProcessConnection implements AutoCloseable {
         }
     }
 
-    private void write(String text) {
+    private void writeToAllProcesses(String text) {
         if (endReason != null) {
             throw new KernelFailure(endReason, true);
         }

@@ -70,7 +70,7 @@ public final class KernelProgram implements AutoCloseable {
     }
 
     /** Returns the description of how the program is started. */
-    public KernelLaunchSpec launch() {
+    public KernelLaunchSpec launchSpec() {
         return launch;
     }
 

@@ -19,11 +19,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The external kernel programs given with {@code --kernel}, for scenarios with {@code algorithm: process:NAME}. A
- * kernel program implements a simulated node's state machine in any language. Only the command line can define a
- * program. Scenarios and recorded runs contain just its name, because they may come from untrusted sources.
+ * Holds the external kernel programs that the user has given with the option {@code --kernel}. A kernel program
+ * implements a simulated node's state machine in any language, and a scenario selects it with {@code algorithm:
+ * process:NAME}. Only the command line can define which command a name stands for. Scenarios and recorded runs contain
+ * just the name, because they may come from untrusted sources and must not be able to run arbitrary commands.
  *
- * <p>The programs are visible to the thread that opens them and to its child threads, until they are closed.
+ * <p>From {@link #open} until {@link #close}, the static methods of this class find the programs when they are called
+ * on the opening thread or on one of its child threads.
  */
 public final class KernelProgramRegistry implements AutoCloseable {
     private static final InheritableThreadLocal<KernelProgramRegistry> OPEN = new InheritableThreadLocal<>();
@@ -81,7 +83,8 @@ public final class KernelProgramRegistry implements AutoCloseable {
                 file.getFileName().toString(),
                 readSource(file),
                 name -> Files.isRegularFile(file.resolveSibling(name)) ? readSource(file.resolveSibling(name)) : null);
-        return PythonInstallation.find().createLaunch(files, "", false, KernelProgramRegistry::createProcessBuilder);
+        return PythonInstallation.find()
+                .createLaunchSpec(files, "", false, KernelProgramRegistry::createProcessBuilder);
     }
 
     private static String readSource(Path file) {

@@ -12,11 +12,13 @@ public final class PythonImports {
     private PythonImports() {}
 
     /**
-     * Returns the sources of a file and of all files that it imports, directly or not, by file name. The given file
-     * comes first. A local copy of {@code regente.py} is skipped.
+     * Returns the source code of a Python file and of all files that it imports directly or indirectly, by file name.
+     * The given file comes first. A local copy of Regente's own module, {@code regente.py}, is skipped.
      *
-     * @param beside a function that returns the content of a file in the same directory, or null if there is no such
-     *     file
+     * @param name the name of the given file
+     * @param text the content of the given file
+     * @param beside a function that takes the name of a file in the same directory and returns its content, or null if
+     *     there is no such file
      */
     public static Map<String, String> collectSources(String name, String text, UnaryOperator<String> beside) {
         Map<String, String> files = new LinkedHashMap<>(Map.of(name, text));

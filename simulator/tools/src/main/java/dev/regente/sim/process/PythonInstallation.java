@@ -50,7 +50,7 @@ public record PythonInstallation(Path executable, Path prefix) {
 
     static PythonInstallation find(String named, boolean windows, Function<List<String>, ProcessBuilder> builder) {
         for (List<String> command : listCandidateCommands(named, windows)) {
-            PythonInstallation found = probe(command, builder);
+            PythonInstallation found = probeInterpreter(command, builder);
             if (found != null) {
                 return found;
             }
@@ -63,8 +63,8 @@ public record PythonInstallation(Path executable, Path prefix) {
     }
 
     /**
-     * Returns the commands to try. On Windows, {@code python3} is usually a stub that opens the Microsoft Store, and
-     * {@link #probe} rejects it.
+     * Returns the commands that may start Python, in the order in which to try them. On Windows, {@code python3} comes
+     * last, because it is usually a stub that only opens the Microsoft Store; {@link #probeInterpreter} rejects that stub.
      */
     private static List<List<String>> listCandidateCommands(String named, boolean windows) {
         if (named != null && !named.isEmpty()) {
@@ -75,7 +75,9 @@ public record PythonInstallation(Path executable, Path prefix) {
                 : List.of(List.of("python3"), List.of("python"));
     }
 
-    private static PythonInstallation probe(List<String> interpreter, Function<List<String>, ProcessBuilder> builder) {
+    /** Runs the given command to ask Python for its paths. Returns null if the command is not Python 3.9 or later. */
+    private static PythonInstallation probeInterpreter(
+            List<String> interpreter, Function<List<String>, ProcessBuilder> builder) {
         List<String> command = new ArrayList<>(interpreter);
         command.addAll(List.of("-I", "-c", PROBE));
         try {
@@ -109,7 +111,7 @@ public record PythonInstallation(Path executable, Path prefix) {
      *     forbid new processes
      * @param builder creates the {@link ProcessBuilder} for a command
      */
-    public KernelLaunchSpec createLaunch(
+    public KernelLaunchSpec createLaunchSpec(
             Map<String, String> files,
             String kernel,
             boolean confined,

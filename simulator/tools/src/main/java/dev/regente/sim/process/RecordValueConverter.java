@@ -108,7 +108,7 @@ public final class RecordValueConverter {
      * @throws IllegalArgumentException if the value does not fit the type; the message says why
      */
     public <T> T fromValue(Value value, Class<T> type) {
-        Object object = convert(value, type);
+        Object object = convertToJavaObject(value, type);
         if (!type.isInstance(object)) {
             throw new IllegalArgumentException(
                     KernelFailure.abbreviate(value + " is not a valid " + type.getSimpleName()));
@@ -116,10 +116,10 @@ public final class RecordValueConverter {
         return type.cast(object);
     }
 
-    private Object convert(Value value, Type wanted) {
+    private Object convertToJavaObject(Value value, Type wanted) {
         Class<?> type = toRawClass(wanted);
         if (type == Optional.class) {
-            return Optional.ofNullable(convert(value, getTypeArgument(wanted, 0)));
+            return Optional.ofNullable(convertToJavaObject(value, getTypeArgument(wanted, 0)));
         } else if (value.equals(JsonValues.NULL) && !type.isPrimitive()) {
             return null;
         } else if (type == NodeId.class) {
@@ -161,7 +161,7 @@ public final class RecordValueConverter {
         if (type.isArray()) {
             Object array = Array.newInstance(type.getComponentType(), items.size());
             for (int i = 0; i < items.size(); i++) {
-                Array.set(array, i, convert(items.get(i), type.getComponentType()));
+                Array.set(array, i, convertToJavaObject(items.get(i), type.getComponentType()));
             }
             return array;
         } else if (Map.class.isAssignableFrom(type)) {
@@ -169,15 +169,15 @@ public final class RecordValueConverter {
             for (Value pair : items) {
                 List<Value> both = JsonValues.asList(pair);
                 map.put(
-                        convert(both.get(0), getTypeArgument(wanted, 0)),
-                        convert(both.get(1), getTypeArgument(wanted, 1)));
+                        convertToJavaObject(both.get(0), getTypeArgument(wanted, 0)),
+                        convertToJavaObject(both.get(1), getTypeArgument(wanted, 1)));
             }
             return map;
         }
         Collection<Object> all = SortedSet.class.isAssignableFrom(type)
                 ? new TreeSet<>()
                 : type.isAssignableFrom(ArrayList.class) ? new ArrayList<>() : new LinkedHashSet<>();
-        items.forEach(item -> all.add(convert(item, getTypeArgument(wanted, 0))));
+        items.forEach(item -> all.add(convertToJavaObject(item, getTypeArgument(wanted, 0))));
         return all;
     }
 
@@ -199,7 +199,7 @@ public final class RecordValueConverter {
         Object[] arguments = new Object[components.length];
         for (int i = 0; i < components.length; i++) {
             types[i] = components[i].getType();
-            arguments[i] = convert(rec.get(components[i].getName()), components[i].getGenericType());
+            arguments[i] = convertToJavaObject(rec.get(components[i].getName()), components[i].getGenericType());
         }
         try {
             Constructor<?> constructor = type.getDeclaredConstructor(types);

@@ -32,7 +32,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
     @Override
     public void on(Event<JsonMessage> event, Host<JsonMessage> host) {
         try {
-            synchronized (connect()) {
+            synchronized (connectAndCreateKernelIfNeeded()) {
                 if (stale) {
                     requireNoError(
                             connection.sendRequest(createRequest("restore").with("state", state)));
@@ -62,7 +62,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
             long answer = 0;
             List<Value> effects = KernelProcessConnection.readEffects(reply);
             for (int i = 0; i < effects.size() && refused == null; i++) {
-                if (i < effects.size() - 1 && KernelProcessConnection.hasResult(effects.get(i))) {
+                if (i < effects.size() - 1 && KernelProcessConnection.effectReturnsResult(effects.get(i))) {
                     throw connection.abort(
                             "sent more effects after choose or persist, which must be the last effect of a reply");
                 }
@@ -88,7 +88,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
     @Override
     public Value save() {
         if (state == null) {
-            synchronized (connect()) {
+            synchronized (connectAndCreateKernelIfNeeded()) {
                 Value.Rec reply = requireNoError(connection.sendRequest(createRequest("save")));
                 if (!reply.has("state")) {
                     throw connection.abort("replied to the request \"save\" without the field \"state\"");
@@ -112,10 +112,10 @@ final class RemoteKernel implements Kernel<JsonMessage> {
     }
 
     /**
-     * Returns the connection to the kernel's process. Creates the remote kernel on first use, and again after the
-     * process has exited, provided that the kernel's state is cached.
+     * Returns the connection to the kernel's process. On first use, it also creates the kernel in that process. If the
+     * process has exited and the kernel's state is cached here, it creates the kernel again in a new process.
      */
-    private KernelProcessConnection connect() {
+    private KernelProcessConnection connectAndCreateKernelIfNeeded() {
         if (connection != null && (connection.endReason() == null || state == null)) {
             return connection;
         }

@@ -2,7 +2,7 @@ package dev.regente.sim.replay;
 
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.causality.CausalGraph;
-import dev.regente.sim.causality.CausalStory;
+import dev.regente.sim.causality.ViolationExplainer;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.run.RunFile;
@@ -18,28 +18,28 @@ import java.util.stream.Stream;
 public final class CausalHistory {
     private final CausalGraph causes = new CausalGraph(
             notice -> notice instanceof ElectionNotice.Elected || notice instanceof ElectionNotice.LeadUntil);
-    private final CausalStory story;
+    private final ViolationExplainer story;
     private final ScenarioRun.Outcome outcome;
 
     private CausalHistory(ScenarioRun run, Choices choices) {
         SystemRun opened = run.open();
-        story = new CausalStory(causes, opened::isRoutine, notice -> notice instanceof ElectionNotice.LeadUntil);
+        story = new ViolationExplainer(causes, opened::isRoutine, notice -> notice instanceof ElectionNotice.LeadUntil);
         outcome = run.run(choices, List.of(causes, story), Long.MAX_VALUE);
     }
 
     /** Explains a violation, replaying the run with the system that its scenario names. */
-    public static List<String> explain(RunFile file, String property) {
-        return explain(SystemUnderTest.named(file.scenario().system()), file, property);
+    public static List<String> explainViolation(RunFile file, String property) {
+        return explainViolation(SystemUnderTest.named(file.scenario().system()), file, property);
     }
 
     /**
-     * Replays the run and returns sentences that describe the events leading to the violation, followed by the
-     * violation itself. See {@link CausalStory}.
+     * Replays the run on the given system, and returns sentences that describe the events leading to the violation,
+     * followed by the violation itself. {@link ViolationExplainer} writes the sentences.
      *
-     * @param property the name of the violated property. The violation may also be one that occurred outside the
-     *     algorithm's assumptions
+     * @param property the name of the violated property. It may also name a finding: a violation in a run that did not
+     *     meet the algorithm's assumptions
      */
-    public static List<String> explain(SystemUnderTest system, RunFile file, String property) {
+    public static List<String> explainViolation(SystemUnderTest system, RunFile file, String property) {
         CausalHistory history =
                 new CausalHistory(new ScenarioRun(system, file.scenario()), Choices.replay(file.choices()));
         List<String> lines = Stream.concat(history.outcome.violations().stream(), history.outcome.findings().stream())
@@ -59,7 +59,7 @@ public final class CausalHistory {
     record HistorySize(int past, int steps) {}
 
     /** Executes the run and measures the history of the given violation or, if there is none, of the whole run. */
-    static HistorySize measure(ScenarioRun run, Choices choices, Optional<Violation> found) {
+    static HistorySize runAndMeasureHistory(ScenarioRun run, Choices choices, Optional<Violation> found) {
         CausalHistory history = new CausalHistory(run, choices);
         return found.map(each -> new HistorySize(
                         history.causes

@@ -17,13 +17,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * Builds the failure message of a simulation test. It contains the violation, followed by the faults and an outline of
- * the shrunk run (the smallest run found with the same violation). Then come the commands that replay the original and
- * the shrunk run, and the election's events in detail. Both runs are saved as files.
+ * Builds the failure message of a simulation test, and saves the failing run as a file. It also shrinks the run, which
+ * means that it searches for the smallest run with the same violation, and saves that run too. The message contains, in
+ * this order: the violation, the faults and an outline of the shrunk run, the commands that replay the original and the
+ * shrunk run, and the election's events in detail.
  *
- * <p>The system property {@code regente.shrink} limits the time spent on shrinking; the default is ten seconds. All
- * failures in one JVM share a budget of six times that, because a property-testing tool that does its own shrinking
- * makes a test fail many times.
+ * <p>The system property {@code regente.shrink} limits the time spent on shrinking one run; the default is ten seconds.
+ * All failures in one JVM together may use six times that limit. This second limit is needed because a property-testing
+ * tool repeats a failing test many times while it does its own shrinking.
  */
 public final class FailureMessage {
 
@@ -59,8 +60,8 @@ public final class FailureMessage {
     }
 
     /**
-     * Makes {@link #saveRunsAndBuildMessage} put the election's details into a file instead of the message. This suits tests of
-     * applications, whose authors rarely need them.
+     * Makes {@link #saveRunsAndBuildMessage} put the election's detailed events into a file instead of the message. Use
+     * this for tests of applications, whose authors rarely need those details.
      */
     public FailureMessage withDetailsInFile() {
         detailsInFile = true;
@@ -85,14 +86,15 @@ public final class FailureMessage {
         RunFile file = RunFile.of(run, outcome);
         RunFiles.save(file, path);
         Trace.Tail tail = new Trace.Tail(MAX_TRACE_LINES);
-        List<String> differences = Replay.of(run, file, tail).differences();
+        List<String> differences = Replay.replayAndCompare(run, file, tail).differences();
         List<String> lines = new ArrayList<>(List.of(file.violation()));
         if (!place.isEmpty()) {
             lines.add("(" + place + ", " + outcome.events() + " events)");
         }
         differences.forEach(
                 each -> lines.add("NOT DETERMINISTIC: replaying this run gave a different result: " + each));
-        Optional<Shrinker.Result> shrunk = differences.isEmpty() ? shrink(file, lines) : Optional.empty();
+        Optional<Shrinker.Result> shrunk =
+                differences.isEmpty() ? shrinkWithinTimeBudget(file, lines) : Optional.empty();
         Optional<Shrinker.Result> smaller =
                 shrunk.filter(result -> result.after().compareTo(result.before()) < 0);
         smaller.ifPresent(result -> lines.add("shrunk" + (result.complete() ? "" : " so far") + ": "
@@ -116,8 +118,8 @@ public final class FailureMessage {
         return lines;
     }
 
-    private Optional<Shrinker.Result> shrink(RunFile file, List<String> lines) {
-        long most = Units.nanos(System.getProperty("regente.shrink", "10s"));
+    private Optional<Shrinker.Result> shrinkWithinTimeBudget(RunFile file, List<String> lines) {
+        long most = Units.parseNanos(System.getProperty("regente.shrink", "10s"));
         long budget = Math.min(most, FAILURES_TO_SHRINK * most - SPENT_NANOS.get());
         if (budget <= 0) {
             return Optional.empty();
@@ -139,7 +141,8 @@ public final class FailureMessage {
     private void addOutlineAndWritePage(RunFile file, List<String> lines) throws IOException {
         ScenarioRun shown = new ScenarioRun(run.system(), file.scenario());
         FailureOutline outline = new FailureOutline();
-        ScenarioRun.Outcome again = Replay.of(shown, file, List.of(outline)).outcome();
+        ScenarioRun.Outcome again =
+                Replay.replayAndCompare(shown, file, List.of(outline)).outcome();
         List<String> faults = file.scenario().faults().stream()
                 .filter(fault -> fault.atNanos() <= again.virtualNanos())
                 .map(fault -> "  - " + fault.text())
@@ -159,7 +162,7 @@ public final class FailureMessage {
     }
 
     private List<String> explainViolation(Shrinker.Result result) {
-        List<String> history = CausalHistory.explain(run.system(), result.shrunk(), result.property());
+        List<String> history = CausalHistory.explainViolation(run.system(), result.shrunk(), result.property());
         int left = Math.max(0, history.size() - MAX_HISTORY_LINES);
         List<String> lines = new ArrayList<>(List.of("what led to it:"));
         if (left > 0) {

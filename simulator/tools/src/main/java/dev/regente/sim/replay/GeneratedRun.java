@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Runs a scenario in a test, and fails the test if a property is violated. A failing run is saved as
- * {@code target/regente-failures/*.run}, together with the smallest run that fails in the same way, so the test
- * framework does not need to shrink it. {@link FailureMessage} builds the error message.
+ * Runs a scenario in a test, and fails the test if a property is violated. A failing run is saved as {@code
+ * target/regente-failures/*.run}. The smallest run that fails in the same way is saved there too, so a property-testing
+ * framework does not need to shrink the failure itself. {@link FailureMessage} builds the error message.
  */
 public final class GeneratedRun {
     /** The directory for failing runs, relative to the working directory. */
@@ -21,8 +21,8 @@ public final class GeneratedRun {
     private GeneratedRun() {}
 
     /**
-     * Runs a scenario with its own seed on the system under test that it names, and throws {@link AssertionError} if
-     * the run fails.
+     * Runs a scenario with the seed and the system under test that the scenario itself names, and throws {@link
+     * AssertionError} if the run fails.
      */
     public static ScenarioRun.Outcome check(Scenario scenario) {
         return check(SystemUnderTest.named(scenario.system()), scenario);
@@ -36,8 +36,8 @@ public final class GeneratedRun {
     }
 
     /**
-     * Runs a scenario whose random choices are the given numbers, followed by zeros (see {@link Choices#ofInts}), and
-     * throws {@link AssertionError} if the run fails.
+     * Runs a scenario, and throws {@link AssertionError} if the run fails. The run's random choices take their values
+     * from {@code numbers}, and are zero once these are used up (see {@link Choices#ofInts}).
      */
     public static ScenarioRun.Outcome check(SystemUnderTest system, Scenario scenario, List<Integer> numbers) {
         return check(system, scenario, Choices.ofInts(numbers));
@@ -60,7 +60,7 @@ public final class GeneratedRun {
 
     /** Returns a shell command that replays the run saved in the given file. */
     public static String replayCommand(Path file) {
-        return LauncherCommand.of(
+        return ShellCommandFormatter.formatRegenteCommand(
                 "",
                 KernelProgramRegistry.appendKernelOptions(
                         "sim", "replay", file.toAbsolutePath().toString()));

@@ -28,11 +28,11 @@ public final class Replay {
     public record Result(ScenarioRun.Outcome outcome, List<String> differences) {}
 
     /** Records the first event at which the run asks for a random choice that does not match the recording. */
-    private static final class DivergenceWatch implements Checker {
+    private static final class DivergenceDetector implements Checker {
         private final Choices choices;
         private long event = -1;
 
-        DivergenceWatch(Choices choices) {
+        DivergenceDetector(Choices choices) {
             this.choices = choices;
         }
 
@@ -45,21 +45,29 @@ public final class Replay {
     }
 
     /** Replays a run on the system that its scenario names, and passes each line of the trace to {@code trace}. */
-    public static Result of(RunFile file, Consumer<String> trace) {
-        return of(new ScenarioRun(file.scenario()), file, trace);
+    public static Result replayAndCompare(RunFile file, Consumer<String> trace) {
+        return replayAndCompare(new ScenarioRun(file.scenario()), file, trace);
     }
 
-    /** Replays a recording with the given {@code run}, and passes each line of the trace to {@code trace}. */
-    public static Result of(ScenarioRun run, RunFile file, Consumer<String> trace) {
+    /**
+     * Replays the recording in {@code file}, and passes each line of the trace to {@code trace}.
+     *
+     * @param run the scenario and the system under test on which the recording is replayed
+     */
+    public static Result replayAndCompare(ScenarioRun run, RunFile file, Consumer<String> trace) {
         NodeLabels labels = NodeLabels.of(file.scenario());
-        return of(run, file, List.of(new Trace(line -> trace.accept(labels.relabelText(line)))));
+        return replayAndCompare(run, file, List.of(new Trace(line -> trace.accept(labels.relabelText(line)))));
     }
 
-    /** Replays a recording with the given {@code run}, while the checkers observe each event. */
-    public static Result of(ScenarioRun run, RunFile file, List<? extends Checker> checkers) {
+    /**
+     * Replays the recording in {@code file}, while the checkers observe each event.
+     *
+     * @param run the scenario and the system under test on which the recording is replayed
+     */
+    public static Result replayAndCompare(ScenarioRun run, RunFile file, List<? extends Checker> checkers) {
         Choices choices = Choices.replay(file.choices());
         IntermediateHashes.Recorder trail = new IntermediateHashes.Recorder();
-        DivergenceWatch watch = new DivergenceWatch(choices);
+        DivergenceDetector watch = new DivergenceDetector(choices);
         List<Checker> all = new ArrayList<>(checkers);
         all.add(trail);
         all.add(watch);
@@ -72,13 +80,13 @@ public final class Replay {
             differences.add(choices.unused() + " of " + file.choices().size() + " recorded choices were not used");
         }
         String violation = RunFile.of(outcome).violation();
-        if (!withoutDescription(violation).equals(withoutDescription(file.violation()))) {
+        if (!stripDescription(violation).equals(stripDescription(file.violation()))) {
             differences.add("recorded: " + file.violation() + "; now: " + violation);
         }
         if (!outcome.fingerprint().equals(file.fingerprint())) {
             differences.add("recorded fingerprint " + file.fingerprint() + ", now " + outcome.fingerprint());
             trail.describeFirstDifference(file.trail()).ifPresent(differences::add);
-            file.trail().describeDifferingInputs(trail.build()).ifPresent(differences::add);
+            file.trail().describeDifferingAspects(trail.build()).ifPresent(differences::add);
         }
         if (!differences.isEmpty()) {
             differences.add(describeLikelyCause(file));
@@ -87,10 +95,11 @@ public final class Replay {
     }
 
     /**
-     * Reduces a violation line to its property, time and node. The description after them is left out, because another
-     * release may word it differently. A failed expectation has no description, and stays whole.
+     * Reduces a violation's line to its property, time and node, for comparison. The description that follows them is
+     * left out, because another release may word it differently. The line of a failed expectation has no description,
+     * and is returned unchanged.
      */
-    private static String withoutDescription(String violation) {
+    private static String stripDescription(String violation) {
         return violation.replaceFirst("^(.+? at [0-9.]+ s(?: on \\S+)?): .*", "$1");
     }
 

@@ -38,7 +38,12 @@ public record ReplayBranch(long event, String label, long value) {
                 Long.parseLong(matcher.group(3)));
     }
 
-    /** A recorded choice. {@code place} is its index in the recording, and {@code offset} the chosen value. */
+    /**
+     * A random choice in the recording.
+     *
+     * @param place the index of the choice in the recording
+     * @param offset the chosen value, as an offset from the smallest allowed value
+     */
     private record RecordedChoice(long event, int place, String label, long offset) {
         @Override
         public String toString() {
@@ -52,7 +57,7 @@ public record ReplayBranch(long event, String label, long value) {
      * @param seed the seed from which the choices after the changed one are drawn
      * @throws IllegalArgumentException if there is no such choice or value; the message lists those that exist
      */
-    public ScenarioRun.Outcome run(Scenario scenario, Choices.Recording recording, long seed) {
+    public ScenarioRun.Outcome runWithChangedChoice(Scenario scenario, Choices.Recording recording, long seed) {
         RecordedChoice choice = findChoice(scenario, recording);
         Choices.Recording changed = recording.prefix(choice.place());
         changed.add(changed.label(choice.label()), value);

@@ -43,8 +43,8 @@ import java.util.stream.Stream;
  */
 public final class Shrinker {
     /**
-     * The number of random runs to try after each simplification, because the recorded random choices seldom reproduce
-     * the failure in the new scenario.
+     * The number of runs with new random choices to try for each simplified scenario. They are needed because the
+     * recorded random choices seldom reproduce the failure in a changed scenario.
      */
     private static final int RANDOM_TRIES = 8;
     /** Number of random runs of the same scenario to try, to find one with fewer events. */
@@ -81,8 +81,8 @@ public final class Shrinker {
     private final Map<Scenario, Integer> nonDefaultSettingCounts = new HashMap<>(); // only used for lookups
 
     /**
-     * The scenarios and seeds that were already tried. They are not retried: a run that was rejected once cannot be
-     * smaller than a later best run.
+     * The combinations of scenario and seed that were already tried. Trying one again would be useless: the best run
+     * only gets smaller, so a run that was rejected once would be rejected again.
      */
     private final Set<List<Object>> tried = new HashSet<>(); // only used for lookups
 
@@ -116,13 +116,16 @@ public final class Shrinker {
         return this;
     }
 
-    /** Sets a condition that is checked before every try; shrinking stops when it is false. */
+    /**
+     * Sets a condition that is checked before each attempt to reproduce the failure with a simpler run. Shrinking stops
+     * when the condition is false.
+     */
     public Shrinker continueWhile(BooleanSupplier condition) {
         mayContinue = condition;
         return this;
     }
 
-    /** Sets a listener that receives the progress after every try. */
+    /** Sets a listener that receives the progress after each attempt to reproduce the failure with a simpler run. */
     public Shrinker withProgressListener(Consumer<Progress> progress) {
         listener = progress;
         return this;
@@ -131,15 +134,20 @@ public final class Shrinker {
     /**
      * The progress of shrinking.
      *
+     * @param tries the number of simpler runs that were tried so far
      * @param size the size of the smallest failing run so far
-     * @param best the smallest failing run, present only if the latest try found it
+     * @param best the smallest failing run, present only if the latest attempt found it
      */
     public record Progress(long tries, FailingRunSize size, Optional<RunFile> best) {}
 
     /**
      * The result of shrinking.
      *
-     * @param property the property that both runs violate
+     * @param shrunk the smallest failing run that was found
+     * @param property the property that both the original and the shrunk run violate
+     * @param before the size of the original run
+     * @param after the size of the shrunk run
+     * @param tries the number of simpler runs that were tried
      * @param complete true if every simplification was tried, so that shrinking again would change nothing
      */
     public record Result(
@@ -181,7 +189,8 @@ public final class Shrinker {
         tryCandidate(best.scenario().until(Math.max(1, best.atNanos())), toChoices(best.choices()));
         tryCandidate(() -> best.scenario().with(Expect.NOTHING));
         List<NodeId> highestFirst = new ArrayList<>(best.scenario().cluster().ids());
-        // The end of the list is removed first. Reversing it keeps the highest nodes, which are usually the leaders.
+        // Delta debugging removes elements from the end of the list first. Reversing the list therefore keeps the nodes
+        // with the highest ids, which are usually the leaders.
         Collections.reverse(highestFirst);
         DeltaDebugging.minimize(
                 highestFirst, nodes -> tryCandidate(() -> ScenarioSimplifier.withNodes(best.scenario(), nodes)));
@@ -231,8 +240,8 @@ public final class Shrinker {
 
     /**
      * Tries to start the run with a leader already in place, dropping the initial election and the earliest faults.
-     * This is skipped for user-written algorithms. If one did not support such a start, no node would ever begin an
-     * election.
+     * This is skipped for user-written algorithms, because such an algorithm may not support starting with a leader,
+     * and then no node would ever begin an election.
      */
     private void tryStartingWithLeader() {
         Scenario scenario = best.scenario();
@@ -255,7 +264,7 @@ public final class Shrinker {
         }
     }
 
-    // ------------------------------------------------------------------ tries
+    // ------------------------------------------------------------------ trying simpler runs
 
     /**
      * Tries a scenario with the random choices of the best (smallest failing) run so far, then with all choices set to
@@ -327,7 +336,7 @@ public final class Shrinker {
         }
         Map<String, List<Long>> candidate =
                 groupChoicesByLabel(outcome.choices().recording());
-        CausalHistory.HistorySize story = CausalHistory.measure(run, toChoices(candidate), found);
+        CausalHistory.HistorySize story = CausalHistory.runAndMeasureHistory(run, toChoices(candidate), found);
         int faults = scenario.faults().stream()
                 .mapToInt(fault -> fault instanceof Fault.Every ? FailingRunSize.RANDOM_FAULT_WEIGHT : 1)
                 .sum();
@@ -336,7 +345,7 @@ public final class Shrinker {
                 faults,
                 nonDefaultSettingCounts.computeIfAbsent(
                         scenario.with(Expect.NOTHING).withFaults(List.of()).until(1),
-                        ScenarioSimplifier::countNonDefaultSettings),
+                        ScenarioSimplifier::countUnsimplifiedSettings),
                 story.steps(),
                 findNonZeroChoices(candidate).size(),
                 outcome.events(),
@@ -423,7 +432,8 @@ public final class Shrinker {
 
     /**
      * Chooses the property to examine. This is {@code wanted} if it is given. Otherwise it is the first property or
-     * expectation that the run violates. If the run has only findings, it is the property of those findings.
+     * expectation that the run violates. If the run has only findings (violations outside the algorithm's assumptions),
+     * it is the property of those findings.
      *
      * @param wanted the property that the user named, or null to choose one
      * @throws IllegalArgumentException if the run does not violate {@code wanted}, violates nothing, or has findings

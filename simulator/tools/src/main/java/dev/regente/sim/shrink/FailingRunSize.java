@@ -4,8 +4,8 @@ import java.util.Comparator;
 import java.util.Locale;
 
 /**
- * The size of a failing run, which the shrinker minimizes. Sizes are compared component by component, in order; {@code
- * past} is ignored.
+ * The size of a failing run, which the shrinker minimizes. Two sizes are compared first by {@code nodes}, then by
+ * {@code faults}, and so on in the order below. Only {@code past} is left out of the comparison.
  *
  * @param nodes the number of nodes in the cluster
  * @param faults the number of faults in the scenario, where each rule for random faults counts as {@link
@@ -22,8 +22,8 @@ public record FailingRunSize(
         int nodes, int faults, int settings, int steps, int unusual, long events, int past, long untilNanos)
         implements Comparable<FailingRunSize> {
     /**
-     * How many explicit faults a rule for random faults counts as. It is large, so that the shrinker prefers explicit
-     * faults.
+     * The number of faults that one rule for generating random faults counts as. The number is large, so that the
+     * shrinker prefers a scenario that lists its faults explicitly.
      */
     public static final int RANDOM_FAULT_WEIGHT = 1_000;
 

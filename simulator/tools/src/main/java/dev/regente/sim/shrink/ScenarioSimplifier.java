@@ -40,19 +40,19 @@ public final class ScenarioSimplifier {
     /** Returns the scenario after applying {@code settings}, such as {@code network.loss=0%}. */
     public static Scenario withSettings(Scenario scenario, List<String> settings) {
         return new ScenarioSource("the shrunk scenario", ScenarioYaml.write(scenario))
-                .scenario(settings.stream().map(ScenarioSetting::parse).toList());
+                .parseScenario(settings.stream().map(ScenarioSetting::parse).toList());
     }
 
     /** Returns the number of settings that do not have their simplest value. */
-    public static int countNonDefaultSettings(Scenario scenario) {
+    public static int countUnsimplifiedSettings(Scenario scenario) {
         return (int) SETTINGS.stream()
                 .filter(setting -> !withSettings(scenario, List.of(setting)).equals(scenario))
                 .count();
     }
 
     /**
-     * Returns the scenario reduced to {@code nodes}. Faults that name a removed node are dropped. Partitions are kept,
-     * without that node.
+     * Returns the scenario with only the given nodes. A partition is kept, with the removed nodes left out of its
+     * groups. Any other fault that names a removed node is dropped.
      */
     public static Scenario withNodes(Scenario scenario, List<NodeId> nodes) {
         List<Fault> faults = new ArrayList<>();

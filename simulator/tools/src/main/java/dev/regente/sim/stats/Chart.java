@@ -32,7 +32,10 @@ public final class Chart {
         "m0 5l5 -9h-10z", // triangle on its tip
         "m-5 -1.5h3.5v-3.5h3v3.5h3.5v3h-3.5v3.5h-3v-3.5h-3.5z" // cross
     };
-    /** There are six colours. To keep further series distinct, they get hollow markers and thick lines. */
+    /**
+     * The maximum number of series. The first six differ in colour, marker and dash pattern. The next six reuse these
+     * styles, but with hollow markers and thick lines.
+     */
     private static final int MAX_SERIES = 2 * COLOURS.length;
 
     /** A data point whose confidence interval extends {@code halfWidth} above and below {@code y}. */
@@ -60,7 +63,13 @@ public final class Chart {
     private boolean logarithmicY;
     private String programVersion = RunFile.currentProgramVersion();
 
-    /** Creates an empty chart. The title may be empty, for example if the chart will get a caption in a paper. */
+    /**
+     * Creates an empty chart.
+     *
+     * @param title the title; it may be empty, for example if the chart will get a caption in a paper
+     * @param x the label of the x axis
+     * @param y the label of the y axis
+     */
     public Chart(String title, String x, String y) {
         this.title = title;
         this.xLabel = x;

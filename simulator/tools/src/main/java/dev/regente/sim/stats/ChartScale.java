@@ -25,7 +25,7 @@ record ChartScale(double low, double high, boolean logarithmic, List<Double> tic
     private static ChartScale createLinear(double min, double max, double from, double to) {
         double low = min > 0 && min < 0.4 * max ? 0 : min;
         double high = max > low ? max : low + Math.max(1, Math.abs(low) / 10);
-        double step = roundUp((high - low) / (MAX_TICKS - 1));
+        double step = roundUpToTickValue((high - low) / (MAX_TICKS - 1));
         long first = (long) Math.floor(low / step + 1e-9);
         long last = (long) Math.ceil(high / step - 1e-9);
         List<Double> ticks = new ArrayList<>();
@@ -41,9 +41,9 @@ record ChartScale(double low, double high, boolean logarithmic, List<Double> tic
                     + NumberFormatting.formatPlain(min) + "; leave this axis out of --log");
         }
         List<Double> all = new ArrayList<>();
-        all.add(1 / roundUp(1 / min));
+        all.add(1 / roundUpToTickValue(1 / min));
         while (all.get(all.size() - 1) < max * (1 - 1e-9) || all.size() < 2) {
-            all.add(roundUp(all.get(all.size() - 1) * 1.01));
+            all.add(roundUpToTickValue(all.get(all.size() - 1) * 1.01));
         }
         List<Double> ticks = all.size() <= MAX_TICKS + 1
                 ? all
@@ -52,7 +52,7 @@ record ChartScale(double low, double high, boolean logarithmic, List<Double> tic
     }
 
     /** Rounds a number up to the next value of the form 1, 2 or 5 times a power of ten. */
-    private static double roundUp(double number) {
+    private static double roundUpToTickValue(double number) {
         double power = Math.pow(10, Math.floor(Math.log10(number) + 1e-9));
         for (int round : ROUND) {
             if (round * power >= number * (1 - 1e-9)) {

@@ -10,7 +10,9 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
  */
 public record Proportion(long hits, long of) {
 
-    /** Rejects more successes than trials. */
+    /**
+     * Throws {@link IllegalArgumentException} if the number of successes is negative or exceeds the number of trials.
+     */
     public Proportion {
         if (hits < 0 || of < hits) {
             throw new IllegalArgumentException("not a proportion: " + hits + " of " + of);

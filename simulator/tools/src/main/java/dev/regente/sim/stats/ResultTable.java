@@ -58,7 +58,7 @@ public final class ResultTable {
     }
 
     /** Returns the number of rows. */
-    public int size() {
+    public int rowCount() {
         return rows.size();
     }
 

@@ -28,7 +28,10 @@ public final class RunReport {
             "splitBrainMillis",
             "staleWritesAccepted");
 
-    /** Keys of numbers that are not measurements. */
+    /**
+     * The keys whose values are numbers, but identify something instead of measuring it. {@link #extractMetrics} skips
+     * them.
+     */
     private static final List<String> NO_METRICS = List.of("i", "seed", "point", "finalLeader");
 
     private RunReport() {}

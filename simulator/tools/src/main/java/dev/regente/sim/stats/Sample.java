@@ -70,11 +70,12 @@ public class Sample {
     }
 
     /**
-     * Returns the smallest number such that at least the fraction {@code share} of the sample is less than or equal to
-     * it. Returns NaN if the sample is empty.
+     * Returns a quantile, such as the 95th percentile for a {@code share} of 0.95. This is the smallest number in the
+     * sample such that at least the fraction {@code share} of all numbers are less than or equal to it. Returns NaN if
+     * the sample is empty.
      */
     public double quantile(double share) {
-        return size == 0 ? Double.NaN : sorted()[Math.max(0, (int) Math.ceil(share * size) - 1)];
+        return size == 0 ? Double.NaN : sortedValues()[Math.max(0, (int) Math.ceil(share * size) - 1)];
     }
 
     /**
@@ -82,11 +83,11 @@ public class Sample {
      * programs.
      */
     public double median() {
-        return size == 0 ? Double.NaN : (sorted()[(size - 1) / 2] + sorted()[size / 2]) / 2;
+        return size == 0 ? Double.NaN : (sortedValues()[(size - 1) / 2] + sortedValues()[size / 2]) / 2;
     }
 
     /** Returns all numbers in ascending order. The caller must not modify the array. */
-    double[] sorted() {
+    double[] sortedValues() {
         if (sorted == null) {
             sorted = Arrays.copyOf(values, size);
             Arrays.sort(sorted);
@@ -98,7 +99,7 @@ public class Sample {
      * Returns the mean with its 95 % confidence interval, based on Student's t-distribution. The interval has zero
      * width if there are fewer than two numbers.
      */
-    public ConfidenceInterval meanInterval() {
+    public ConfidenceInterval meanWithConfidenceInterval() {
         double mean = mean();
         double half = size < 2 ? 0 : TDistribution.of(size - 1.0).inverseSurvivalProbability(0.025) * standardError();
         return new ConfidenceInterval(mean, mean - half, mean + half);

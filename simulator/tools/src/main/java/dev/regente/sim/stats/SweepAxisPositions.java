@@ -30,7 +30,7 @@ public record SweepAxisPositions(String name, Unit unit, Map<String, Double> pla
         /** A number without a unit, or a category. */
         NONE("", "", text -> new BigDecimal(text).doubleValue()),
         /** A duration. */
-        MILLIS(" (ms)", "Millis", text -> Units.nanos(text) / NANOS_PER_MILLI),
+        MILLIS(" (ms)", "Millis", text -> Units.parseNanos(text) / NANOS_PER_MILLI),
         /** A percentage. */
         PERCENT(" (%)", "Percent", text -> Units.parsePpb(text) / PPB_PER_PERCENT),
         /** A rate per second. */

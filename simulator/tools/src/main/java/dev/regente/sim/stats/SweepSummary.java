@@ -35,13 +35,13 @@ public final class SweepSummary {
 
     private static final int LONGEST_ROW = 10_000_000;
 
-    private final Map<Map<String, String>, Group> groups = new LinkedHashMap<>();
+    private final Map<Map<String, String>, PointMeasurements> groups = new LinkedHashMap<>();
     private final Set<String> booleans = new HashSet<>(); // only used for lookups
     private final Set<String> programs = new TreeSet<>();
     private final Map<Map.Entry<String, String>, String> names = new HashMap<>(); // only used for lookups
 
     /** The measurements of all runs at one point. */
-    private static final class Group {
+    private static final class PointMeasurements {
         final Map<String, Sample> metrics = new TreeMap<>();
         int rows;
     }
@@ -52,14 +52,17 @@ public final class SweepSummary {
      * @param runs the number of runs at this point, including those without a value for the metric
      * @param isShare true if the metric is boolean, so that its mean is a proportion
      */
-    private record Cell(Map<String, String> point, String metric, Sample sample, int runs, boolean isShare) {
+    private record MetricAtPoint(Map<String, String> point, String metric, Sample sample, int runs, boolean isShare) {
         ConfidenceInterval computeMean() {
             return isShare && sample.size() > 0
                     ? new Proportion(Math.round(sample.mean() * sample.size()), sample.size()).confidenceInterval()
-                    : sample.meanInterval();
+                    : sample.meanWithConfidenceInterval();
         }
 
-        /** Returns whether there are enough runs for a confidence interval: one for a proportion, otherwise two. */
+        /**
+         * Returns whether there are enough values for a confidence interval: a proportion needs one value, and any
+         * other mean needs two.
+         */
         boolean hasInterval() {
             return sample.size() > (isShare ? 0 : 1);
         }
@@ -108,7 +111,7 @@ public final class SweepSummary {
         if (row.get("point") instanceof Map<?, ?> axes) {
             axes.forEach((axis, value) -> point.put("" + axis, stripQuotes("" + value)));
         }
-        Group group = groups.computeIfAbsent(point, key -> new Group());
+        PointMeasurements group = groups.computeIfAbsent(point, key -> new PointMeasurements());
         group.rows++;
         if (row.get("regente") instanceof String program) {
             programs.add(program);
@@ -180,38 +183,38 @@ public final class SweepSummary {
     }
 
     /**
-     * Returns a cell for each point and metric, even if no run at that point has a value. Adds a zero for each message
-     * type that a run did not send, because means are over all runs.
+     * Returns the measured values for each combination of point and metric, even if no run at that point has a value.
+     * If a run sent no message of some type, a zero is added to that type's counts, so that the mean covers all runs.
      *
      * @param wanted the metrics to include; all if empty
      */
-    private List<Cell> computeCells(List<String> wanted) {
+    private List<MetricAtPoint> computeCells(List<String> wanted) {
         List<String> included = listMetrics().stream()
                 .filter(name -> wanted.isEmpty() || wanted.contains(name))
                 .toList();
-        List<Cell> cells = new ArrayList<>();
+        List<MetricAtPoint> cells = new ArrayList<>();
         groups.forEach((point, group) -> {
             for (String name : included) {
                 Sample sample = group.metrics.computeIfAbsent(name, key -> new Sample());
                 while (name.startsWith(COUNTS) && sample.size() < group.rows) {
                     sample.add(0);
                 }
-                cells.add(new Cell(point, name, sample, group.rows, booleans.contains(name)));
+                cells.add(new MetricAtPoint(point, name, sample, group.rows, booleans.contains(name)));
             }
         });
         return cells;
     }
 
     /**
-     * Returns a row for each point and metric. The mean of a boolean metric is the proportion of runs in which it is
-     * true, with a Wilson confidence interval.
+     * Returns a table of statistics with a row for each point and metric. The mean of a boolean metric is the
+     * proportion of runs in which it is true, with a Wilson confidence interval.
      *
      * @param metrics the metrics to include; all if empty
      */
     public ResultTable toTable(List<String> metrics) {
         ResultTable table = new ResultTable(
                 "point", "metric", "runs", "mean", "low", "high", "deviation", "median", "p95", "p99", "min", "max");
-        for (Cell cell : computeCells(metrics)) {
+        for (MetricAtPoint cell : computeCells(metrics)) {
             int size = cell.sample.size();
             ConfidenceInterval mean = cell.computeMean();
             List<Object> row = new ArrayList<>(
@@ -231,14 +234,14 @@ public final class SweepSummary {
      * @param metrics the metrics to include; all if empty
      */
     public ResultTable toShortTable(List<String> metrics) {
-        List<Cell> cells = computeCells(metrics);
+        List<MetricAtPoint> cells = computeCells(metrics);
         String metric = metrics.size() == 1 ? SweepAxisPositions.formatMetricLabel(metrics.get(0)) : "";
         ResultTable table = new ResultTable(metric, "runs", "mean", "95 % interval", "median", "99 %");
         // All rows of a metric use the number of decimal places that its narrowest confidence interval justifies.
         Map<String, Integer> decimals = new HashMap<>();
         cells.forEach(cell -> decimals.merge(
                 cell.metric, cell.hasInterval() ? cell.computeMean().chooseDecimalPlaces() : -1, Math::max));
-        for (Cell cell : cells) {
+        for (MetricAtPoint cell : cells) {
             ConfidenceInterval mean = cell.computeMean();
             DoubleFunction<String> text = value -> NumberFormatting.formatFixed(value, decimals.get(cell.metric));
             table.addRow(
@@ -268,8 +271,8 @@ public final class SweepSummary {
     }
 
     /**
-     * Returns a warning for each metric that is missing from some runs because the measured event never happened in
-     * them. The mean of such a metric is biased.
+     * Returns a warning for each metric that has no value in some runs, such as the time of the election in a run that
+     * elected no leader. The mean of such a metric is biased, because it leaves out those runs.
      *
      * @param metrics the metrics to check; all if empty
      */
@@ -315,12 +318,12 @@ public final class SweepSummary {
         SweepAxisPositions places = SweepAxisPositions.of(axis, listAxisValues(axis));
         Map<String, List<Chart.Point>> series = new LinkedHashMap<>();
         long missing = 0;
-        for (Cell cell : computeCells(List.of(metric))) {
+        for (MetricAtPoint cell : computeCells(List.of(metric))) {
             Map<String, String> others = new LinkedHashMap<>(cell.point);
             String place = others.remove(axis);
             missing += place == null ? 0 : cell.countRunsWithoutValue();
             if (place != null && cell.sample.size() > 0) {
-                ConfidenceInterval mean = cell.sample.meanInterval();
+                ConfidenceInterval mean = cell.sample.meanWithConfidenceInterval();
                 series.computeIfAbsent(formatSeriesName(others), key -> new ArrayList<>())
                         .add(new Chart.Point(places.places().get(place), mean.estimate(), mean.halfWidth()));
             }
@@ -353,15 +356,15 @@ public final class SweepSummary {
      * @throws IllegalArgumentException if no row has the metric
      */
     public Chart createDistributionChart(String metric) {
-        List<Cell> cells = computeCells(List.of(metric));
+        List<MetricAtPoint> cells = computeCells(List.of(metric));
         cells.removeIf(cell -> cell.sample.size() == 0);
         if (cells.isEmpty()) {
             throw new IllegalArgumentException("no run has the metric " + metric);
         }
         Chart chart = new Chart("", SweepAxisPositions.formatMetricLabel(metric), "share of all runs")
                 .withProgramVersion(formatProgramVersions());
-        for (Cell cell : cells) {
-            double[] values = cell.sample.sorted();
+        for (MetricAtPoint cell : cells) {
+            double[] values = cell.sample.sortedValues();
             List<Chart.Point> steps = new ArrayList<>();
             // The curve steps up at each value and then stays level until the next value.
             for (int i = 0; i < 2 * values.length - 1; i++) {

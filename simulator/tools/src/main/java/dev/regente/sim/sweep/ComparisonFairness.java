@@ -8,8 +8,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Detects unfair comparisons, in which one algorithm learns of a fault at once from a closed connection while the other
- * has to wait for a timeout.
+ * Detects when a comparison of two election algorithms in the simulator is unfair. That is the case if one algorithm
+ * learns of a fault at once, because it notices the closed connection, while the other has to wait for a timeout.
  */
 public final class ComparisonFairness {
 

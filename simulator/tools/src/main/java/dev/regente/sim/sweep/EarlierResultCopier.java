@@ -18,10 +18,13 @@ final class EarlierResultCopier {
     private EarlierResultCopier() {}
 
     /**
-     * Appends to the result file of a shard (one part of the sweep) each missing run that an earlier sweep has already
-     * computed, renumbered for this sweep.
+     * Finds the runs that a shard (one part of the sweep) still lacks but that an earlier sweep has already computed,
+     * and appends their results to the shard's file. Each copied result gets the run number that it has in this sweep.
+     *
+     * @param file the path of the shard's result file
+     * @param rows that same file, opened for appending
      */
-    static void copy(SweepPlan plan, Shard shard, Path file, ShardFile rows) throws IOException {
+    static void copyMissingResults(SweepPlan plan, Shard shard, Path file, ShardFile rows) throws IOException {
         List<Path> others;
         try (Stream<Path> files = Files.list(file.toAbsolutePath().getParent())) {
             // Skip this shard's own file: opening it again would release this process's lock on it.
@@ -35,12 +38,13 @@ final class EarlierResultCopier {
                     && plan.gridDigest().equals(head.grid())
                     && plan.codeChecksum().equals(head.program())
                     && !plan.digest().equals(head.digest())) {
-                copy(other, head.runs() / plan.pointCount(), plan, shard, rows);
+                copyMissingResults(other, head.runs() / plan.pointCount(), plan, shard, rows);
             }
         }
     }
 
-    private static void copy(Path other, int seeds, SweepPlan plan, Shard shard, ShardFile rows) throws IOException {
+    private static void copyMissingResults(Path other, int seeds, SweepPlan plan, Shard shard, ShardFile rows)
+            throws IOException {
         List<ShardFile.Row> earlier;
         try {
             earlier = ShardFile.read(other).rows();

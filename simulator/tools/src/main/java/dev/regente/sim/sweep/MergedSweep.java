@@ -72,7 +72,7 @@ public final class MergedSweep {
     }
 
     /** Returns the name of the scenario. */
-    public String name() {
+    public String scenarioName() {
         return head.name();
     }
 
@@ -131,7 +131,7 @@ public final class MergedSweep {
      * @throws IllegalArgumentException if the first shard was written by an older version that did not store the
      *     scenario
      */
-    String scenario() {
+    String scenarioYaml() {
         if (head.scenario() == null) {
             throw new IllegalArgumentException(files.get(0)
                     + " was written by an older version, which did not store the scenario; run the sweep again");

@@ -45,6 +45,10 @@ final class ShardFile implements AutoCloseable {
     /**
      * The header, which is the first line of the file and identifies the sweep and the shard.
      *
+     * @param digest a hash of the scenario, its settings and its seeds, which identifies the sweep
+     * @param runs the number of runs in the whole sweep
+     * @param shard the zero-based number of this shard
+     * @param shards the number of shards
      * @param program a checksum of the code that computes the runs; null in files of releases before 0.3.0
      * @param environment the versions of Regente, Java and the operating system that created the file; null before
      *     0.3.0
@@ -105,9 +109,10 @@ final class ShardFile implements AutoCloseable {
     }
 
     /**
-     * The complete lines of a file.
+     * The content of a file, without any incomplete last line.
      *
      * @param head the header, or null if the file has no complete header yet
+     * @param bytes the total length of the complete lines
      */
     record Content(Head head, List<Row> rows, long bytes) {}
 
@@ -130,7 +135,7 @@ final class ShardFile implements AutoCloseable {
         }
         ShardFile opened = new ShardFile(channel);
         try {
-            opened.recover(file, Head.of(plan, shard), shard);
+            opened.prepareForAppending(file, Head.of(plan, shard), shard);
             return opened;
         } catch (IOException | RuntimeException e) {
             channel.close();
@@ -138,7 +143,7 @@ final class ShardFile implements AutoCloseable {
         }
     }
 
-    private void recover(Path file, Head expected, Shard shard) throws IOException {
+    private void prepareForAppending(Path file, Head expected, Shard shard) throws IOException {
         Content content = read(file, Channels.newInputStream(channel));
         if (content.head() != null && !content.head().isSameShard(expected)) {
             throw new IllegalArgumentException(file + " belongs to another sweep, \""
@@ -164,7 +169,7 @@ final class ShardFile implements AutoCloseable {
         return done;
     }
 
-    /** Appends a row. Once this method returns, the row survives a kill of the process. */
+    /** Appends a row. Once this method has returned, the row is not lost even if the process is killed. */
     synchronized void append(String json) throws IOException {
         ByteBuffer line = StandardCharsets.UTF_8.encode(json + '\t' + computeChecksum(json) + '\n');
         while (line.hasRemaining()) {

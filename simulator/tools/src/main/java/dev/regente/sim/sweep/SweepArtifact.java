@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Writes a folder with everything that others need to check and reproduce a sweep (many runs of one scenario, with
- * different settings and seeds), as artifact evaluation committees require. Equal results give identical files, except
- * for {@code environment.txt}.
+ * Writes and compares artifacts. An artifact is a folder with everything that other researchers need to check and
+ * reproduce a sweep (many runs of one scenario, with different settings and seeds), as scientific conferences require
+ * with a paper. Two sweeps with equal results give identical files, except for {@code environment.txt}.
  */
 public final class SweepArtifact {
     private static final String SCENARIO = "scenario.yaml";
@@ -58,7 +58,7 @@ public final class SweepArtifact {
         // An earlier command that was killed may have left this temporary folder behind.
         delete(begun);
         Files.createDirectories(begun);
-        Files.writeString(begun.resolve(SCENARIO), merge.scenario());
+        Files.writeString(begun.resolve(SCENARIO), merge.scenarioYaml());
         merge.writeJsonLines(begun.resolve(ROWS));
         merge.writeCsv(begun.resolve(TABLE));
         Files.writeString(
@@ -84,9 +84,9 @@ public final class SweepArtifact {
     }
 
     private static String createReadme(MergedSweep merge) {
-        String own = merge.scenario().contains("class:")
+        String own = merge.scenarioYaml().contains("class:")
                 ? "The scenario names a kernel by its class. Set `REGENTE_CLASSPATH` to the directory or jar that has it.\n"
-                : merge.scenario().contains("process:")
+                : merge.scenarioYaml().contains("process:")
                         ? "The scenario names a kernel in a process. Add `--kernel` with its program to the commands.\n"
                         : "";
         return """
@@ -114,7 +114,7 @@ public final class SweepArtifact {
                 The first command uses all cores. If it is stopped, start it again: it resumes where it stopped. The second one
                 says whether all runs have the same results, or which ones differ. The results depend on neither the
                 machine nor the version of Java.
-                %s""".formatted(merge.name().replaceAll("[\\\\`*_\\[\\]<>#|&]", "\\\\$0"), merge.runCount(), own);
+                %s""".formatted(merge.scenarioName().replaceAll("[\\\\`*_\\[\\]<>#|&]", "\\\\$0"), merge.runCount(), own);
     }
 
     private static String computeSha256(Path file) throws IOException {
@@ -138,9 +138,9 @@ public final class SweepArtifact {
     public record Comparison(boolean same, List<String> lines) {}
 
     /**
-     * Compares two artifacts.
+     * Compares a published artifact with the artifact of a repeated sweep, run by run.
      *
-     * @throws IllegalArgumentException if the first folder is not an artifact
+     * @throws IllegalArgumentException if the folder {@code published} is not an artifact
      */
     public static Comparison compare(Path published, Path repeated) throws IOException {
         for (String file : List.of(SCENARIO, ROWS)) {

@@ -54,7 +54,7 @@ public final class SweepPlan {
     public SweepPlan(ScenarioSource source, List<ScenarioSetting> settings, Sweep sweep) {
         this.source = source;
         this.settings = List.copyOf(settings);
-        this.base = source.scenario(settings);
+        this.base = source.parseScenario(settings);
         this.sweep = sweep == null ? base.sweep() : sweep;
         long count;
         try {
@@ -66,7 +66,7 @@ public final class SweepPlan {
             throw new IllegalArgumentException("a sweep has at most " + MAX_RUNS + " runs; use fewer values or seeds");
         }
         this.runs = (int) count;
-        this.sweep.axes().forEach(this::checkForDecimalCommas);
+        this.sweep.axes().forEach(this::warnIfDecimalCommaSuspected);
         Map<String, String> own = validatePointsAndDigestKernels();
         if (source.files() != null) {
             source.files().texts().forEach((file, text) -> own.put("file " + file, computeDigest(text)));
@@ -77,7 +77,7 @@ public final class SweepPlan {
     }
 
     /** Warns about a probable decimal comma: commas separate values, so {@code 0,5%} means the two values 0 and 5%. */
-    private void checkForDecimalCommas(Sweep.Axis axis) {
+    private void warnIfDecimalCommaSuspected(Sweep.Axis axis) {
         List<String> values = axis.values();
         for (int i = 1; i < values.size(); i++) {
             if (values.get(i - 1).matches("\\d+") && values.get(i).matches("\\d+[a-z%/]+")) {
@@ -101,7 +101,7 @@ public final class SweepPlan {
         for (int point = 0; point < sweep.points(); point++) {
             try {
                 List<ScenarioSetting> here = collectSettings(point);
-                Scenario scenario = source.scenario(here);
+                Scenario scenario = source.parseScenario(here);
                 warnings.addAll(source.findIgnoredSettings(scenario, here));
                 String algorithm = scenario.cluster().algorithm();
                 if (advantaged == null && ComparisonFairness.benefitsFromClosedConnections(scenario)) {
@@ -110,7 +110,7 @@ public final class SweepPlan {
                     waiting = algorithm;
                 }
                 if (AlgorithmCatalog.usesKernelClass(scenario.cluster()) && !kernels.containsKey(algorithm)) {
-                    Optional<Class<?>> kernel = UserKernelChecks.findClass(scenario);
+                    Optional<Class<?>> kernel = UserKernelChecks.findUserKernelClass(scenario);
                     kernels.put(algorithm, kernel.map(KernelLint::computeDigest).orElse("none"));
                     kernel.ifPresent(type -> warnings.addAll(UserKernelChecks.findWarnings(type)));
                 }
@@ -118,7 +118,7 @@ public final class SweepPlan {
                         .ifPresent(name -> kernels.put(
                                 algorithm,
                                 KernelProgramRegistry.findAndStart(name)
-                                        .launch()
+                                        .launchSpec()
                                         .digest()
                                         .substring(0, DIGITS)));
             } catch (ScenarioException e) {
@@ -164,7 +164,7 @@ public final class SweepPlan {
             all.add(new ScenarioSetting(axis.key(), value));
             values.add(
                     files.stream().anyMatch(value::contains)
-                            ? ScenarioFormat.formatValue(source.scenario(all), axis.key())
+                            ? ScenarioFormat.formatValue(source.parseScenario(all), axis.key())
                             : value);
         }
         return new Sweep.Axis(axis.key(), values, axis.names());
@@ -223,7 +223,10 @@ public final class SweepPlan {
         return List.copyOf(warnings);
     }
 
-    /** Returns the label of each axis's value at a point, in the order of the axes. */
+    /**
+     * Returns the value that each axis has at a point, by the axis's key and in the order of the axes. Each value is
+     * given as its label, the text that is shown in the results.
+     */
     public Map<String, String> labelsAt(int point) {
         return selectAxisValues(point, Sweep.Axis::names);
     }
@@ -244,7 +247,7 @@ public final class SweepPlan {
      * each run.
      */
     public Scenario createScenario(int point) {
-        return source.scenario(collectSettings(point));
+        return source.parseScenario(collectSettings(point));
     }
 
     private List<ScenarioSetting> collectSettings(int point) {

@@ -40,13 +40,13 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
      * @param listener receives the progress after each run, on the thread of the run
      * @return the progress at the end
      */
-    public Progress run(Consumer<Progress> listener) throws IOException {
+    public Progress executeMissingRuns(Consumer<Progress> listener) throws IOException {
         try (ShardFile rows = ShardFile.open(file, plan, shard);
                 WorkerPool workers = new WorkerPool(jobs)) {
-            EarlierResultCopier.copy(plan, shard, file, rows);
+            EarlierResultCopier.copyMissingResults(plan, shard, file, rows);
             SharedWork work = new SharedWork(rows, listener);
             workers.runAll(jobs, worker -> {
-                work.run();
+                work.executeRunsUntilNoneRemain();
                 return worker;
             });
             return work.progress();
@@ -58,7 +58,10 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
         return ShardFile.read(file).rows().stream().filter(row -> !row.held()).count();
     }
 
-    /** The state that the threads share. */
+    /**
+     * The runs that remain to be executed, and the progress so far. All worker threads share one instance, and each
+     * takes the next run from it.
+     */
     private final class SharedWork {
         private final ShardFile rows;
         private final Consumer<Progress> listener;
@@ -77,7 +80,7 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
             return new Progress(before, before + finished.get(), shard.countRuns(plan.runCount()), failed.get());
         }
 
-        void run() {
+        void executeRunsUntilNoneRemain() {
             int point = -1;
             Scenario scenario = null;
             for (int place = next.getAndIncrement();
@@ -89,16 +92,16 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
                         point = plan.pointOfRun(run);
                         scenario = plan.createScenario(point);
                     }
-                    runOne(run, scenario.withSeed(plan.seedOfRun(run)));
+                    executeRunAndSaveResult(run, scenario.withSeed(plan.seedOfRun(run)));
                     listener.accept(progress());
                 }
             }
         }
 
-        private void runOne(int run, Scenario scenario) {
+        private void executeRunAndSaveResult(int run, Scenario scenario) {
             ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run(Choices.unrecorded(scenario.seed()));
             try {
-                rows.append(SweepRow.toJson(run, plan.labelsAt(plan.pointOfRun(run)), outcome));
+                rows.append(SweepRowFormatter.toJson(run, plan.labelsAt(plan.pointOfRun(run)), outcome));
                 if (!outcome.held() && failed.incrementAndGet() <= keep) {
                     ScenarioRun.Outcome again = new ScenarioRun(scenario).run();
                     RunFiles.save(

@@ -11,8 +11,9 @@ import java.util.Objects;
 
 /**
  * Tracks which writes to a node's store (a log on its disk) have become durable. When a run is validated against a TLA+
- * model, a write counts as a step at the moment when it becomes durable: when the node is told that the write has
- * completed, or at a crash that the write survives. A write lost in a crash is treated as if it never happened.
+ * model, a write counts as a step only at the moment when it becomes durable. Usually that is when the node is told
+ * that the write has completed. If the node crashes first and the write is on its disk afterwards, it is the moment of
+ * the crash. A write that is lost in a crash is treated as if it never happened.
  */
 final class DurableWriteTracker {
     private final String store;

@@ -16,9 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Translates the events of an election into named steps of {@code Election.tla}; {@code ElectionTrace.tla} defines what
- * each name means. A vote or an acknowledgement counts as a step when it is sent, and the voter's durable record must
- * already contain it.
+ * Translates the events of a simulated election into steps of the TLA+ model {@code Election.tla}, so that the run can
+ * be validated against that model. Each step has a name, such as {@code Grant} or {@code Win}, which {@code
+ * ElectionTrace.tla} defines. A vote or an acknowledgement counts as a step at the moment when it is sent; by then, the
+ * voter must already have stored it durably.
  */
 final class ElectionTraceRecorder extends TlaTraceRecorder {
     /**
@@ -37,46 +38,47 @@ final class ElectionTraceRecorder extends TlaTraceRecorder {
      * @param lt the term that the node has won, or 0
      * @param token the node's fencing token, or 0 if it is not the active leader
      */
-    private record State(long pT, NodeId pTo, long aT, NodeId aL, long lt, long token) {
-        State withRecord(TermRecord record) {
-            return new State(
+    private record ModelNodeState(long pT, NodeId pTo, long aT, NodeId aL, long lt, long token) {
+        ModelNodeState withRecord(TermRecord record) {
+            return new ModelNodeState(
                     record.promisedTerm(), record.promisedTo(), record.ackedTerm(), record.ackedLeader(), lt, token);
         }
 
-        State withLeadership(long term, long held) {
-            return new State(pT, pTo, aT, aL, term, held);
+        ModelNodeState withLeadership(long term, long held) {
+            return new ModelNodeState(pT, pTo, aT, aL, term, held);
         }
     }
 
-    private static final class Node {
+    private static final class TrackedNode {
         final DurableWriteTracker disk = new DurableWriteTracker(TermRecord.STORE);
         /**
-         * Maps the node's boot counter (how often it has started) to the model's boot counter. The two differ after a
-         * process crashed before its boot counter was durable.
+         * Maps the boot number in the node's messages (how often the node has started) to the model's boot number. The
+         * two differ if a process crashed before its boot number was durable, because the model counts that start and
+         * the node does not.
          */
         final Map<Integer, Integer> boots = new TreeMap<>();
         /**
-         * The steps recorded since the node's state last changed. Repeating one has no effect in the model, so repeats
-         * are dropped.
+         * The steps recorded since the node's state last changed. Repeating such a step has no effect in the model, so
+         * a repeated step is not recorded again.
          */
         final Set<List<Object>> taken = new HashSet<>();
 
-        State state = new State(0, null, 0, null, 0, 0);
+        ModelNodeState state = new ModelNodeState(0, null, 0, null, 0, 0);
         Value ownAck;
     }
 
-    private final Map<NodeId, Node> nodes = new TreeMap<>();
+    private final Map<NodeId, TrackedNode> nodes = new TreeMap<>();
     private long highestTerm = 1;
     private long restarts;
 
-    private Node getOrCreateNode(NodeId id) {
-        return nodes.computeIfAbsent(id, any -> new Node());
+    private TrackedNode getOrCreateNode(NodeId id) {
+        return nodes.computeIfAbsent(id, any -> new TrackedNode());
     }
 
     @Override
     void observe(Occurrence o, World world) {
-        Node node = getOrCreateNode(o.node());
-        State before = node.state;
+        TrackedNode node = getOrCreateNode(o.node());
+        ModelNodeState before = node.state;
         List<List<Object>> steps = new ArrayList<>();
         if (o.kind() == Occurrence.Kind.STARTED && world.incarnation(o.node()) > 1) {
             restarts++;
@@ -96,22 +98,22 @@ final class ElectionTraceRecorder extends TlaTraceRecorder {
         }
         steps.removeIf(step -> !node.taken.add(step));
         if (!steps.isEmpty() || !node.state.equals(before)) {
-            add(new Event(o, steps, TlaFormatter.createFields("state", node.state)));
+            recordEvent(new Event(o, steps, TlaFormatter.createFields("state", node.state)));
         }
     }
 
     /**
-     * Adds the step for a record that became durable. Adds nothing if the record leaves the state unchanged. Also adds
-     * nothing if the same event sent a vote or an acknowledgement, because the step for that message includes the
-     * write.
+     * Adds the step for a record that the node has written to disk and that has now become durable. Adds nothing if the
+     * record leaves the state unchanged. Also adds nothing if the node sent a vote or an acknowledgement in the same
+     * event, because the step for that message includes the write.
      */
     private void addRecordStep(NodeId id, TermRecord record, List<List<Object>> sent, List<List<Object>> steps) {
         if (record.disk().replacing() || record.disk().returned()) {
             throw new UnsupportedByModelException(
                     "the node runs on a replaced or restored disk, which the TLA+ model" + " cannot represent");
         }
-        Node node = getOrCreateNode(id);
-        State before = node.state;
+        TrackedNode node = getOrCreateNode(id);
+        ModelNodeState before = node.state;
         node.state = before.withRecord(record);
         boolean isAnswered = sent.stream()
                 .anyMatch(step -> step.get(0).equals("Grant") || step.get(0).equals("Ack"));
@@ -126,7 +128,7 @@ final class ElectionTraceRecorder extends TlaTraceRecorder {
 
     /** Adds the leader's steps and the steps of the sent messages, in the order in which the node performs them. */
     private void addLeaderSteps(Occurrence o, Value.Rec leader, List<List<Object>> sent, List<List<Object>> steps) {
-        Node node = getOrCreateNode(o.node());
+        TrackedNode node = getOrCreateNode(o.node());
         long term = leader.num("leadTerm");
         if (term != node.state.lt() && term > 0) {
             node.ownAck = null;
@@ -147,7 +149,7 @@ final class ElectionTraceRecorder extends TlaTraceRecorder {
         node.state = node.state.withLeadership(term, leader.num("token"));
     }
 
-    private List<List<Object>> translateSentMessages(Occurrence o, Node node, World world) {
+    private List<List<Object>> translateSentMessages(Occurrence o, TrackedNode node, World world) {
         List<List<Object>> steps = new ArrayList<>();
         for (Occurrence.Sent sent : o.sent()) {
             ElectionMessage message = (ElectionMessage) sent.message();

@@ -6,8 +6,9 @@ import dev.regente.sim.core.World;
 import java.util.List;
 
 /**
- * Records every event of a kernel (a node's state machine) without interpreting it. A user-written TLA+ module then
- * maps these events to the steps of the user's model.
+ * Records every event of a kernel (a node's state machine) in a simulated run, without interpreting it, so that the run
+ * can be checked against a user's TLA+ model. A TLA+ module written by the user then maps these events to the steps of
+ * that model.
  */
 final class KernelTraceRecorder extends TlaTraceRecorder {
     @Override
@@ -23,7 +24,7 @@ final class KernelTraceRecorder extends TlaTraceRecorder {
                 .map(each -> TlaFormatter.createFields("store", each.store(), "record", each.record()))
                 .toList();
         String type = o.event() instanceof TimerFired<?> timer ? timer.timer() : o.messageType();
-        add(new Event(
+        recordEvent(new Event(
                 o,
                 List.of(),
                 TlaFormatter.createFields(

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Translates the events of the lease store and its candidates into named steps of {@code Register.tla};
- * {@code RegisterTrace.tla} defines what each name means. One tick of the model is one microsecond.
+ * Translates the events of a simulated lease store and its candidates into named steps of the TLA+ model {@code
+ * Register.tla}, so that the run can be checked against that model. {@code RegisterTrace.tla} defines what each step
+ * name means. One tick of the model's clock is one microsecond.
  *
  * <p>The lease store (the "register" in the model) is a database with one row, which names the leader. Candidates are
  * the nodes that compete to write that row.
@@ -34,10 +35,10 @@ final class LeaseStoreTraceRecorder extends TlaTraceRecorder {
      * @param ver the highest row version that it knows of
      * @param hold its fencing token, or 0 if it is not the leader
      */
-    private record State(List<Object> know, List<Object> want, long top, long ver, long hold) {}
+    private record CandidateModelState(List<Object> know, List<Object> want, long top, long ver, long hold) {}
 
     private static final class Candidate {
-        State state = new State(INITIAL_ROW, INITIAL_ROW, 0, 0, 0);
+        CandidateModelState state = new CandidateModelState(INITIAL_ROW, INITIAL_ROW, 0, 0, 0);
         /** The number of the candidate's oldest unanswered request, or 0 if there is none. */
         long awaited;
         /** The index of the event in which the request {@link #awaited} was sent. */
@@ -91,7 +92,7 @@ final class LeaseStoreTraceRecorder extends TlaTraceRecorder {
             Event event =
                     new Event(o, steps, TlaFormatter.createFields("state", TlaFormatter.createFields("row", row)));
             o.sent().forEach(answer -> answers.put(answer.number(), event));
-            add(event);
+            recordEvent(event);
         }
     }
 
@@ -115,7 +116,7 @@ final class LeaseStoreTraceRecorder extends TlaTraceRecorder {
         Value.Rec saved = (Value.Rec) world.kernel(o.node(), o.part()).save();
         Value.Rec roles = saved.rec("roles");
         Value.Rec access = roles.rec("access");
-        State after = new State(
+        CandidateModelState after = new CandidateModelState(
                 toModelRow(access.get("row")),
                 toModelRow(access.get("wanted")),
                 access.num("highestTerm"),
@@ -128,7 +129,7 @@ final class LeaseStoreTraceRecorder extends TlaTraceRecorder {
         if (!steps.isEmpty() || !after.equals(node.state)) {
             long endNanos = roles.rec("lead").num("endNanos") - offset;
             long lease = after.hold() == 0 ? 0 : Math.max(0, endNanos / TICK_NANOS - o.atNanos() / TICK_NANOS);
-            add(new Event(o, steps, TlaFormatter.createFields("state", after, "lease", lease)));
+            recordEvent(new Event(o, steps, TlaFormatter.createFields("state", after, "lease", lease)));
         }
         highestVersion = Math.max(highestVersion, after.ver());
         node.state = after;
@@ -137,17 +138,17 @@ final class LeaseStoreTraceRecorder extends TlaTraceRecorder {
     }
 
     /**
-     * Adds the step for a message from which a candidate learns something. A message that is ignored or contains
+     * Adds the steps for a message from which a candidate learns something. A message that is ignored or contains
      * nothing new adds no step.
      */
     private void addReceiveSteps(
-            Occurrence o, Candidate node, State after, boolean isAnswered, List<List<Object>> steps) {
+            Occurrence o, Candidate node, CandidateModelState after, boolean isAnswered, List<List<Object>> steps) {
         ElectionMessage message = (ElectionMessage) o.message();
         Body body = message == null ? null : message.body();
         boolean isNews = !after.know().equals(node.state.know());
         if (body instanceof ElectionMessage.RowAnswer answer && isAnswered) {
-            // Several answers may be in flight, and only now is it known which one the candidate uses. The model's
-            // Answer step is therefore added to the sending event afterwards.
+            // Several answers may be in flight, and only now is it known which of them the candidate uses. So the
+            // model's Answer step is added retroactively, to the earlier event in which the store sent this answer.
             Event sent = answers.get(o.messageNumber());
             if (sent.index() < node.requestedAt && answer.request() >= node.awaited) {
                 // This answers a request that had the same number but was sent before the candidate restarted.
@@ -170,7 +171,8 @@ final class LeaseStoreTraceRecorder extends TlaTraceRecorder {
      * Adds the steps that follow the receipt of a message: the end of leadership, if any, and the writes sent to the
      * store.
      */
-    private void addWriteSteps(Occurrence o, State before, State after, List<List<Object>> steps) {
+    private void addWriteSteps(
+            Occurrence o, CandidateModelState before, CandidateModelState after, List<List<Object>> steps) {
         List<List<Object>> writes = new ArrayList<>();
         for (Occurrence.Sent sent : o.sent()) {
             if (((ElectionMessage) sent.message()).body() instanceof ElectionMessage.ChangeRow change
@@ -201,12 +203,12 @@ final class LeaseStoreTraceRecorder extends TlaTraceRecorder {
     }
 
     /**
-     * Returns the events without the answers that no candidate used. Each event's list of steps begins with a {@code
-     * Tick} step for the time elapsed since the previous one.
+     * Returns the recorded events, except those in which the store only sent an answer that no candidate used. If time
+     * has passed since the previous event, a {@code Tick} step for that time is inserted before an event's other steps.
      */
     @Override
-    List<Event> events() {
-        List<Event> events = new ArrayList<>(super.events());
+    List<Event> finishRecording() {
+        List<Event> events = new ArrayList<>(super.finishRecording());
         events.removeIf(event -> event.steps().isEmpty() && !event.fields().containsKey("lease"));
         long now = 0;
         for (Event event : events) {

@@ -24,9 +24,9 @@ final class TlaFormatter {
     private TlaFormatter() {}
 
     /**
-     * Converts a value to a TLA+ expression. A node id becomes its number, and null becomes 0. Records and maps become
-     * functions, and lists become sequences. Everything else becomes a string, including numbers that do not fit the
-     * 32-bit integers of the model checker TLC.
+     * Converts a value to a TLA+ expression. Booleans, integers and sets become their TLA+ counterparts. A node id
+     * becomes its number, and null becomes 0. Records and maps become TLA+ functions, and lists become sequences.
+     * Everything else becomes a string, including numbers that do not fit the 32-bit integers of the model checker TLC.
      */
     static String toExpression(Object value) {
         if (value == null) {

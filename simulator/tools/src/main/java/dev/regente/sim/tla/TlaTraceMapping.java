@@ -24,11 +24,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A TLA+ model together with its mapping: the TLA+ module that maps the simulator's events to the model's steps. Trace
- * validation checks that simulated runs are behaviours of the model.
+ * A TLA+ model together with its mapping: the TLA+ module that maps the simulator's events to the model's steps. Both
+ * are needed for trace validation, which checks that simulated runs are behaviours of the model.
  *
+ * @param module the name of the mapping's module
  * @param description a description of the model, for the report
  * @param files the text of each module, by the name of its file
+ * @param configuration the text of the {@code .cfg} file, which sets the model's constants
+ * @param recordings creates a new recorder for the events of each run
  */
 public record TlaTraceMapping(
         String module,
@@ -122,8 +125,8 @@ public record TlaTraceMapping(
     }
 
     /**
-     * Returns true if {@code Matches} or {@code Step}, or a definition that they use, reads the field {@code state} of
-     * an event.
+     * Returns whether the mapping compares the state of the nodes with the model. That is so if its operator {@code
+     * Matches} or {@code Step}, or a definition that they use, reads the field {@code state} of an event.
      */
     public boolean comparesState() {
         String code = collectCode();

@@ -21,8 +21,8 @@ abstract class TlaTraceRecorder implements Checker {
     /**
      * An event of the run, prepared for the model checker TLC.
      *
-     * @param index its number in the run
-     * @param text its line in the simulator's trace
+     * @param index the number of the event in the run
+     * @param text the event's line in the simulator's trace
      * @param steps the model's actions that correspond to the event, each as a list of its name and arguments; empty if
      *     TLC must find them
      * @param fields further fields that the TLA+ modules can read, including {@code state}, the node's state after the
@@ -60,7 +60,7 @@ abstract class TlaTraceRecorder implements Checker {
     private final List<Event> events = new ArrayList<>();
     private String stopReason;
 
-    /** Examines an event of a node, and records it with {@link #add} if it is relevant to the model. */
+    /** Examines an event of a node, and records it with {@link #recordEvent} if it is relevant to the model. */
     abstract void observe(Occurrence occurrence, World world);
 
     /** Returns the minimum value that each constant of the model needs for this run. */
@@ -68,6 +68,10 @@ abstract class TlaTraceRecorder implements Checker {
         return Map.of();
     }
 
+    /**
+     * Is called after each event of the simulation, and passes the events of nodes to {@link #observe} until recording
+     * has stopped.
+     */
     @Override
     public final void after(Occurrence occurrence, World world) {
         if (stopReason == null && occurrence.node() != null && occurrence.failure() == null) {
@@ -80,7 +84,7 @@ abstract class TlaTraceRecorder implements Checker {
         }
     }
 
-    final void add(Event event) {
+    final void recordEvent(Event event) {
         if (events.size() == MAX_EVENTS) {
             throw new IllegalArgumentException(
                     "a run has more than " + MAX_EVENTS + " events to validate; make it shorter with --set until=...");
@@ -89,7 +93,7 @@ abstract class TlaTraceRecorder implements Checker {
     }
 
     /** Returns the recorded events. Call this once, after the run has ended. */
-    List<Event> events() {
+    List<Event> finishRecording() {
         return events;
     }
 

@@ -23,7 +23,10 @@ public final class Tlc {
 
     private static final Pattern STATES = Pattern.compile("\"states (\\d+) at (\\d+)\"");
 
-    /** Values for {@code -XX:TieredStopAtLevel}. The optimizing JIT compiler pays off only in a long search. */
+    /**
+     * This constant and the next are values for {@code -XX:TieredStopAtLevel}. Short runs use only the quick JIT
+     * compiler, because the optimizing compiler pays off only in a long search.
+     */
     private static final int QUICK_COMPILER = 1;
 
     private static final int ALL_COMPILERS = 4;
@@ -115,7 +118,7 @@ public final class Tlc {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while TLC ran");
         } catch (IllegalStateException e) {
-            // Shutdown hooks cannot be changed, which means that the JVM is shutting down.
+            // The JVM refuses to add or remove a shutdown hook only when it is already shutting down.
             throw new IllegalArgumentException("stopped before TLC reached a verdict", e);
         } finally {
             tlc.destroyForcibly().onExit().join();

@@ -43,8 +43,8 @@ public final class TraceValidation {
          */
         INCOMPLETE,
         /**
-         * The run matches the model, but the model did not have to take a step for any of the runs, so the match proves
-         * nothing.
+         * The run matches the model, but the match proves nothing, because the model did not have to take a single step
+         * for any of the runs.
          */
         VACUOUS
     }
@@ -59,10 +59,14 @@ public final class TraceValidation {
      */
     public record Verdict(String name, Result result, int events, int steps, List<String> lines, String violation) {}
 
-    private record Run(String name, List<TlaTraceRecorder.Event> events, String outside, String violation) {}
+    /**
+     * The recorded events of one run. {@code outside} says where and why recording stopped at a fault that the model
+     * does not describe; it is null if the whole run was recorded.
+     */
+    private record RecordedRun(String name, List<TlaTraceRecorder.Event> events, String outside, String violation) {}
 
     private final TlaTraceMapping mapping;
-    private final List<Run> runs = new ArrayList<>();
+    private final List<RecordedRun> runs = new ArrayList<>();
     private final Map<String, Long> limits = new TreeMap<>();
     private long events;
     private String extraSteps = "";
@@ -81,7 +85,8 @@ public final class TraceValidation {
         TlaTraceRecorder recording = mapping.recordings().get();
         ScenarioRun.Outcome outcome = simulation.apply(recording);
         String violation = outcome.held() ? null : outcome.firstFailure();
-        Run run = new Run(name, recording.events(), recording.stopReason().orElse(null), violation);
+        RecordedRun run = new RecordedRun(
+                name, recording.finishRecording(), recording.stopReason().orElse(null), violation);
         events += 1 + run.events().size();
         if (events > TlaTraceRecorder.MAX_EVENTS) {
             throw new IllegalArgumentException("with " + name + " there are more than " + TlaTraceRecorder.MAX_EVENTS
@@ -137,8 +142,8 @@ public final class TraceValidation {
     }
 
     /**
-     * Returns the names of the steps that the check took from the mapping's {@code ExtraSteps} instead of from the
-     * model's {@code Next} action. Returns an empty string if there were none.
+     * Returns the names of the steps that the last check took outside the model's {@code Next} action, which the
+     * mapping allows by declaring them in {@code ExtraSteps}. Returns an empty string if there were none.
      */
     public String usedExtraSteps() {
         return extraSteps;
@@ -147,7 +152,7 @@ public final class TraceValidation {
     private void writeModules(Path directory) throws IOException {
         StringBuilder data = new StringBuilder();
         List<String> names = new ArrayList<>();
-        for (Run run : runs) {
+        for (RecordedRun run : runs) {
             names.add("TraceRun" + (names.size() + 1));
             data.append(names.get(names.size() - 1))
                     .append(" == <<")
@@ -182,7 +187,7 @@ public final class TraceValidation {
         }
     }
 
-    private static Verdict createVerdict(Run run, MatchResult progress) {
+    private static Verdict createVerdict(RecordedRun run, MatchResult progress) {
         int accepted = Math.max(0, Integer.parseInt(progress.group(1)) - 1);
         int steps = Integer.parseInt(progress.group(3));
         if (accepted < run.events().size()) {

@@ -7,7 +7,7 @@ import dev.regente.election.recording.TraceEventFields;
 import dev.regente.sim.explore.kernel.Counterexample;
 import dev.regente.sim.explore.kernel.NodeState;
 import dev.regente.sim.explore.kernel.Step;
-import dev.regente.sim.trace.RunTrace;
+import dev.regente.sim.trace.RunTraceWriter;
 import dev.regente.sim.trace.TraceEventWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts a counterexample of the model checker to a trace ({@code docs/simulator/trace-format.md}) for the viewer.
- * The steps of a counterexample are ordered but have no time, so the field {@code at} advances by one millisecond per
- * step.
+ * Converts a counterexample of the model checker (a sequence of steps that violates a property) to a trace ({@code
+ * docs/simulator/trace-format.md}) for the viewer. The steps of a counterexample are ordered but have no time, so the
+ * trace's time field {@code at} advances by one millisecond per step.
  */
 public final class CounterexampleTraceConverter {
     private static final long STEP_NANOS = 1_000_000;
@@ -44,7 +44,7 @@ public final class CounterexampleTraceConverter {
             addInitialState(found.nodes().get(i), found.begin().get(i));
         }
         long at = 0;
-        for (Counterexample.Turn turn : found.turns()) {
+        for (Counterexample.ExecutedAction turn : found.turns()) {
             at += STEP_NANOS;
             events.add(
                     turn.step() == null
@@ -52,8 +52,8 @@ public final class CounterexampleTraceConverter {
                             : createEvent(at, turn, turn.step()));
         }
         JsonLine head = new JsonLine()
-                .with("format", RunTrace.FORMAT)
-                .with("version", RunTrace.VERSION)
+                .with("format", RunTraceWriter.FORMAT)
+                .with("version", RunTraceWriter.VERSION)
                 .with("origin", "exploration")
                 .withWholeText("name", name)
                 .with("nodes", found.nodes().stream().map(NodeId::number).toList());
@@ -71,7 +71,10 @@ public final class CounterexampleTraceConverter {
         return TraceFile.of(head, events, List.of(violation, end));
     }
 
-    /** Adds the initial state of a node, with its messages in flight. */
+    /**
+     * Adds an event for the initial state of a node, including the messages that it has sent and that are still in
+     * flight.
+     */
     private void addInitialState(NodeId node, NodeState state) {
         boolean up = state.kernel() != null;
         JsonLine event = fields.createEvent(
@@ -99,7 +102,7 @@ public final class CounterexampleTraceConverter {
         }
     }
 
-    private JsonLine createEvent(long at, Counterexample.Turn turn, Step step) {
+    private JsonLine createEvent(long at, Counterexample.ExecutedAction turn, Step step) {
         NodeId node = step.node();
         String kind = toEventKind(step);
         String name = node + " ";

@@ -4,8 +4,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.regente.election.recording.JsonLine;
 import dev.regente.sim.files.RunFiles;
-import dev.regente.sim.live.LiveRun;
-import dev.regente.sim.live.RunSession;
+import dev.regente.sim.live.InteractiveRun;
+import dev.regente.sim.live.InteractiveRunSession;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.scenario.PlainText;
@@ -26,7 +26,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The web server of {@code sim serve}: serves a local page on which the user chooses what happens next in a run.
+ * The web server of the command {@code sim serve}. It serves a local page on which the user chooses what happens next
+ * in a simulated run.
  *
  * <p>The server listens on loopback only. Each request needs a random token, which is part of the address printed at
  * the start. The {@code Host} header must name this machine, which prevents DNS rebinding. The {@code Origin} header,
@@ -37,15 +38,15 @@ public final class LiveServer implements AutoCloseable {
     private static final String HEADER = "X-Regente-Token";
 
     private final HttpServer server;
-    private final RunSession session;
+    private final InteractiveRunSession session;
     private final Path folder;
     private final String token;
 
     /**
      * Starts the server.
      *
-     * @param fromNanos the time at which the user takes over the run
-     * @param port the port; 0 for any free one
+     * @param fromNanos the simulated time up to which the run proceeds by itself, and from which the user controls it
+     * @param port the port; 0 for any free port
      * @param folder where runs are saved
      * @throws IOException if the port is taken
      */
@@ -54,9 +55,9 @@ public final class LiveServer implements AutoCloseable {
         byte[] random = new byte[16];
         new SecureRandom().nextBytes(random);
         token = HexFormat.of().formatHex(random);
-        session = new RunSession(new LiveRun(scenario, fromNanos), this::saveRun);
+        session = new InteractiveRunSession(new InteractiveRun(scenario, fromNanos), this::saveRun);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 16);
-        server.createContext("/", this::handle);
+        server.createContext("/", this::handleRequest);
         server.start();
     }
 
@@ -69,7 +70,7 @@ public final class LiveServer implements AutoCloseable {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
+    private void handleRequest(HttpExchange exchange) throws IOException {
         try (exchange) {
             if (!isSameOrigin(exchange)) {
                 sendResponse(exchange, 403, "text/plain", "request refused: use the address that sim serve printed\n");
@@ -132,15 +133,15 @@ public final class LiveServer implements AutoCloseable {
             }
             String answer =
                     switch (what) {
-                        case "POST /do" -> session.act(request);
-                        case "POST /open" -> session.open(request);
+                        case "POST /do" -> session.performAction(request);
+                        case "POST /open" -> session.openRun(request);
                         case "POST /describe" ->
-                            RunSession.describe(
+                            InteractiveRunSession.describe(
                                     YamlTree.parse("the request", request).text());
-                        default -> session.state(0);
+                        default -> session.reportState(0);
                     };
             sendResponse(exchange, 200, "application/json", answer);
-        } catch (RunSession.OldState e) {
+        } catch (InteractiveRunSession.StaleVersionException e) {
             sendResponse(exchange, 409, "text/plain", e.getMessage() + "\n");
         } catch (IllegalArgumentException | ScenarioException | ArithmeticException e) {
             sendResponse(exchange, 400, "text/plain", e.getMessage() + "\n");

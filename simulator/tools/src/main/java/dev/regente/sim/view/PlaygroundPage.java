@@ -63,7 +63,7 @@ public final class PlaygroundPage {
     private PlaygroundPage() {}
 
     /**
-     * Returns the page that works without a server.
+     * Returns the HTML of a playground that works without a server, because it contains the compiled simulator.
      *
      * @param head additional HTML for the page's {@code head} element
      * @throws IllegalArgumentException if the simulator for browsers is not on the class path; the message says how to
@@ -107,10 +107,10 @@ public final class PlaygroundPage {
                 ViewerPage.readResource("playground.html"),
                 List.of("@TITLE@", "@HEAD@", "@STYLE@", "@TOKEN@", "@SCENARIOS@", "@VIEWER@", "@ENGINE@", "@SCRIPT@"),
                 List.of(
-                        ViewerPage.escape(title),
+                        ViewerPage.escapeHtml(title),
                         head,
                         ViewerPage.readResource("playground.css") + ViewerPage.readResource("textbook.css"),
-                        ViewerPage.escape(token),
+                        ViewerPage.escapeHtml(token),
                         gzipAndEncode(scenarios.toString()),
                         gzipAndEncode(ViewerPage.renderWithoutTrace()),
                         engine,

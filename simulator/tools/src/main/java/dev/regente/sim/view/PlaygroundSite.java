@@ -42,7 +42,7 @@ public final class PlaygroundSite {
                     <meta property="og:description" content="%2$s">
                     <meta property="og:image" content="%3$s">
                     <meta name="twitter:card" content="summary_large_image">
-                    """.formatted(title, text, ViewerPage.escape(address + PREVIEW));
+                    """.formatted(title, text, ViewerPage.escapeHtml(address + PREVIEW));
         }
 
         void copyImage(Path folder) throws IOException {
@@ -53,9 +53,11 @@ public final class PlaygroundSite {
     private PlaygroundSite() {}
 
     /**
-     * Writes the folder, and replaces an earlier playground in it.
+     * Writes the playground's files into {@code folder}. If the folder already contains a playground, it is
+     * overwritten.
      *
-     * @param address where the folder will be published, for previews and shared links; null if that is not known
+     * @param address the URL at which the folder will be published, for link previews and shared links; null if that is
+     *     not known
      * @throws IllegalArgumentException if the folder has an {@code index.html} that is not a playground, or the address
      *     is not an HTTP URL; the message says what to do
      */
@@ -70,7 +72,8 @@ public final class PlaygroundSite {
                     "--address must look like https://me.github.io/elections/, not " + address);
         }
         String base = address == null ? "" : address.toString().replaceFirst("/*$", "/");
-        String canonical = address == null ? "" : "<link rel=\"canonical\" href=\"" + ViewerPage.escape(base) + "\">\n";
+        String canonical =
+                address == null ? "" : "<link rel=\"canonical\" href=\"" + ViewerPage.escapeHtml(base) + "\">\n";
         String html = PlaygroundPage.renderOffline(ENGLISH.toMetaTags(base) + canonical);
 
         Path portuguese = Files.createDirectories(folder.resolve("pt"));

@@ -38,7 +38,7 @@ public record TraceExporter(
     static final int MAX_LINES = 2_000;
 
     /**
-     * Returns the converted text.
+     * Converts the selected events of a trace to the chosen format, and returns the text.
      *
      * @throws IllegalArgumentException if there is nothing to show, or too much; the message says what to change
      */
@@ -68,7 +68,7 @@ public record TraceExporter(
         };
     }
 
-    /** Describes the run, and the version of the program that traced it. */
+    /** Describes the run by its name, its seed and the version of Regente that traced it. */
     private static String describeSource(ObjectNode head) {
         return stripMarkup(Stream.of("name", "seed", "regente")
                 .filter(head::has)
@@ -109,7 +109,7 @@ public record TraceExporter(
         return out.toString();
     }
 
-    /** The syntax of a notation for sequence diagrams, as format strings for nodes and texts. */
+    /** The syntax of Mermaid's or PlantUML's sequence diagrams, as one format string for each kind of line. */
     private record Notation(
             String begin, String comment, String participant, String message, String lost, String note, String end) {
         static final Notation MERMAID = new Notation(
@@ -245,7 +245,8 @@ public record TraceExporter(
     private static String stripMarkup(String text) {
         String kept =
                 toSingleLine(text).replaceAll("[;#<>{}\\\\%@`\"\\s]+", " ").strip();
-        // Doubled characters start styles, links and formulas, so a zero-width space is put between them.
+        // In these notations a doubled character, such as ** or [[, starts a style, a link or a formula. A zero-width
+        // space between the two characters prevents that.
         return kept.replaceAll("([*/_~$=\\[\\]-])(?=\\1)", "$1\u200b").replaceAll("(?i)^((no)?wrap):", "$1\u200b:");
     }
 }

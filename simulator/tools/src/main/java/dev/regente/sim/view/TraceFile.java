@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.election.recording.JsonLine;
-import dev.regente.sim.trace.RunTrace;
+import dev.regente.sim.trace.RunTraceWriter;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,7 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The content of a trace file ({@code docs/simulator/trace-format.md}).
+ * The content of a trace file, which records the events of a run with one JSON object per line. The format is described
+ * in {@code docs/simulator/trace-format.md}.
  *
  * @param head the header, which is the first line
  * @param events the events, in the order of the file
@@ -58,17 +59,17 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
 
     /** Creates a trace from its lines. */
     static TraceFile of(JsonLine head, List<JsonLine> events, List<JsonLine> rest) {
-        return new TraceFile(parse(head.toString()), parseAll(events), parseAll(rest));
+        return new TraceFile(parseLine(head.toString()), parseLines(events), parseLines(rest));
     }
 
-    private static List<ObjectNode> parseAll(List<JsonLine> lines) {
-        return lines.stream().map(line -> parse(line.toString())).toList();
+    private static List<ObjectNode> parseLines(List<JsonLine> lines) {
+        return lines.stream().map(line -> parseLine(line.toString())).toList();
     }
 
     /**
      * Parses one line of a trace. Returns null if the line is not a JSON object, for example because it is truncated.
      */
-    public static ObjectNode parse(String line) {
+    public static ObjectNode parseLine(String line) {
         try {
             return JSON.readTree(line) instanceof ObjectNode object ? object : null;
         } catch (JsonProcessingException e) {
@@ -118,8 +119,9 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
                 } else if (all.isEmpty()) {
                     break;
                 } else if (line.has("kind")) {
-                    if (++events > RunTrace.MAX_EVENTS) {
-                        throw new IllegalArgumentException(name + " has more than " + RunTrace.MAX_EVENTS + " events");
+                    if (++events > RunTraceWriter.MAX_EVENTS) {
+                        throw new IllegalArgumentException(
+                                name + " has more than " + RunTraceWriter.MAX_EVENTS + " events");
                     }
                     all.get(all.size() - 1).events.add(line);
                 } else {
@@ -127,19 +129,19 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
                 }
             }
             if (all.isEmpty()) {
-                throw new IllegalArgumentException(
-                        name + " is not a trace: its first line does not say \"format\": \"" + RunTrace.FORMAT + "\"");
+                throw new IllegalArgumentException(name + " is not a trace: its first line does not say \"format\": \""
+                        + RunTraceWriter.FORMAT + "\"");
             }
             return all;
         }
 
         private ObjectNode checkHeader(ObjectNode head) {
-            if (!RunTrace.FORMAT.equals(head.path("format").asText())) {
+            if (!RunTraceWriter.FORMAT.equals(head.path("format").asText())) {
                 throw new IllegalArgumentException(name + " is not a trace: its format is " + head.path("format"));
             }
-            if (head.path("version").asInt() != RunTrace.VERSION) {
+            if (head.path("version").asInt() != RunTraceWriter.VERSION) {
                 throw new IllegalArgumentException(name + " is a trace of version " + head.path("version")
-                        + "; this program reads version " + RunTrace.VERSION);
+                        + "; this program reads version " + RunTraceWriter.VERSION);
             }
             return head;
         }
@@ -156,7 +158,7 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
                 if (line.length() > MAX_LINE_LENGTH) {
                     throw new IllegalArgumentException(name + ", line " + number + " is too long for a trace");
                 }
-                ObjectNode object = parse(line);
+                ObjectNode object = parseLine(line);
                 if (object != null) {
                     return object;
                 }

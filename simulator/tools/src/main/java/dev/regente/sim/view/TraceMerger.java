@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sim.trace.CausalClocks;
-import dev.regente.sim.trace.RunTrace;
+import dev.regente.sim.trace.RunTraceWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,15 +22,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Merges the traces of the nodes of a cluster into one, in an order in which no message is received before it is sent.
+ * Merges the traces of the nodes of a cluster into one trace, ordered so that no message is received before it is sent.
  *
- * <p>Messages between real nodes carry no id. However, connections preserve order, so the messages that one node
- * received from another are a subsequence of those that were sent, and can be matched by their text. A sent message
- * without a match is labelled "unmatched".
+ * <p>Messages between real nodes carry no id, so each received message is matched with a sent one by its text. That
+ * works because connections preserve order: the messages that one node received from another are a subsequence of those
+ * that were sent. A sent message without a match is labelled "unmatched".
  *
- * <p>The clocks of different machines disagree. If a process appears to have received a message before the time of
- * sending, the receiver's clock is moved forward, and the header line records the largest such correction. The
- * successive processes of a restarted node are ordered as they appear in the files, because the clock may have been set
+ * <p>The clocks of different machines disagree. If a process appears to have received a message before it was sent, the
+ * receiver's clock is moved forward, and the header line records the largest such correction. If a node was restarted,
+ * its processes are ordered as they appear in the files, and not by their times, because the clock may have been set
  * back between them.
  */
 public final class TraceMerger {
@@ -51,9 +51,9 @@ public final class TraceMerger {
         final long baseNanos;
         final List<ObjectNode> events = new ArrayList<>();
         /** Maps the index of each receive event to the matching sent message. Unmatched events have no entry. */
-        final Map<Integer, SentMessage> received = new HashMap<>(); // only used for lookups
+        final Map<Integer, SentMessage> received = new HashMap<>(); // Never iterated, so its order does not matter.
         /** The messages sent by each event. */
-        final Map<Integer, List<SentMessage>> sent = new HashMap<>(); // only used for lookups
+        final Map<Integer, List<SentMessage>> sent = new HashMap<>(); // Never iterated, so its order does not matter.
 
         long shiftNanos;
         int next;
@@ -66,7 +66,7 @@ public final class TraceMerger {
             this.baseNanos = baseNanos;
         }
 
-        long correctedTime(int event) {
+        long computeCorrectedTime(int event) {
             return baseNanos + events.get(event).path("at").asLong() + shiftNanos;
         }
 
@@ -173,7 +173,7 @@ public final class TraceMerger {
      * @param files for each file, the traces that it contains, in order
      * @throws IllegalArgumentException if the traces do not belong together; the message says why
      */
-    public static TraceFile of(List<List<TraceFile>> files) {
+    public static TraceFile mergeTraces(List<List<TraceFile>> files) {
         TraceMerger merge = new TraceMerger(files);
         if (merge.processes.isEmpty()) {
             throw new IllegalArgumentException("there is no event in these traces");
@@ -181,7 +181,7 @@ public final class TraceMerger {
         merge.matchMessages();
         merge.correctClockSkew();
         merge.addInferredCrashEvents();
-        return merge.merge();
+        return merge.mergeEvents();
     }
 
     /** Finds the sent message for each received one. */
@@ -198,7 +198,7 @@ public final class TraceMerger {
                 }
             }
         }
-        Map<String, Integer> reached = new HashMap<>(); // only used for lookups
+        Map<String, Integer> reached = new HashMap<>(); // For each link, the index of the next sent message to try.
         for (NodeProcess process : processes) {
             for (int i = 0; i < process.events.size(); i++) {
                 JsonNode message = process.events.get(i).path("message");
@@ -222,9 +222,10 @@ public final class TraceMerger {
     }
 
     /**
-     * Sets clocks forward until no message is received before it was sent, and no process starts before the previous
-     * one of its node ended. The number of passes is limited. Even if the clocks have not converged by then, the merged
-     * events are in a correct order.
+     * Moves the clocks of processes forward until no message is received before it was sent, and no process starts
+     * before the previous process of the same node has ended. The number of passes is limited, so the times may remain
+     * imperfect. The order of the merged events is correct even then, because the merge itself places each send before
+     * its receive.
      */
     private void correctClockSkew() {
         boolean moved = true;
@@ -233,9 +234,9 @@ public final class TraceMerger {
             for (NodeProcess process : processes) {
                 long early = process.previous == null
                         ? 0
-                        : process.previous.correctedTime(process.previous.events.size() - 1)
+                        : process.previous.computeCorrectedTime(process.previous.events.size() - 1)
                                 + MILLI
-                                - process.correctedTime(0);
+                                - process.computeCorrectedTime(0);
                 if (early > 0) {
                     process.shiftNanos += early;
                     moved = true;
@@ -244,7 +245,9 @@ public final class TraceMerger {
                     SentMessage sending = process.received.get(i);
                     long late = sending == null
                             ? 0
-                            : sending.process.correctedTime(sending.event) + MICRO - process.correctedTime(i);
+                            : sending.process.computeCorrectedTime(sending.event)
+                                    + MICRO
+                                    - process.computeCorrectedTime(i);
                     if (late > 0) {
                         process.shiftNanos += late;
                         moved = true;
@@ -255,17 +258,18 @@ public final class TraceMerger {
     }
 
     /**
-     * Adds a crash event to each process that was followed by a restart, or whose trace ends well before the others.
+     * Adds a crash event at the end of each process that seems to have crashed: its node was restarted later, or its
+     * trace ends more than two seconds before the last event of the cluster.
      */
     private void addInferredCrashEvents() {
         long end = processes.stream()
-                .mapToLong(process -> process.correctedTime(process.events.size() - 1))
+                .mapToLong(process -> process.computeCorrectedTime(process.events.size() - 1))
                 .max()
                 .orElse(0);
         for (NodeProcess process : processes) {
             int last = process.events.size() - 1;
             boolean followed = processes.stream().anyMatch(other -> other.previous == process);
-            if (followed || process.correctedTime(last) < end - SILENT_NANOS) {
+            if (followed || process.computeCorrectedTime(last) < end - SILENT_NANOS) {
                 process.events.add(JSON.createObjectNode()
                         .put("at", process.events.get(last).path("at").asLong() + MILLI)
                         .put("node", process.node)
@@ -276,16 +280,16 @@ public final class TraceMerger {
         }
     }
 
-    private TraceFile merge() {
+    private TraceFile mergeEvents() {
         CausalClocks clocks = new CausalClocks(List.copyOf(nodes));
         TraceFile merged = new TraceFile(JSON.createObjectNode(), new ArrayList<>(), new ArrayList<>());
         PriorityQueue<NodeProcess> ready = new PriorityQueue<>(
-                Comparator.<NodeProcess>comparingLong(process -> process.correctedTime(process.next))
+                Comparator.<NodeProcess>comparingLong(process -> process.computeCorrectedTime(process.next))
                         .thenComparingInt(process -> process.node));
         Deque<NodeProcess> parked = new ArrayDeque<>(processes);
         Map<Long, Integer> holders = new TreeMap<>();
         long begin = processes.stream()
-                .mapToLong(process -> process.correctedTime(0))
+                .mapToLong(process -> process.computeCorrectedTime(0))
                 .min()
                 .orElse(0);
         long now = 0;
@@ -297,8 +301,9 @@ public final class TraceMerger {
                     ready.add(waiting);
                 }
             }
-            // The processes wait for each other in a cycle, because different messages with the same text were matched.
-            // Drop one match to break the cycle.
+            // If no process is ready, they wait for each other in a cycle. That happens when a received message was
+            // matched with the wrong one of several sent messages that have the same text. Drop one match to break the
+            // cycle.
             if (ready.isEmpty()) {
                 parked.stream()
                         .filter(process -> process.previous == null || process.previous.isFullyMerged())
@@ -309,7 +314,7 @@ public final class TraceMerger {
             NodeProcess process = ready.poll();
             int at = process.next++;
             ObjectNode event = process.events.get(at).deepCopy();
-            now = Math.max(now, process.correctedTime(at) - begin);
+            now = Math.max(now, process.computeCorrectedTime(at) - begin);
             event.put("event", merged.events().size());
             long until = event.path("leadUntil").asLong(Long.MIN_VALUE);
             if (until != Long.MIN_VALUE) {
@@ -320,7 +325,7 @@ public final class TraceMerger {
             if (sending == null) {
                 clocks.recordLocalEvent(process.node);
                 if (event.path("message") instanceof ObjectNode message) {
-                    // A negative id marks a received message whose sending is in none of the traces.
+                    // A negative id marks a received message for which no trace has the matching send event.
                     message.put("id", - ++ids);
                 }
             } else {
@@ -363,7 +368,10 @@ public final class TraceMerger {
         return processes.stream().anyMatch(process -> process.node == node);
     }
 
-    /** Checks the only property that traces alone can show to be violated: each term has one leader. */
+    /**
+     * Adds a violation to the merged trace if this event elects a second leader for the same term. That is the only
+     * property that can be checked from traces alone.
+     */
     private static void checkOneLeaderPerTerm(ObjectNode event, Map<Long, Integer> holders, TraceFile merged) {
         for (JsonNode notice : event.path("notices")) {
             Matcher elected = ELECTED.matcher(notice.asText());
@@ -390,8 +398,8 @@ public final class TraceMerger {
         LongSummaryStatistics shifts =
                 processes.stream().mapToLong(process -> process.shiftNanos).summaryStatistics();
         merged.head()
-                .put("format", RunTrace.FORMAT)
-                .put("version", RunTrace.VERSION)
+                .put("format", RunTraceWriter.FORMAT)
+                .put("version", RunTraceWriter.VERSION)
                 .put("origin", "nodes")
                 .put("name", head.path("name").asText())
                 .put("algorithm", head.path("algorithm").asText())

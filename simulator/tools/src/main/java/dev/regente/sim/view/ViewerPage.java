@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * An HTML file that shows a trace. It contains the style, the scripts and the trace, so it needs no network and can be
- * mailed. The trace is compressed and base64-encoded, so it contains no HTML special characters and cannot inject
- * markup.
+ * Builds an HTML page that displays a trace (the event log of a run). Write the trace to {@link #traceWriter}, and then
+ * call {@link #write}.
+ *
+ * <p>The page contains its style, its scripts and the trace, so it needs no network and can be mailed. The trace is
+ * compressed and base64-encoded, so it contains no HTML special characters and cannot inject markup.
  */
 public final class ViewerPage implements AutoCloseable {
     private static final List<String> SCRIPTS = List.of(
@@ -57,7 +59,9 @@ public final class ViewerPage implements AutoCloseable {
         return lines;
     }
 
-    /** Writes the page; the trace must be complete. */
+    /**
+     * Writes the HTML page to {@code out}. Call it only after the whole trace has been written to {@link #traceWriter}.
+     */
     public void write(String title, Writer out) throws IOException {
         lines.close();
         out.write(render(title, encodeBase64(packed)));
@@ -81,7 +85,7 @@ public final class ViewerPage implements AutoCloseable {
         return fillTemplate(
                 html,
                 List.of("@TITLE@", "@STYLE@", "@SCRIPT@", "@TRACE@"),
-                List.of(escape(title), readResource("viewer.css"), scripts.toString(), trace));
+                List.of(escapeHtml(title), readResource("viewer.css"), scripts.toString(), trace));
     }
 
     /**
@@ -103,7 +107,7 @@ public final class ViewerPage implements AutoCloseable {
     }
 
     /** Escapes text for HTML. */
-    static String escape(String text) {
+    static String escapeHtml(String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")
@@ -116,8 +120,8 @@ public final class ViewerPage implements AutoCloseable {
     }
 
     /**
-     * Returns a script without indentation, empty lines and documentation comments, which make up a seventh of its
-     * size.
+     * Reads a script, and removes its indentation, empty lines and documentation comments. That makes it about a
+     * seventh smaller.
      */
     static String readMinifiedScript(String name) {
         return readResource(name).replaceAll("(?ms)^ */\\*\\*.*?\\*/$", "").replaceAll("(?m)^\\s+", "");

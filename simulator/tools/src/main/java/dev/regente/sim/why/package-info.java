@@ -1,2 +1,2 @@
-/** Finds the event after which a recorded run was likely to fail. */
+/** Explains why a recorded simulation run failed, by finding the event at which the failure became likely. */
 package dev.regente.sim.why;

@@ -50,7 +50,9 @@ class ClusterFilesTest {
                 .map(word -> word.replace("\"", ""))
                 .toList();
         assertThat(words).noneMatch(word -> word.contains("$"));
-        return SimCommand.commandLine().parseArgs(words.toArray(String[]::new)).subcommand();
+        return SimCommand.createCommandLine()
+                .parseArgs(words.toArray(String[]::new))
+                .subcommand();
     }
 
     @Test

@@ -11,7 +11,7 @@ abstract class CommandTest {
 
     /** Runs a command and returns its exit status. */
     int sim(String... arguments) {
-        CommandLine command = SimCommand.commandLine();
+        CommandLine command = SimCommand.createCommandLine();
         command.setOut(new PrintWriter(out));
         command.setErr(new PrintWriter(err));
         return command.execute(arguments);

@@ -131,7 +131,7 @@ class FirstCounterexampleTest {
                 words[i] = folder.resolve(words[i]).toString();
             }
         }
-        CommandLine line = SimCommand.commandLine();
+        CommandLine line = SimCommand.createCommandLine();
         line.setOut(new PrintWriter(output));
         line.setErr(new PrintWriter(new StringWriter()));
         InputStream before = System.in;

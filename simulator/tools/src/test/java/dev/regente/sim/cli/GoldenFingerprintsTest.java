@@ -50,7 +50,7 @@ class GoldenFingerprintsTest {
     @Test
     void unknownIngredientsAreRejected() {
         StringWriter err = new StringWriter();
-        CommandLine command = SimCommand.commandLine();
+        CommandLine command = SimCommand.createCommandLine();
         command.setErr(new PrintWriter(err));
         assertThat(command.execute("fingerprints", "heartbeats", "--ingredients", "xyz"))
                 .isEqualTo(2);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.sim.files.ScenarioSource;
-import dev.regente.sim.replay.LauncherCommand;
+import dev.regente.sim.replay.ShellCommandFormatter;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import java.io.BufferedReader;
@@ -194,7 +194,7 @@ class PaperScenarioTest extends CommandTest {
                                 + "cluster: { safety: classic, heartbeat: off, algorithm: chang-roberts, starters: all,"
                                 + " shuffle: true, nodes: "
                                 + n + " }\n")
-                .scenario(List.of());
+                .parseScenario(List.of());
         double sum = 0;
         for (int seed = 0; seed < seeds; seed++) {
             ScenarioRun.Outcome outcome = new ScenarioRun(shuffled.withSeed(seed)).run();
@@ -230,8 +230,10 @@ class PaperScenarioTest extends CommandTest {
                 "run " + ours + " --record " + run);
         String own = Path.of("my/classes").toAbsolutePath().toString();
         // on Windows the whole command is in quotes
-        String again = "replay it: " + LauncherCommand.of(own, "sim", "replay").replaceAll("\"$", "");
-        String plain = "replay it: " + LauncherCommand.of("", "sim", "replay");
+        String again = "replay it: "
+                + ShellCommandFormatter.formatRegenteCommand(own, "sim", "replay")
+                        .replaceAll("\"$", "");
+        String plain = "replay it: " + ShellCommandFormatter.formatRegenteCommand("", "sim", "replay");
         assertThat(printed.lines().filter(line -> line.startsWith("replay it: ")))
                 .satisfiesExactly(
                         first -> assertThat(first).startsWith(again),
@@ -246,7 +248,7 @@ class PaperScenarioTest extends CommandTest {
 
         public static void main(String[] commands) {
             for (String command : commands) {
-                SimCommand.commandLine().execute(command.split(" "));
+                SimCommand.createCommandLine().execute(command.split(" "));
             }
         }
     }

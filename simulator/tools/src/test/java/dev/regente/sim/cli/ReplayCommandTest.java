@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.replay.FailingRuns;
-import dev.regente.sim.replay.LauncherCommand;
 import dev.regente.sim.replay.Replay;
+import dev.regente.sim.replay.ShellCommandFormatter;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import java.io.ByteArrayInputStream;
@@ -57,8 +57,8 @@ class ReplayCommandTest extends CommandTest {
         assertThat(sim("run", scenario.toString(), "--record", file.toString())).isOne();
         assertThat(err.toString())
                 .contains(
-                        "replay it: " + LauncherCommand.of("", "sim", "replay"),
-                        "shrink it: " + LauncherCommand.of("", "sim", "shrink"));
+                        "replay it: " + ShellCommandFormatter.formatRegenteCommand("", "sim", "replay"),
+                        "shrink it: " + ShellCommandFormatter.formatRegenteCommand("", "sim", "shrink"));
     }
 
     @Test
@@ -203,8 +203,8 @@ class ReplayCommandTest extends CommandTest {
         ScenarioRun before = new ScenarioRun(failing.system(), failing.file().scenario());
         RunFile recorded = RunFile.of(before, before.run());
         ScenarioRun now = new ScenarioRun(new ElectionSystem(), recorded.scenario());
-        List<String> differences =
-                Replay.of(now, RunFile.parse(recorded.write()), line -> {}).differences();
+        List<String> differences = Replay.replayAndCompare(now, RunFile.parse(recorded.toText()), line -> {})
+                .differences();
         assertThat(differences)
                 .anyMatch(text ->
                         text.matches("the replay diverged from the recording at choice .*, at event [0-9]+; .*"))

@@ -98,7 +98,7 @@ class ReportKeysTest {
         Stream<String> library = Stream.of("bully", "ring")
                 .flatMap(algorithm -> Stream.of("classic", "tokens", "leased")
                         .map(level -> "{ algorithm: " + algorithm + ", safety: " + level + ", nodes: 5 }"));
-        Stream<String> papers = dev.regente.sim.algorithm.AlgorithmCatalog.all().stream()
+        Stream<String> papers = dev.regente.sim.algorithm.AlgorithmCatalog.listBuiltInAlgorithms().stream()
                 .map(algorithm -> "{ algorithm: " + algorithm.name()
                         + ", safety: classic, nodes: 5, heartbeat: off, starters: all }");
         return Stream.concat(library, papers)

@@ -18,7 +18,7 @@ class RunTimelineTest {
 
     private String sim(String... words) {
         StringWriter out = new StringWriter();
-        CommandLine command = SimCommand.commandLine();
+        CommandLine command = SimCommand.createCommandLine();
         command.setOut(new PrintWriter(out));
         command.setErr(new PrintWriter(new StringWriter()));
         command.execute(words);

@@ -65,7 +65,7 @@ class ScenarioKeysIT extends CommandTest {
 
     /** Returns all keys of the format; the other tests go through those below {@code expect}. */
     private static List<String> keys(String block) throws IOException {
-        JsonNode schema = new ObjectMapper().readTree(ScenarioFormat.schema());
+        JsonNode schema = new ObjectMapper().readTree(ScenarioFormat.buildJsonSchema());
         JsonNode part = block.isEmpty() ? schema : schema.path("properties").path(block);
         List<String> keys = new ArrayList<>();
         (part.has("$ref") ? schema.at(part.get("$ref").asText().substring(1)) : part)

@@ -49,7 +49,7 @@ class ShrinkKillIT {
         }
         assertThat(shrinking.waitFor(30, TimeUnit.SECONDS)).isTrue();
         RunFile saved = RunFiles.load(best);
-        Replay.Result again = Replay.of(saved, line -> {});
+        Replay.Result again = Replay.replayAndCompare(saved, line -> {});
         assertThat(again.differences()).isEmpty();
         assertThat(again.outcome().firstFailure()).startsWith("no-stale-writes");
         assertThat(saved.choices().size())

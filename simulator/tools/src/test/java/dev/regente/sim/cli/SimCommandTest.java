@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.regente.sim.replay.LauncherCommand;
+import dev.regente.sim.replay.ShellCommandFormatter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -103,10 +103,11 @@ class SimCommandTest extends CommandTest {
         }
         assertThat(status).isEqualTo(1);
         assertThat(out.toString()).contains("VIOLATED: one-leader-per-round at ");
-        String prefix = "replay it: " + LauncherCommand.of("", "sim", "replay") + " ";
+        String prefix = "replay it: " + ShellCommandFormatter.formatRegenteCommand("", "sim", "replay") + " ";
         List<String> lines = err.toString().lines().toList();
         assertThat(lines).hasSize(2);
-        assertThat(lines.get(1)).startsWith("shrink it: " + LauncherCommand.of("", "sim", "shrink") + " ");
+        assertThat(lines.get(1))
+                .startsWith("shrink it: " + ShellCommandFormatter.formatRegenteCommand("", "sim", "shrink") + " ");
         assertThat(lines.get(0)).startsWith(prefix);
         assertThat(sim("replay", lines.get(0).substring(prefix.length()), "--trace"))
                 .isEqualTo(1);
@@ -252,7 +253,7 @@ class SimCommandTest extends CommandTest {
         }
 
         @Override
-        int run() {
+        int runCommand() {
             return work.getAsInt();
         }
     }

@@ -177,7 +177,7 @@ class ValidateCommandIT extends CommandTest {
         private Launcher() {}
 
         public static void main(String[] arguments) {
-            System.exit(SimCommand.commandLine().execute(arguments));
+            System.exit(SimCommand.createCommandLine().execute(arguments));
         }
     }
 

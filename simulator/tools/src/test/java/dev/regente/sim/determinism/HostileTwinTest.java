@@ -86,22 +86,25 @@ class HostileTwinTest {
 
     @Test
     void runWithManyFaultsIsIdenticalInAHostileJvm() throws IOException {
-        assertThat(new HostileTwin(THIS_JAVA).compare(ROUGH)).isEmpty();
+        assertThat(new SecondJvmComparison(THIS_JAVA).findFirstDifference(ROUGH))
+                .isEmpty();
     }
 
     @Test
     void runWithManyFaultsIsIdenticalOnOtherInstalledJdks() throws IOException {
         for (Path home : otherJavas()) {
-            assertThat(new HostileTwin(home).compare(ROUGH)).as("%s", home).isEmpty();
+            assertThat(new SecondJvmComparison(home).findFirstDifference(ROUGH))
+                    .as("%s", home)
+                    .isEmpty();
         }
     }
 
     @Test
     void dependenceOnTheOrderOfASaltedSetIsFoundAtItsEvent() throws IOException {
         Scenario salted = Scenario.of("salted", "test-salted").until(5_000_000_000L);
-        Optional<HostileTwin.Difference> found = Optional.empty();
+        Optional<SecondJvmComparison.Difference> found = Optional.empty();
         for (int i = 0; i < 5 && found.isEmpty(); i++) { // two JVMs may draw the same order
-            found = new HostileTwin(THIS_JAVA).compare(salted);
+            found = new SecondJvmComparison(THIS_JAVA).findFirstDifference(salted);
         }
         assertThat(found).isPresent();
         assertThat(found.get().here()).contains("timer").contains("ticks=700").contains("RED");

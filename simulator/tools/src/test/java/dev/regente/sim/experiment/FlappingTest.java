@@ -2,7 +2,7 @@ package dev.regente.sim.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sim.experiment.FlappingExperiment.Changes;
+import dev.regente.sim.experiment.FlappingExperiment.LeaderChangeCounts;
 import org.junit.jupiter.api.Test;
 
 /** A principal that crashes and restarts again and again for ten minutes; see docs/benchmarks/simulation.md. */
@@ -13,8 +13,8 @@ class FlappingTest {
 
     @Test
     void flappingPrincipalTakesOverRarelyWithDampedReturn() {
-        Changes damped = FlappingExperiment.countLeaderChanges("4s", 1, LEASED, AFTER_STABLE);
-        Changes undamped =
+        LeaderChangeCounts damped = FlappingExperiment.countLeaderChanges("4s", 1, LEASED, AFTER_STABLE);
+        LeaderChangeCounts undamped =
                 FlappingExperiment.countLeaderChanges("4s", 1, LEASED, AFTER_STABLE, "cluster.without=[damped-return]");
         assertThat(undamped.toPrincipal()).as("once in each of its 120 lives").isGreaterThan(100);
         assertThat(damped.toPrincipal()).isBetween(1, 12);
@@ -23,7 +23,7 @@ class FlappingTest {
 
     @Test
     void principalThatCrashesWithinTheHoldDownNeverTakesOver() {
-        Changes counted = FlappingExperiment.countLeaderChanges("1s", 1, TOKENS, AFTER_STABLE);
+        LeaderChangeCounts counted = FlappingExperiment.countLeaderChanges("1s", 1, TOKENS, AFTER_STABLE);
         assertThat(counted.toPrincipal()).as("it leads once, at the start").isEqualTo(1);
         assertThat(counted.all()).isEqualTo(2);
     }

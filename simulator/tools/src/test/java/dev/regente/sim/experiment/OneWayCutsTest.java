@@ -12,7 +12,7 @@ class OneWayCutsTest {
     void oneWayCutCausesAtMostOneChangeOfLeader(String algorithm, String safety) {
         for (String cut : OneWayCuts.listCuts()) {
             for (long seed = 1; seed <= (Boolean.getBoolean("regente.long") ? 10 : 1); seed++) {
-                OneWayCuts.Effect effect = OneWayCuts.measure(algorithm, safety, cut, seed);
+                OneWayCuts.Effect effect = OneWayCuts.measureEffectOfCut(algorithm, safety, cut, seed);
                 assertThat(effect.changes()).as(cut + ", seed " + seed).isLessThanOrEqualTo(1);
                 assertThat(effect.settledMillis()).as(cut + ", seed " + seed).isLessThan(9_000);
             }
@@ -22,7 +22,7 @@ class OneWayCutsTest {
     @ParameterizedTest
     @CsvSource({"bully", "ring"})
     void leaderThatReceivesNothingIsReplaced(String algorithm) {
-        OneWayCuts.Effect effect = OneWayCuts.measure(algorithm, "leased", "any->5", 1);
+        OneWayCuts.Effect effect = OneWayCuts.measureEffectOfCut(algorithm, "leased", "any->5", 1);
         assertThat(effect.changes()).isEqualTo(1);
         assertThat(effect.leader()).isLessThan(5);
         assertThat(effect.leaderlessMillis()).isPositive();

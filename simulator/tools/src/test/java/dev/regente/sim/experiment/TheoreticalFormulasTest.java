@@ -52,14 +52,15 @@ class TheoreticalFormulasTest {
 
     @Test
     void qualityOfFailureDetectorsMatchesLiterature() {
-        TheoreticalFormulas.Quality tight =
+        TheoreticalFormulas.DetectorQuality tight =
                 TheoreticalFormulas.computeNfdSQuality(1, 0.05, 0.01, x -> Math.exp(-x / 0.02));
         assertThat(tight.recurrence()).isCloseTo(11.067884, within(1e-5));
         assertThat(tight.duration()).isCloseTo(0.12520024, within(1e-5));
         assertThat(tight.accuracy()).isCloseTo(0.98868797, within(1e-6));
-        TheoreticalFormulas.Quality two = TheoreticalFormulas.computeNfdSQuality(1, 1, 0.01, x -> Math.exp(-x / 0.02));
+        TheoreticalFormulas.DetectorQuality two =
+                TheoreticalFormulas.computeNfdSQuality(1, 1, 0.01, x -> Math.exp(-x / 0.02));
         assertThat(two.recurrence()).isCloseTo(101.0101, within(1e-3));
-        TheoreticalFormulas.Quality wide =
+        TheoreticalFormulas.DetectorQuality wide =
                 TheoreticalFormulas.computeNfdSQuality(1, 1.05, 0.01, x -> Math.exp(-x / 0.02));
         assertThat(wide.recurrence()).isCloseTo(1106.7884, within(1e-2));
         assertThat(TheoreticalFormulas.phiTimeout(100, 10, 1)).isCloseTo(112.81552, within(1e-4));

@@ -59,7 +59,7 @@ final class BallotCluster implements ExploredCluster {
     }
 
     @Override
-    public StateChecks checks() {
+    public StateChecks propertyChecks() {
         return checks;
     }
 }

@@ -41,7 +41,7 @@ class CounterexampleTest {
         Set<Counterexample.NumberedMessage> known = new HashSet<>(whole.underWay());
         Set<Long> received = new HashSet<>();
         long jumps = 0;
-        for (Counterexample.Turn turn : whole.turns()) {
+        for (Counterexample.ExecutedAction turn : whole.turns()) {
             if (turn.step() == null) {
                 jumps++;
                 continue;
@@ -61,7 +61,7 @@ class CounterexampleTest {
             }
             known.addAll(turn.sent());
         }
-        Counterexample.Turn last = whole.turns().get(whole.turns().size() - 1);
+        Counterexample.ExecutedAction last = whole.turns().get(whole.turns().size() - 1);
         assertThat(last.step().after().clock() - 1_000_000_000_000L).isEqualTo(jumps * 250_000_000L);
         assertThat(whole.turns().stream()
                         .mapToInt(turn -> turn.step() == null

@@ -78,7 +78,7 @@ class ExploreFromTest {
                 (KernelModel) target.model(),
                 result.findings().get(0));
         CounterexampleFile read = CounterexampleFile.parse(file.toText());
-        CounterexampleFile.Replay<SystemState> again =
+        CounterexampleFile.ReplayResult<SystemState> again =
                 read.replay((KernelModel) ExploreTarget.of(read).model(), (step, state) -> {});
         assertThat(again.differences()).isEmpty();
         assertThat(again.finding().violation().property()).isEqualTo("one-leader-at-a-time");

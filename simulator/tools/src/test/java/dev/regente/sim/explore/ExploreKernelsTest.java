@@ -12,7 +12,7 @@ import dev.regente.sim.explore.search.RandomWalkSearch;
 import dev.regente.sim.explore.search.SearchLimits;
 import dev.regente.sim.explore.search.SearchResult;
 import dev.regente.sim.explore.search.ViolationPath;
-import dev.regente.sim.explore.system.ScenarioModels;
+import dev.regente.sim.explore.system.ScenarioModelFactory;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,10 +57,10 @@ class ExploreKernelsTest {
         CounterexampleFile file = CounterexampleFile.of("any", List.of(), Bounds.NONE, model, finding);
         CounterexampleFile read = CounterexampleFile.parse(file.toText());
         assertThat(read).isEqualTo(file);
-        CounterexampleFile.Replay<SystemState> again = read.replay(classic(), (step, state) -> {});
+        CounterexampleFile.ReplayResult<SystemState> again = read.replay(classic(), (step, state) -> {});
         assertThat(again.differences()).isEmpty();
         assertThat(again.finding().violation()).isEqualTo(finding.violation());
-        CounterexampleFile.Replay<SystemState> elsewhere =
+        CounterexampleFile.ReplayResult<SystemState> elsewhere =
                 read.replay(Searches.election("bully", "tokens", ""), (step, state) -> {});
         assertThat(elsewhere.finding()).isNull();
         assertThat(elsewhere.differences()).hasSize(2);
@@ -112,10 +112,10 @@ class ExploreKernelsTest {
                 .with("chang-roberts-starters", "classic")
                 .withTimes(0, 500_000_000L, 500_000_000L);
         Scenario scenario = Scenario.of("ring", "election").with(cluster);
-        KernelModel overtaking = ScenarioModels.createModel(scenario, Bounds.NONE.with(Network.MULTISET));
+        KernelModel overtaking = ScenarioModelFactory.createModel(scenario, Bounds.NONE.with(Network.MULTISET));
         assertThat(Searches.all(overtaking, LIMITS).findings()).hasSize(1);
         SearchResult<SystemState> ordered =
-                Searches.all(ScenarioModels.createModel(scenario, Bounds.NONE.with(Network.FIFO)), LIMITS);
+                Searches.all(ScenarioModelFactory.createModel(scenario, Bounds.NONE.with(Network.FIFO)), LIMITS);
         assertThat(ordered.findings()).isEmpty();
         assertThat(ordered.isComplete()).isTrue();
     }

@@ -7,7 +7,7 @@ import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.explore.kernel.SystemState;
 import dev.regente.sim.explore.search.ExplorationStrategy;
 import dev.regente.sim.explore.search.SearchResult;
-import dev.regente.sim.explore.system.ScenarioModels;
+import dev.regente.sim.explore.system.ScenarioModelFactory;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +21,7 @@ class RegisterExploreTest {
     private static KernelModel model(int candidates, String safety, String bounds) {
         Scenario.Cluster cluster =
                 Scenario.Cluster.DEFAULT.withNodes(candidates + 1).with("database", safety);
-        return ScenarioModels.createModel(
+        return ScenarioModelFactory.createModel(
                 Scenario.of("explored", "election").with(cluster),
                 Bounds.parse(bounds + " slow-disk=0 network=multiset"));
     }

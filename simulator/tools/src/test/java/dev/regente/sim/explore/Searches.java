@@ -8,7 +8,7 @@ import dev.regente.sim.explore.search.Model;
 import dev.regente.sim.explore.search.RandomWalkSearch;
 import dev.regente.sim.explore.search.SearchLimits;
 import dev.regente.sim.explore.search.SearchResult;
-import dev.regente.sim.explore.system.ScenarioModels;
+import dev.regente.sim.explore.system.ScenarioModelFactory;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
@@ -35,7 +35,8 @@ public final class Searches {
     /** An election of three nodes. */
     public static KernelModel election(String algorithm, String safety, String bounds) {
         Scenario.Cluster cluster = Scenario.Cluster.DEFAULT.withNodes(3).with(algorithm, safety);
-        return ScenarioModels.createModel(Scenario.of("explored", "election").with(cluster), Bounds.parse(bounds));
+        return ScenarioModelFactory.createModel(
+                Scenario.of("explored", "election").with(cluster), Bounds.parse(bounds));
     }
 
     /** An election by Bully. The first of these sets votes at first; a leader may be asked for each of them. */
@@ -46,7 +47,7 @@ public final class Searches {
                     changes.size(), set.stream().map(NodeId::of).toList()));
         }
         Scenario.Cluster cluster = Scenario.Cluster.DEFAULT.withNodes(nodes).with("bully", safety);
-        return ScenarioModels.createModel(
+        return ScenarioModelFactory.createModel(
                 Scenario.of("explored", "election").with(cluster).withFaults(changes), Bounds.parse(bounds));
     }
 }

@@ -43,7 +43,7 @@ class FilesFuzz {
 
     static Stream<byte[]> runs() {
         String run = RunFile.of(new ScenarioRun(ScenarioYaml.read("x", "until: 300ms\ncluster: { nodes: 2 }")).run())
-                .write();
+                .toText();
         String body = run.substring(0, run.lastIndexOf("\nend "));
         return Stream.of(body, body.replace("\nscenario ", "\nmoves 1\n20 lose 35\nscenario "))
                 .map(text -> text.getBytes(UTF_8));

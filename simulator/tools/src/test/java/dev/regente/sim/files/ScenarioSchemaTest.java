@@ -41,7 +41,7 @@ class ScenarioSchemaTest {
     /** {@code -Dregente.renew=true} writes the file again. */
     @Test
     void schemaIsThatOfTheFormat() throws IOException {
-        JsonNode declared = JSON.readTree(ScenarioFormat.schema());
+        JsonNode declared = JSON.readTree(ScenarioFormat.buildJsonSchema());
         describeKeys(declared);
         if (Boolean.getBoolean("regente.renew")) {
             Files.writeString(path("scenario.schema.json"), lines(declared, "\n") + "\n");

@@ -61,7 +61,7 @@ class SettingsTest {
             setting.only("share", "eager", "name", "weights", "delays", "names");
             String values = setting.real("share", 0.5) + " " + setting.flag("eager", false) + " "
                     + setting.text("name", "none") + " " + setting.list("weights", Long::valueOf) + " "
-                    + setting.list("delays", Units::nanos)
+                    + setting.list("delays", Units::parseNanos)
                     + String.join("/", setting.list("names", text -> text));
             throw new ScenarioException(values);
         }
@@ -193,14 +193,15 @@ class SettingsTest {
         ScenarioSource source = new ScenarioSource("test", "cluster: { " + cluster + " }\n");
         List<ScenarioSetting> given =
                 Stream.of(settings).map(ScenarioSetting::parse).toList();
-        return source.findIgnoredSettings(source.scenario(given), given);
+        return source.findIgnoredSettings(source.parseScenario(given), given);
     }
 
     /** A researcher who sets a lease must not believe that an algorithm without leases has one. */
     @Test
     void settingsThatAnAlgorithmDoesNotKnowAreNamed() {
-        List<String> names =
-                AlgorithmCatalog.all().stream().map(SimulatedAlgorithm::name).toList();
+        List<String> names = AlgorithmCatalog.listBuiltInAlgorithms().stream()
+                .map(SimulatedAlgorithm::name)
+                .toList();
         for (String setting : List.of("safety: leased", "lease: 1s", "preemption: manual", "without: [quarantine]")) {
             String key = setting.substring(0, setting.indexOf(':'));
             for (String name : names) {

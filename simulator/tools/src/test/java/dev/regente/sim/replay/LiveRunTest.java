@@ -7,7 +7,7 @@ import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Waiting;
 import dev.regente.sim.files.ScenarioSource;
-import dev.regente.sim.live.LiveRun;
+import dev.regente.sim.live.InteractiveRun;
 import dev.regente.sim.run.Move;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.scenario.ScenarioSetting;
@@ -18,18 +18,19 @@ import org.junit.jupiter.api.Test;
 
 /** Manual steps in a live run: they can be undone, branched and saved, and a replay repeats them to the last bit. */
 class LiveRunTest {
-    private static LiveRun live(long fromNanos) throws IOException {
-        return new LiveRun(
-                ScenarioSource.find("principal-returns").scenario(List.of(ScenarioSetting.parse("until=12s"))),
+    private static InteractiveRun live(long fromNanos) throws IOException {
+        return new InteractiveRun(
+                ScenarioSource.find("principal-returns").parseScenario(List.of(ScenarioSetting.parse("until=12s"))),
                 fromNanos);
     }
 
-    private static LiveRun live() throws IOException {
-        return new LiveRun(
-                ScenarioSource.find("heartbeats").scenario(List.of(ScenarioSetting.parse("until=2s"))), 50_000_000);
+    private static InteractiveRun live() throws IOException {
+        return new InteractiveRun(
+                ScenarioSource.find("heartbeats").parseScenario(List.of(ScenarioSetting.parse("until=2s"))),
+                50_000_000);
     }
 
-    private static Waiting nextMessage(LiveRun run) {
+    private static Waiting nextMessage(InteractiveRun run) {
         for (int i = 0; i < 200; i++) {
             for (Waiting each : run.simulation().waitingList()) {
                 if (each.kind().equals("message")) {
@@ -41,14 +42,14 @@ class LiveRunTest {
         throw new AssertionError("no message was ever under way");
     }
 
-    private static String lastEvent(LiveRun run) {
+    private static String lastEvent(InteractiveRun run) {
         List<String> lines = run.trace().lines().toList();
         return lines.get(lines.size() - 2);
     }
 
     @Test
     void chosenMessageIsDeliveredNextOrLost() throws IOException {
-        LiveRun run = live();
+        InteractiveRun run = live();
         Waiting delivered = nextMessage(run);
         run.applyMove(Move.Action.HAPPEN, delivered.id(), 0);
         assertThat(lastEvent(run)).contains("\"kind\":\"received\"", "\"type\":\"" + delivered.what() + "\"");
@@ -61,7 +62,7 @@ class LiveRunTest {
     /** A second click on the same button. */
     @Test
     void eventCanBeChosenOnlyOnce() throws IOException {
-        LiveRun run = live();
+        InteractiveRun run = live();
         Waiting message = nextMessage(run);
         run.applyMove(Move.Action.LOSE, message.id(), 0);
         for (Move.Action action : List.of(Move.Action.LOSE, Move.Action.HAPPEN)) {
@@ -73,7 +74,7 @@ class LiveRunTest {
 
     @Test
     void chosenTimerFiresAtItsTimeAndNotEarly() throws IOException {
-        LiveRun run = live();
+        InteractiveRun run = live();
         Waiting timer = run.simulation().waitingList().stream()
                 .filter(each -> each.kind().equals("timer"))
                 .reduce((first, second) -> second)
@@ -84,7 +85,7 @@ class LiveRunTest {
 
     @Test
     void undoRestoresThePreviousRun() throws IOException {
-        LiveRun run = live();
+        InteractiveRun run = live();
         String before = run.trace();
         List<Waiting> waiting = run.simulation().waitingList();
         run.applyMove(Move.Action.CRASH, 1, 0);
@@ -99,7 +100,7 @@ class LiveRunTest {
 
     @Test
     void branchKeepsEarlierEventsAndMoves() throws IOException {
-        LiveRun run = live();
+        InteractiveRun run = live();
         run.applyMove(Move.Action.CRASH, 1, 0);
         long crash =
                 run.trace().lines().filter(line -> line.contains("\"kind\":")).count() - 1;
@@ -118,7 +119,7 @@ class LiveRunTest {
 
     @Test
     void savedRunReplaysIdentically() throws IOException {
-        LiveRun run = live(2_900_000_000L);
+        InteractiveRun run = live(2_900_000_000L);
         run.applyMove(Move.Action.PAUSE, 2, 300_000_000);
         run.applyMove(Move.Action.LOSE, nextMessage(run).id(), 0);
         run.advanceByEvents(7);
@@ -126,19 +127,20 @@ class LiveRunTest {
         run.applyMove(Move.Action.CRASH, 3, 0);
         run.advanceByEvents(30);
         run.applyMove(Move.Action.RESTART, 3, 0);
-        RunFile saved = RunFile.parse(run.finishAndRecord().write());
+        RunFile saved = RunFile.parse(run.finishAndRecord().toText());
         assertThat(saved.moves()).hasSize(5);
-        Replay.Result again = Replay.of(saved, line -> {});
+        Replay.Result again = Replay.replayAndCompare(saved, line -> {});
         assertThat(again.differences()).isEmpty();
         assertThat(new RunFile(saved.scenario(), saved.choices(), saved.fingerprint(), saved.violation()))
                 .as("without the moves it is another run")
-                .satisfies(other ->
-                        assertThat(Replay.of(other, line -> {}).differences()).isNotEmpty());
+                .satisfies(other -> assertThat(
+                                Replay.replayAndCompare(other, line -> {}).differences())
+                        .isNotEmpty());
     }
 
     @Test
     void cutLinkLosesMessagesUntilItIsHealed() throws IOException {
-        LiveRun run = live(2_900_000_000L);
+        InteractiveRun run = live(2_900_000_000L);
         NodeId leader = run.simulation().nodes().get(4);
         NodeId two = run.simulation().nodes().get(1);
         run.applyMove(Move.Action.CUT, 5, 2);
@@ -157,15 +159,15 @@ class LiveRunTest {
         assertReplaysIdentically(run);
     }
 
-    private static LiveRun bully(String safety) {
-        return new LiveRun(
+    private static InteractiveRun bully(String safety) {
+        return new InteractiveRun(
                 ScenarioYaml.read(
                         "bully", "until: 20s\ncluster: { algorithm: bully, safety: " + safety + ", nodes: 4 }\n"),
                 3_000_000_000L);
     }
 
     /** Returns the voters that the running nodes knew last, each set once. */
-    private static List<String> knownVoters(LiveRun run) {
+    private static List<String> knownVoters(InteractiveRun run) {
         return run.simulation().nodes().stream()
                 .filter(run.simulation()::isUp)
                 .map(node -> run.simulation()
@@ -179,7 +181,7 @@ class LiveRunTest {
 
     @Test
     void nodesLeaveAndJoinTheVoters() {
-        LiveRun run = bully("leased");
+        InteractiveRun run = bully("leased");
         run.applyMove(Move.Action.LEAVE, 4, 0); // the leader, which hands over
         run.advanceByTime(2_000_000_000L);
         assertThat(knownVoters(run)).containsExactly("[n1, n2, n3]");
@@ -203,7 +205,7 @@ class LiveRunTest {
 
     @Test
     void votersOfATextbookClusterStay() {
-        LiveRun run = bully("classic");
+        InteractiveRun run = bully("classic");
         assertThat(run.supportsMembershipChanges()).isFalse();
         assertThatThrownBy(() -> run.applyMove(Move.Action.LEAVE, 4, 0)).hasMessageContaining("and safety classic");
         assertThat(run.moves()).isEmpty();
@@ -211,7 +213,7 @@ class LiveRunTest {
 
     @Test
     void endOfAnEarlierPauseDoesNotResumeANode() throws IOException {
-        LiveRun run = live(2_900_000_000L);
+        InteractiveRun run = live(2_900_000_000L);
         NodeId two = run.simulation().nodes().get(1);
         run.applyMove(Move.Action.PAUSE, 2, 300_000_000);
         run.advanceByEvents(3);
@@ -225,7 +227,7 @@ class LiveRunTest {
 
     @Test
     void delayedMessageArrivesLaterByThatTime() throws IOException {
-        LiveRun run = live();
+        InteractiveRun run = live();
         Waiting message = nextMessage(run);
         run.applyMove(Move.Action.DELAY, message.id(), 40_000_000);
         assertThat(run.simulation().waitingList())
@@ -244,24 +246,24 @@ class LiveRunTest {
     /** A recorded run opens at its end; a branch from an earlier event can change it. */
     @Test
     void savedRunOpensAtItsEndAndCanBeChanged() throws IOException {
-        LiveRun run = live();
+        InteractiveRun run = live();
         run.applyMove(Move.Action.CRASH, 1, 0);
-        RunFile saved = RunFile.parse(run.finishAndRecord().write());
-        LiveRun opened = LiveRun.of(saved, false);
+        RunFile saved = RunFile.parse(run.finishAndRecord().toText());
+        InteractiveRun opened = InteractiveRun.of(saved, false);
         assertThat(opened.isOver()).isTrue();
-        assertThat(opened.outcome().fingerprint()).isEqualTo(saved.fingerprint());
+        assertThat(opened.getOrComputeOutcome().fingerprint()).isEqualTo(saved.fingerprint());
         assertThat(opened.moves()).isEqualTo(run.moves());
         opened.rewindToEvent(run.simulation().events() - 2);
-        assertThat(opened.outcome()).isNull();
+        assertThat(opened.getOrComputeOutcome()).isNull();
         opened.applyMove(Move.Action.CRASH, 2, 0);
         opened.advanceByTime(10_000_000_000L);
-        assertThat(opened.outcome().fingerprint()).isNotEqualTo(saved.fingerprint());
+        assertThat(opened.getOrComputeOutcome().fingerprint()).isNotEqualTo(saved.fingerprint());
         assertReplaysIdentically(opened);
     }
 
-    private static void assertReplaysIdentically(LiveRun run) {
-        RunFile saved = RunFile.parse(run.finishAndRecord().write());
-        assertThat(Replay.of(saved, line -> {}).differences()).isEmpty();
+    private static void assertReplaysIdentically(InteractiveRun run) {
+        RunFile saved = RunFile.parse(run.finishAndRecord().toText());
+        assertThat(Replay.replayAndCompare(saved, line -> {}).differences()).isEmpty();
     }
 
     @Test
@@ -277,9 +279,9 @@ class LiveRunTest {
     @Test
     void preparedReturnLeadsToTheSameRun() throws IOException {
         for (long event : new long[] {40, 119, 120, 121, 200, 399}) {
-            LiveRun plain = live(0);
-            LiveRun prepared = live(0);
-            for (LiveRun run : List.of(plain, prepared)) {
+            InteractiveRun plain = live(0);
+            InteractiveRun prepared = live(0);
+            for (InteractiveRun run : List.of(plain, prepared)) {
                 run.advanceByEvents(120 - run.simulation().events());
                 run.applyMove(Move.Action.CRASH, 5, 0);
                 run.advanceByEvents(100);
@@ -291,7 +293,7 @@ class LiveRunTest {
             prepared.prepareRewind(event, 25);
             prepared.prepareRewind(event, 1000);
             assertThat(prepared.trace()).isEqualTo(before);
-            for (LiveRun run : List.of(plain, prepared)) {
+            for (InteractiveRun run : List.of(plain, prepared)) {
                 run.rewindToEvent(event);
                 run.applyMove(Move.Action.CRASH, 2, 0);
                 run.advanceByEvents(200);

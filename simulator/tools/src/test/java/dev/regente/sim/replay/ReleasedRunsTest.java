@@ -30,7 +30,8 @@ class ReleasedRunsTest {
     void recordedRunReplays(String name) throws IOException {
         try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".run")) {
             RunFile recorded = RunFile.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-            assertThat(Replay.of(recorded, line -> {}).differences()).isEmpty();
+            assertThat(Replay.replayAndCompare(recorded, line -> {}).differences())
+                    .isEmpty();
         }
     }
 
@@ -48,7 +49,8 @@ class ReleasedRunsTest {
             RunFile recorded = RunFile.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
             RunFile edited = new RunFile(recorded.scenario(), recorded.choices(), recorded.fingerprint(), violation);
 
-            assertThat(Replay.of(edited, line -> {}).differences().isEmpty()).isEqualTo(isEqual);
+            assertThat(Replay.replayAndCompare(edited, line -> {}).differences().isEmpty())
+                    .isEqualTo(isEqual);
         }
     }
 }

@@ -55,10 +55,10 @@ class RunFileTest {
         Path path = folder.resolve("deep").resolve(GeneratedRun.fileName(outcome));
         RunFiles.save(RunFile.of(outcome), path);
         RunFile loaded = RunFiles.load(path);
-        assertThat(loaded.write()).isEqualTo(RunFile.of(outcome).write());
+        assertThat(loaded.toText()).isEqualTo(RunFile.of(outcome).toText());
         assertThat(loaded.choices().size())
                 .isEqualTo(outcome.choices().recording().size());
-        Replay.Result again = Replay.of(loaded, line -> {});
+        Replay.Result again = Replay.replayAndCompare(loaded, line -> {});
         assertThat(again.differences()).isEmpty();
         assertThat(again.outcome().fingerprint()).isEqualTo(outcome.fingerprint());
         assertThat(again.outcome().violations()).isEqualTo(outcome.violations());
@@ -84,8 +84,9 @@ class RunFileTest {
         Scenario old = scenario.with(far.withCloseOvertaking(true), scenario.clocks(), scenario.storage())
                 .with(scenario.cluster().withStagger(false).withFixedResend(true));
         RunFile recorded = RunFile.of(new ScenarioRun(old).run());
-        assertThat(recorded.write()).startsWith("regente-run 1\n").doesNotContain("close-overtakes");
-        assertThat(Replay.of(RunFile.parse(recorded.write()), line -> {}).differences())
+        assertThat(recorded.toText()).startsWith("regente-run 1\n").doesNotContain("close-overtakes");
+        assertThat(Replay.replayAndCompare(RunFile.parse(recorded.toText()), line -> {})
+                        .differences())
                 .isEmpty();
         Scenario now = scenario.with(far, scenario.clocks(), scenario.storage());
         assertThat(new ScenarioRun(now).run().fingerprint()).isNotEqualTo(recorded.fingerprint());
@@ -101,7 +102,7 @@ class RunFileTest {
                         outcome.scenario().clocks(),
                         outcome.scenario().storage());
         RunFile changed = new RunFile(other, file.choices(), file.fingerprint(), file.violation());
-        assertThat(Replay.of(changed, line -> {}).differences())
+        assertThat(Replay.replayAndCompare(changed, line -> {}).differences())
                 .anyMatch(text -> text.startsWith("the replay diverged from the recording at choice"))
                 .anyMatch(text -> text.startsWith("recorded fingerprint"));
     }
@@ -117,26 +118,26 @@ class RunFileTest {
 
     @Test
     void versionOfTheProgramIsRecorded() {
-        String unknown = RunFile.of(failing()).write();
+        String unknown = RunFile.of(failing()).toText();
         String text = unknown.replaceFirst("regente-run 4\n", "regente-run 4\nregente 0.3.0+abc-dirty\n");
         String body = text.substring(0, text.lastIndexOf("end "));
         CRC32 sum = new CRC32();
         sum.update(body.getBytes(StandardCharsets.UTF_8));
         RunFile read = RunFile.parse(body + "end " + String.format("%08x", sum.getValue()) + "\n");
         assertThat(read.program()).isEqualTo("0.3.0+abc-dirty");
-        assertThat(read.write()).startsWith(body);
+        assertThat(read.toText()).startsWith(body);
         assertThat(RunFile.parse(unknown).program()).isNull();
     }
 
     @Test
     void windowsLineEndingsAreAccepted() {
-        String text = RunFile.of(failing()).write();
-        assertThat(RunFile.parse(text.replace("\n", "\r\n")).write()).isEqualTo(text);
+        String text = RunFile.of(failing()).toText();
+        assertThat(RunFile.parse(text.replace("\n", "\r\n")).toText()).isEqualTo(text);
     }
 
     @Test
     void damagedFileIsRejected() {
-        String text = RunFile.of(failing()).write();
+        String text = RunFile.of(failing()).toText();
         assertRejected("hello\n", "this is not a recorded run");
         assertRejected("", "this is not a recorded run");
         assertRejected(text.replace("regente-run 4", "regente-run 9"), "recorded by another version");
@@ -162,7 +163,8 @@ class RunFileTest {
         assertThatThrownBy(() -> GeneratedRun.check(scenario))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith("one-leader-per-round at ")
-                .hasMessageContaining("replay it: " + LauncherCommand.of("", "sim", "replay") + " ")
+                .hasMessageContaining(
+                        "replay it: " + ShellCommandFormatter.formatRegenteCommand("", "sim", "replay") + " ")
                 .hasMessageContaining("claims too")
                 .hasMessageContaining("received")
                 .extracting(Throwable::getMessage, org.assertj.core.api.InstanceOfAssertFactories.STRING)

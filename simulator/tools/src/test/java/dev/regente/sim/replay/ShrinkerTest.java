@@ -53,14 +53,15 @@ class ShrinkerTest {
             assertThat(sizes.get(i)).isLessThanOrEqualTo(sizes.get(i - 1));
         }
 
-        RunFile shrunk = RunFile.parse(result.shrunk().write());
-        Replay.Result again = Replay.of(new ScenarioRun(failing.system(), shrunk.scenario()), shrunk, line -> {});
+        RunFile shrunk = RunFile.parse(result.shrunk().toText());
+        Replay.Result again =
+                Replay.replayAndCompare(new ScenarioRun(failing.system(), shrunk.scenario()), shrunk, line -> {});
         assertThat(again.differences()).isEmpty();
         assertThat(again.outcome().firstFailure()).startsWith(result.property());
         assertThat(shrunk.violation()).startsWith(result.property());
 
         Shrinker.Result second = new Shrinker(failing.system(), shrunk).shrink();
-        assertThat(second.shrunk().write()).isEqualTo(shrunk.write());
+        assertThat(second.shrunk().toText()).isEqualTo(shrunk.toText());
         assertThat(second.after()).isEqualTo(result.after());
     }
 
@@ -111,7 +112,7 @@ class ShrinkerTest {
                 .isLessThanOrEqualTo(12)
                 .isLessThan(result.before().steps());
 
-        List<String> story = CausalHistory.explain(failing.system(), result.shrunk(), result.property());
+        List<String> story = CausalHistory.explainViolation(failing.system(), result.shrunk(), result.property());
         assertThat(story.get(0)).startsWith("      (at the start: ").contains("publishes Elected[token=0]");
         assertThat(story.get(story.size() - 1)).startsWith("      Broken: no-stale-writes at ");
         assertThat(story.stream().filter(line -> line.matches(" *[0-9]+\\. .*")))

@@ -62,7 +62,7 @@ class ShrunkMutantsTest {
                 .continueWhile(() -> tried[0]++ < ENOUGH)
                 .shrink();
         assertThat(result.after()).isLessThan(result.before());
-        long listed = CausalHistory.explain(system, result.shrunk(), result.property()).stream()
+        long listed = CausalHistory.explainViolation(system, result.shrunk(), result.property()).stream()
                 .filter(line -> line.matches(" *[0-9]+\\. .*"))
                 .count();
         assertThat(listed).isEqualTo(result.after().steps());

@@ -19,12 +19,12 @@ class StatisticsTest {
     @Test
     void meanIntervalEqualsThatOfTheTextbook() {
         // Student's interval of 1..5: t(4, 0.975) = 2.776445
-        ConfidenceInterval mean = sample(1, 2, 3, 4, 5).meanInterval();
+        ConfidenceInterval mean = sample(1, 2, 3, 4, 5).meanWithConfidenceInterval();
         assertThat(mean.estimate()).isEqualTo(3);
         assertThat(mean.halfWidth()).isCloseTo(2.776445 * Math.sqrt(2.5 / 5), within(1e-6));
         assertThat(mean).hasToString("3.00 [1.04, 4.96]");
-        assertThat(sample(7).meanInterval()).hasToString("7");
-        assertThat(sample(0.1 + 0.2, 0.3).meanInterval()).hasToString("0.3");
+        assertThat(sample(7).meanWithConfidenceInterval()).hasToString("7");
+        assertThat(sample(0.1 + 0.2, 0.3).meanWithConfidenceInterval()).hasToString("0.3");
         assertThatIllegalArgumentException().isThrownBy(() -> sample(Double.NaN));
     }
 
@@ -64,7 +64,7 @@ class StatisticsTest {
             for (int i = 0; i < 40; i++) {
                 sample.add(random.nextDouble());
             }
-            means += sample.meanInterval().contains(0.5) ? 1 : 0;
+            means += sample.meanWithConfidenceInterval().contains(0.5) ? 1 : 0;
         }
         assertThat(means).isBetween(180, 198);
     }

@@ -50,7 +50,8 @@ class SweepTest {
     }
 
     private SweepRunner.Progress run(Shard shard) throws Exception {
-        return new SweepRunner(plan, shard, file(shard), directory.resolve("failures"), 1, 2).run(state -> {});
+        return new SweepRunner(plan, shard, file(shard), directory.resolve("failures"), 1, 2)
+                .executeMissingRuns(state -> {});
     }
 
     private byte[] merged(int shards) throws Exception {

@@ -71,7 +71,7 @@ class CounterexampleTraceConverterTest {
         assertThat(leads).containsValue("leader");
     }
 
-    private static void assertSameStep(ObjectNode event, Counterexample.Turn turn) {
+    private static void assertSameStep(ObjectNode event, Counterexample.ExecutedAction turn) {
         if (turn.step() == null) {
             assertThat(event.path("kind").asText()).isEqualTo("network");
             assertThat(event.path("what").asText()).isEqualTo(turn.words());

@@ -35,7 +35,7 @@ class LiveServerIT {
     @BeforeEach
     void open() throws IOException {
         server = new LiveServer(
-                ScenarioSource.find("heartbeats").scenario(List.of()), 30_000_000, 0, folder.resolve("saved"));
+                ScenarioSource.find("heartbeats").parseScenario(List.of()), 30_000_000, 0, folder.resolve("saved"));
         url = URI.create(server.url());
         token = url.getQuery().substring("token=".length());
     }
@@ -187,6 +187,6 @@ class LiveServerIT {
         assertThat(saved.getParent()).isEqualTo(folder.resolve("saved"));
         RunFile file = RunFiles.load(saved);
         assertThat(file.moves()).hasSize(2);
-        assertThat(Replay.of(file, line -> {}).differences()).isEmpty();
+        assertThat(Replay.replayAndCompare(file, line -> {}).differences()).isEmpty();
     }
 }

@@ -31,7 +31,7 @@ class PlaygroundAlgorithmsTest {
         List<String> others = list("playground-setup.js", "ALL");
         List<String> rings = list("playground-setup.js", "RINGS");
         String words = ViewerPage.readResource("playground-words.js");
-        assertThat(AlgorithmCatalog.all())
+        assertThat(AlgorithmCatalog.listBuiltInAlgorithms())
                 .isNotEmpty()
                 .extracting(SimulatedAlgorithm::name)
                 .allSatisfy(name -> {

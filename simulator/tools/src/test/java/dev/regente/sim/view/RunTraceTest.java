@@ -8,7 +8,7 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
-import dev.regente.sim.trace.RunTrace;
+import dev.regente.sim.trace.RunTraceWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -46,10 +46,10 @@ class RunTraceTest {
     }
 
     private static Written write(String scenarioName) throws IOException {
-        Scenario scenario = ScenarioSource.find(scenarioName).scenario(List.of());
+        Scenario scenario = ScenarioSource.find(scenarioName).parseScenario(List.of());
         StringBuilder out = new StringBuilder();
         StringBuilder brief = new StringBuilder();
-        RunTrace trace = new RunTrace(
+        RunTraceWriter trace = new RunTraceWriter(
                         line -> out.append(line).append('\n'),
                         line -> brief.append(line).append('\n'),
                         scenario)
@@ -71,7 +71,7 @@ class RunTraceTest {
     void traceHasAHeadALineForEveryEventAndAnEnd() {
         Written written = written("rough-weather");
         JsonNode head = written.lines().get(0);
-        assertThat(head.get("format").asText()).isEqualTo(RunTrace.FORMAT);
+        assertThat(head.get("format").asText()).isEqualTo(RunTraceWriter.FORMAT);
         assertThat(head.get("regente").asText()).isEqualTo("1.2.3");
         assertThat(head.get("seed").asLong())
                 .isEqualTo(written.outcome().scenario().seed());

@@ -7,7 +7,7 @@ import dev.regente.page.Browser;
 import dev.regente.sim.cli.SimCommand;
 import dev.regente.sim.core.Waiting;
 import dev.regente.sim.files.BundledScenarios;
-import dev.regente.sim.live.LiveRun;
+import dev.regente.sim.live.InteractiveRun;
 import dev.regente.sim.run.Move;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
@@ -52,7 +52,7 @@ class StoryIT {
     static void run() throws IOException {
         BundledScenarios.names().parallelStream().forEach(name -> {
             StringWriter out = new StringWriter();
-            CommandLine sim = SimCommand.commandLine();
+            CommandLine sim = SimCommand.createCommandLine();
             sim.setOut(new PrintWriter(out));
             sim.execute(
                     "run",
@@ -64,7 +64,8 @@ class StoryIT {
             PRINTED.put(name, out.toString());
         });
         Path page = folder.resolve("page.html");
-        SimCommand.commandLine().execute("view", trace("a-partition-makes-two-leaders"), "--html", page.toString());
+        SimCommand.createCommandLine()
+                .execute("view", trace("a-partition-makes-two-leaders"), "--html", page.toString());
         // the page itself fetches nothing; this test has it read the other traces
         Files.writeString(
                 page,
@@ -284,7 +285,7 @@ class StoryIT {
                     "{ name: drawn, seed: 1, until: 5s, network: { latency: 5ms },"
                             + " cluster: { nodes: 5, heartbeat: off, safety: classic, algorithm: " + algorithm
                             + " } }");
-            SimCommand.commandLine().execute("run", scenario.toString(), "--trace", trace(algorithm));
+            SimCommand.createCommandLine().execute("run", scenario.toString(), "--trace", trace(algorithm));
         }
         assertThat(storyOf("volunteers", "en"))
                 .contains("leads 0.020 Node 1 leads | It was the only node that volunteered in this round.");
@@ -302,7 +303,7 @@ class StoryIT {
 
     @Test
     void storySaysWhatTheReaderBroughtAbout() throws IOException {
-        LiveRun run = new LiveRun(ScenarioYaml.read("lost by hand", """
+        InteractiveRun run = new InteractiveRun(ScenarioYaml.read("lost by hand", """
                 until: 20s
                 cluster: { algorithm: bully, safety: classic, nodes: 5, heartbeat: 200ms, timeout: 1s }
                 network: { latency: { uniform: [20ms, 60ms] } }
@@ -342,29 +343,29 @@ class StoryIT {
     @Test
     void keysOfAPresenterStepThroughTheStory() {
         browser.evaluate("regente.view('story')");
-        browser.press(Keys.HOME);
-        assertThat(browser.text("#says")).isEqualTo("5 nodes start");
-        browser.press(Keys.PAGE_DOWN);
-        assertThat(browser.text("#caption")).contains("Node 5 leads", "No node has a higher number.");
-        browser.press(Keys.SPACE);
-        browser.press(Keys.ARROW_RIGHT);
-        browser.press(Keys.SPACE);
-        assertThat(browser.text("#says")).isEqualTo("Node 2 leads too: two leaders at once");
+        browser.pressKeys(Keys.HOME);
+        assertThat(browser.readText("#says")).isEqualTo("5 nodes start");
+        browser.pressKeys(Keys.PAGE_DOWN);
+        assertThat(browser.readText("#caption")).contains("Node 5 leads", "No node has a higher number.");
+        browser.pressKeys(Keys.SPACE);
+        browser.pressKeys(Keys.ARROW_RIGHT);
+        browser.pressKeys(Keys.SPACE);
+        assertThat(browser.readText("#says")).isEqualTo("Node 2 leads too: two leaders at once");
         browser.await("document.querySelectorAll('#scene .crowned').length === 2");
-        assertThat(browser.text("#chapters [aria-current]")).contains("Node 2 leads too");
+        assertThat(browser.readText("#chapters [aria-current]")).contains("Node 2 leads too");
         browser.saveScreenshot("story");
-        browser.press(Keys.PAGE_UP);
-        assertThat(browser.text("#says")).isEqualTo("Nodes 1 and 2 hear no leader");
-        browser.press("l");
-        assertThat(browser.text("#says")).isEqualTo("Os nós 1 e 2 não ouvem nenhum líder");
-        browser.press("l");
-        browser.press("s");
-        assertThat(browser.text("#event")).contains("n2").contains("lost the connection to n5");
-        browser.press(Keys.PAGE_DOWN);
-        assertThat(browser.text("#event"))
+        browser.pressKeys(Keys.PAGE_UP);
+        assertThat(browser.readText("#says")).isEqualTo("Nodes 1 and 2 hear no leader");
+        browser.pressKeys("l");
+        assertThat(browser.readText("#says")).isEqualTo("Os nós 1 e 2 não ouvem nenhum líder");
+        browser.pressKeys("l");
+        browser.pressKeys("s");
+        assertThat(browser.readText("#event")).contains("n2").contains("lost the connection to n5");
+        browser.pressKeys(Keys.PAGE_DOWN);
+        assertThat(browser.readText("#event"))
                 .as("the clicker moves the events, too")
                 .contains("n2 leads");
-        browser.press("s");
+        browser.pressKeys("s");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 }

@@ -46,7 +46,7 @@ class TraceMergerTest {
         for (int i = 0; i < texts.length; i++) {
             files.add(TraceFile.readAll(Files.writeString(folder.resolve("t" + i), texts[i])));
         }
-        return TraceMerger.of(files);
+        return TraceMerger.mergeTraces(files);
     }
 
     private static List<String> summary(TraceFile trace) {

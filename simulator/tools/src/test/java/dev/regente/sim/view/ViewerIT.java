@@ -68,7 +68,7 @@ class ViewerIT {
         Path html = folder.resolve(name + ".html");
         Path trace = folder.resolve(name + ".jsonl");
         if (!Files.exists(html)) {
-            int status = SimCommand.commandLine()
+            int status = SimCommand.createCommandLine()
                     .execute(
                             "run",
                             scenario,
@@ -191,31 +191,31 @@ class ViewerIT {
         assertThat(browser.evaluateLong("regente.selected"))
                 .as("it opens where something was broken")
                 .isEqualTo(finding.get("event").asLong());
-        assertThat(browser.text("#event"))
+        assertThat(browser.readText("#event"))
                 .contains(
                         "n2 leads",
                         "timer ANSWER",
                         "Nodes 3, 4 and 5 have higher numbers, but did not answer.",
                         "one-leader-at-a-time");
-        assertThat(browser.text("#state")).contains("leader", "electing");
+        assertThat(browser.readText("#state")).contains("leader", "electing");
         browser.saveScreenshot("split");
 
-        browser.press(Keys.HOME);
-        assertThat(browser.text("#event")).contains("n1 starts");
-        browser.press(Keys.ARROW_RIGHT);
-        assertThat(browser.text("#event")).contains("n2 starts");
-        browser.press("e");
+        browser.pressKeys(Keys.HOME);
+        assertThat(browser.readText("#event")).contains("n1 starts");
+        browser.pressKeys(Keys.ARROW_RIGHT);
+        assertThat(browser.readText("#event")).contains("n2 starts");
+        browser.pressKeys("e");
         JsonNode first = events.stream()
                 .filter(event -> event.path("notices").toString().contains("\"Elected["))
                 .findFirst()
                 .orElseThrow();
         assertThat(browser.evaluateLong("regente.selected"))
                 .isEqualTo(first.get("event").asLong());
-        browser.press("v");
+        browser.pressKeys("v");
         assertThat(browser.evaluateLong("regente.selected"))
                 .isEqualTo(finding.get("event").asLong());
 
-        browser.type("#search", "COORDINATOR");
+        browser.replaceFieldText("#search", "COORDINATOR");
         long coordinators = events.stream()
                 .map(event -> event.<ObjectNode>deepCopy()
                         .without(List.of("state", "change"))
@@ -223,12 +223,12 @@ class ViewerIT {
                 .filter(text -> text.toUpperCase(java.util.Locale.ROOT).contains("COORDINATOR"))
                 .count();
         browser.await("regente.visible === " + coordinators);
-        assertThat(browser.text("#found"))
+        assertThat(browser.readText("#found"))
                 .isEqualTo(
                         coordinators + " of " + String.format(java.util.Locale.ROOT, "%,d", events.size()) + " events");
-        assertThat(browser.text("#rows")).contains("COORDINATOR");
-        browser.press(Keys.ENTER);
-        browser.press(Keys.ESCAPE);
+        assertThat(browser.readText("#rows")).contains("COORDINATOR");
+        browser.pressKeys(Keys.ENTER);
+        browser.pressKeys(Keys.ESCAPE);
         browser.await("regente.visible === regente.size");
 
         browser.click("#filter-kinds summary");
@@ -239,28 +239,28 @@ class ViewerIT {
         assertThat(browser.evaluateLong("regente.visible")).isEqualTo(others);
         browser.click("#filter-kinds input[data-name=received]");
         browser.click("#picture");
-        browser.press("1");
+        browser.pressKeys("1");
         assertThat(browser.evaluateLong("regente.visible"))
                 .isEqualTo(events.stream()
                         .filter(event -> event.path("node").asInt() != 1)
                         .count());
-        browser.press("1");
+        browser.pressKeys("1");
 
         browser.evaluate("regente.select(" + finding.get("event") + ")");
-        browser.press("l");
+        browser.pressKeys("l");
         assertThat(browser.evaluate("regente.language")).isEqualTo("pt");
-        assertThat(browser.text("#event"))
+        assertThat(browser.readText("#event"))
                 .contains(
                         "n2 lidera",
                         "temporizador ANSWER",
                         "Os nós 3, 4 e 5 têm números maiores, mas não responderam.",
                         "fora das hipóteses");
-        assertThat(browser.text("header")).contains("nós", "semente", "English");
-        browser.press("l");
-        assertThat(browser.text("header")).contains("Português");
-        browser.press("?");
-        assertThat(browser.text("#help")).contains("next, previous election");
-        browser.press(Keys.ESCAPE);
+        assertThat(browser.readText("header")).contains("nós", "semente", "English");
+        browser.pressKeys("l");
+        assertThat(browser.readText("header")).contains("Português");
+        browser.pressKeys("?");
+        assertThat(browser.readText("#help")).contains("next, previous election");
+        browser.pressKeys(Keys.ESCAPE);
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
@@ -271,7 +271,7 @@ class ViewerIT {
                 "name: forgotten\ncluster: { algorithm: bully, safety: leased, nodes: 3 }\n");
         Path html = folder.resolve("explored.html");
         Path trace = folder.resolve("explored.jsonl");
-        int status = SimCommand.commandLine()
+        int status = SimCommand.createCommandLine()
                 .execute(("explore|" + scenario + "|--strategy|uniform|--terms|3|--ticks|3|--asks|2|--slow-disk|0"
                                 + "|--network|multiset|--losses|3|--without|ended-lead-stays-ended|--depth|80|--html|"
                                 + html + "|--trace|" + trace + "|--failures|" + folder.resolve("explored"))
@@ -287,9 +287,9 @@ class ViewerIT {
         assertThat(browser.evaluateLong("regente.selected"))
                 .as("it opens at the violation, the last step")
                 .isEqualTo(events.size() - 1);
-        assertThat(browser.text("#event")).contains("tokens-only-grow", "step " + (events.size() - 3));
-        assertThat(browser.text("#state")).contains("leader.").doesNotContain("tenure");
-        assertThat(browser.text("header")).contains("steps of an exploration: " + (events.size() - 3));
+        assertThat(browser.readText("#event")).contains("tokens-only-grow", "step " + (events.size() - 3));
+        assertThat(browser.readText("#state")).contains("leader.").doesNotContain("tenure");
+        assertThat(browser.readText("header")).contains("steps of an exploration: " + (events.size() - 3));
         long arrived = events.stream()
                 .filter(event -> event.path("kind").asText().equals("received"))
                 .count();
@@ -299,9 +299,9 @@ class ViewerIT {
                             "regente.state(" + events.get(i).path("node").asInt(3) + ", " + i + ").kernel"))
                     .isEqualTo(stateOf(events, events.get(i).path("node").asInt(3), i));
         }
-        browser.press("l");
-        assertThat(browser.text("#event")).contains("passo " + (events.size() - 3));
-        browser.press("l");
+        browser.pressKeys("l");
+        assertThat(browser.readText("#event")).contains("passo " + (events.size() - 3));
+        browser.pressKeys("l");
         browser.saveScreenshot("explored");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
@@ -324,15 +324,15 @@ class ViewerIT {
             assertThat(node.isLeader()).isTrue();
         }
         Path html = folder.resolve("real.html");
-        assertThat(SimCommand.commandLine().execute("view", trace.toString(), "--html", html.toString()))
+        assertThat(SimCommand.createCommandLine().execute("view", trace.toString(), "--html", html.toString()))
                 .isZero();
         show(html.toUri().toString());
         assertThat(browser.evaluate("regente.story().map(caption => caption.text)"))
                 .asInstanceOf(InstanceOfAssertFactories.LIST)
                 .contains("Node 1 leads");
         assertThat(browser.evaluateLong("regente.elections().length")).isEqualTo(1);
-        browser.press("e");
-        assertThat(browser.text("#event")).contains("n1", "leads with token");
+        browser.pressKeys("e");
+        assertThat(browser.readText("#event")).contains("n1", "leads with token");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
@@ -340,11 +340,11 @@ class ViewerIT {
     void explanationsAreTranslated() throws IOException {
         open("rough-weather");
         assertThat(browser.evaluate("regente.unexplained()")).isEqualTo(List.of());
-        browser.press("x");
-        String english = browser.text("#event .why");
-        browser.press("l");
-        String portuguese = browser.text("#event .why");
-        browser.press("l");
+        browser.pressKeys("x");
+        String english = browser.readText("#event .why");
+        browser.pressKeys("l");
+        String portuguese = browser.readText("#event .why");
+        browser.pressKeys("l");
         assertThat(Set.of(english, portuguese)).hasSize(2);
         browser.saveScreenshot("rough");
     }
@@ -370,19 +370,19 @@ class ViewerIT {
     void keyboardOpensTheListsAndPlayButtonIsTranslated() throws IOException {
         open("a-partition-makes-two-leaders");
         browser.evaluate("document.querySelector('#filter-kinds summary').focus()");
-        browser.press(Keys.SPACE);
+        browser.pressKeys(Keys.SPACE);
         assertThat(browser.evaluate("document.getElementById('filter-kinds').open"))
                 .isEqualTo(true);
-        browser.press(Keys.SPACE);
+        browser.pressKeys(Keys.SPACE);
         browser.evaluate("document.getElementById('picture').focus()");
-        browser.press(Keys.HOME);
-        browser.press("p");
-        assertThat(browser.text("#steps [data-do=play]")).isEqualTo("pause");
-        browser.press("l");
-        assertThat(browser.text("#steps [data-do=play]")).isEqualTo("pausar");
-        browser.press("l");
-        browser.press("p");
-        assertThat(browser.text("#steps [data-do=play]")).isEqualTo("play");
+        browser.pressKeys(Keys.HOME);
+        browser.pressKeys("p");
+        assertThat(browser.readText("#steps [data-do=play]")).isEqualTo("pause");
+        browser.pressKeys("l");
+        assertThat(browser.readText("#steps [data-do=play]")).isEqualTo("pausar");
+        browser.pressKeys("l");
+        browser.pressKeys("p");
+        assertThat(browser.readText("#steps [data-do=play]")).isEqualTo("play");
     }
 
     /** The violation is at the right edge, close to an earlier finding. */
@@ -401,13 +401,13 @@ class ViewerIT {
         browser.saveScreenshot("violated");
         browser.await(
                 "regente.named().includes('no-stale-writes') && regente.named().includes('one-leader-at-a-time')");
-        assertThat(browser.text("#verdict")).isEqualTo("✖ not as expected");
+        assertThat(browser.readText("#verdict")).isEqualTo("✖ not as expected");
         assertThat(browser.evaluate("document.getElementById('verdict').getBoundingClientRect().right"
                         + " <= document.getElementById('steps').getBoundingClientRect().left"))
                 .isEqualTo(true);
-        browser.press("l");
-        assertThat(browser.text("#event")).contains("todos lideram").doesNotContain("all lead");
-        browser.press("l");
+        browser.pressKeys("l");
+        assertThat(browser.readText("#event")).contains("todos lideram").doesNotContain("all lead");
+        browser.pressKeys("l");
     }
 
     /** Returns the number of pixels in the colour of lost messages. */
@@ -436,12 +436,12 @@ class ViewerIT {
                     .as(word)
                     .isPositive();
             browser.evaluate("regente.select(regente.found(0))");
-            assertThat(browser.text("#rows [aria-selected=true]")).contains(word.split(" → ")[0]);
+            assertThat(browser.readText("#rows [aria-selected=true]")).contains(word.split(" → ")[0]);
         }
         browser.evaluate("regente.search('')");
         browser.evaluate("regente.select(regente.elections()[1])");
         long all = browser.evaluateLong("regente.scroll(1, 0).then(frames => frames.lines)");
-        browser.press("c");
+        browser.pressKeys("c");
         long causes = browser.evaluateLong("regente.scroll(1, 0).then(frames => frames.lines)");
         assertThat(causes).isPositive().isLessThan(all / 4);
         browser.saveScreenshot("causes");
@@ -458,16 +458,16 @@ class ViewerIT {
                 {"violation":"my-rule","event":1,"at":5,"node":2,"detail":"the Partition crashes"}
                 """);
         Path html = folder.resolve("named.html");
-        assertThat(SimCommand.commandLine().execute("view", file.toString(), "--html", html.toString()))
+        assertThat(SimCommand.createCommandLine().execute("view", file.toString(), "--html", html.toString()))
                 .isZero();
         show(html.toUri().toString());
-        browser.press("l");
+        browser.pressKeys("l");
         browser.evaluate("regente.select(0)");
-        assertThat(browser.text("#event"))
+        assertThat(browser.readText("#event"))
                 .contains("temporizador valueOf", "constructor (reason closed)", "(toString)");
         browser.evaluate("regente.select(1)");
-        assertThat(browser.text("#event")).contains("n2 constructor", "constructor[a=1]", "the Partition crashes");
-        browser.press("l");
+        assertThat(browser.readText("#event")).contains("n2 constructor", "constructor[a=1]", "the Partition crashes");
+        browser.pressKeys("l");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
@@ -475,11 +475,11 @@ class ViewerIT {
     void pageHasNoAccessibilityViolations() throws IOException {
         open("a-partition-makes-two-leaders");
         assertThat(browser.findAccessibilityViolations()).as("events").isEmpty();
-        browser.press("d");
+        browser.pressKeys("d");
         assertThat(browser.findAccessibilityViolations()).as("events, dark").isEmpty();
-        browser.press("s");
+        browser.pressKeys("s");
         assertThat(browser.findAccessibilityViolations()).as("story, dark").isEmpty();
-        browser.press("d");
+        browser.pressKeys("d");
         assertThat(browser.findAccessibilityViolations()).as("story").isEmpty();
     }
 
@@ -501,10 +501,10 @@ class ViewerIT {
         }
         Path file = Files.writeString(folder.resolve("seventy.jsonl"), trace);
         Path html = folder.resolve("seventy.html");
-        assertThat(SimCommand.commandLine().execute("view", file.toString(), "--html", html.toString()))
+        assertThat(SimCommand.createCommandLine().execute("view", file.toString(), "--html", html.toString()))
                 .isZero();
         show(html.toUri().toString());
-        assertThat(browser.text("#filter-nodes")).as("all share one lane").isEqualTo("70 others");
+        assertThat(browser.readText("#filter-nodes")).as("all share one lane").isEqualTo("70 others");
         browser.evaluate("regente.do('fold')");
         browser.evaluate("regente.do('fit')");
         assertThat(browser.evaluateLong("regente.scroll(1, 0).then(frames => frames.lines)"))
@@ -519,6 +519,6 @@ class ViewerIT {
         browser.evaluate("regente.do('last')");
         browser.evaluate(
                 "[...document.querySelectorAll('#state button')].find(each => each.textContent === 'n70').click()");
-        assertThat(browser.text("#state")).contains("n70 after event", "own");
+        assertThat(browser.readText("#state")).contains("n70 after event", "own");
     }
 }

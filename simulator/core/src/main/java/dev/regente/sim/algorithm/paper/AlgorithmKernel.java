@@ -44,7 +44,10 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         this.name = name;
     }
 
-    /** Takes the first step of the algorithm. Called once each time the node starts or restarts. */
+    /**
+     * Takes the first step of the algorithm. Called once each time the node starts or restarts, after the initial
+     * leader (if any) has been set.
+     */
     protected abstract void begin();
 
     /** Returns the term of the initial leader; 0 if the algorithm has no terms. */
@@ -57,7 +60,9 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         return leader;
     }
 
-    /** Returns how many phases or rounds this node has been through; -1 if the algorithm has none. */
+    /**
+     * Returns how many phases or rounds of the algorithm this node has been through; -1 if the algorithm has no phases.
+     */
     public long phases() {
         return -1;
     }
@@ -72,7 +77,7 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         if (leading && ledTerm == term) {
             return;
         }
-        revoke();
+        endOwnLeadership();
         leading = true;
         ledTerm = term;
         leader = self;
@@ -87,12 +92,12 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         if (other == null ? leader == null : other.equals(leader)) {
             return;
         }
-        revoke();
+        endOwnLeadership();
         leader = other;
         host.publish(new ElectionNotice.LeaderChanged(other, 0, false, other == null ? "none" : "told"));
     }
 
-    private void revoke() {
+    private void endOwnLeadership() {
         if (leading) {
             leading = false;
             host.publish(new ElectionNotice.Revoked(ledTerm, ElectionNotice.Reason.SUPERSEDED));
@@ -117,14 +122,14 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
     protected void fields(StateFields state) {}
 
     /**
-     * Returns the state of the subclass, without that of this base class; by default, the fields that the subclass
-     * passes in {@link #fields}.
+     * Saves the state that the subclass adds to this base class, and returns it. By default that is the fields that the
+     * subclass lists in {@link #fields}.
      */
     protected Value.Rec saveMore() {
         return StateFields.save(name, this::fields);
     }
 
-    /** Restores the state that {@link #saveMore} returned. */
+    /** Restores the state of the subclass from a record that {@link #saveMore} returned. */
     protected void restoreMore(Value.Rec state) {
         StateFields.restore(state, this::fields);
     }
@@ -150,7 +155,9 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         ignored("timer", timer);
     }
 
-    /** Called when a write has reached the disk; the first argument identifies the write. */
+    /**
+     * Called when a write has reached the disk; {@code ticket} identifies the write. By default the event is ignored.
+     */
     @Override
     public void durable(long ticket, Host<M> current) {
         ignored("write", ticket);
@@ -171,13 +178,18 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         // The published algorithms do not model connections.
     }
 
-    /** Handles a request from the application or the scenario. */
+    /** Called with a request from the application or the scenario. By default the request is ignored. */
     @Override
     public void asked(Ask ask, Host<M> current) {
         ignored("request", ask);
     }
 
-    /** Records in the trace that an event was ignored, because the algorithm has no use for it in its current state. */
+    /**
+     * Records in the trace that an event was ignored, because the algorithm has no use for it in its current state.
+     *
+     * @param what the kind of event, such as {@code timer} or {@code message}
+     * @param which the ignored timer, message or other item
+     */
     protected final void ignored(String what, Object which) {
         host.explain(Explanation.of("ignored-" + what).with(what, which));
     }

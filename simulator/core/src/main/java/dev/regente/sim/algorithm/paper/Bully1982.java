@@ -12,13 +12,15 @@ import java.util.TreeSet;
  * Bully as published: H. Garcia-Molina, <i>Elections in a Distributed Computing System</i>, IEEE Transactions on
  * Computers C-31(1), 1982. A node that finds no running node with a higher id halts all lower nodes (HALT), then
  * declares itself coordinator (NEWCOORDINATOR), then tells them to resume work (READY). So no node works under the old
- * coordinator while the new one is announced.
+ * coordinator while the new one is announced. A node that does get an answer from a higher node does nothing more.
  *
- * <p>Assumes FIFO links, no loss, no pauses, and that a live node answers a call within the timeout: a silent node has
- * crashed. A call takes two messages, or one if it is not answered. A node that gets an answer from a higher node does
- * nothing more. The procedures Check and Timeout, which detect failures, run only if heartbeats are enabled; their
- * messages do not count as election messages. The calls of one step are sent at the same time, except that higher nodes
- * are called one after the other, in ascending order.
+ * <p>The paper describes the algorithm with remote procedure calls. Here a call is one message, and its answer is a
+ * second message. In each step of the algorithm, a node calls one procedure on several nodes at the same time. Only the
+ * higher nodes are called one after the other, in ascending order.
+ *
+ * <p>The algorithm assumes FIFO links, no message loss and no pauses. It also assumes that a running node answers a
+ * call within the timeout, so a silent node counts as crashed. The paper's procedures Check and Timeout, which detect
+ * failures, run only if heartbeats are enabled; their messages do not count as election messages.
  */
 public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
     private static final String CALL = "CALL";
@@ -92,9 +94,9 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
         if (setting.starts() || setting.restarted()) {
             startElection();
         } else if (self.equals(coordinator)) {
-            scheduleCheck();
+            scheduleCheckOfOtherNodes();
         }
-        watchCoordinator();
+        restartCoordinatorTimeout();
     }
 
     private void startElection() {
@@ -149,9 +151,9 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
             case READY -> {
                 status = Status.NORMAL;
                 lead();
-                scheduleCheck();
+                scheduleCheckOfOtherNodes();
             }
-            default -> watchCoordinator(); // a higher node or the coordinator is alive
+            default -> restartCoordinatorTimeout(); // a higher node or the coordinator is alive
         }
     }
 
@@ -162,7 +164,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
                 callNextHigherNode();
             }
             case HALT, AREYOUNORMAL -> onStepCompleted();
-            default -> startElection(); // a member or the coordinator has crashed
+            default -> startElection(); // a member of the group or the coordinator did not answer, so it has crashed
         }
     }
 
@@ -196,7 +198,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
                 status = Status.ELECTION;
                 halter = from;
                 follow(null);
-                watchCoordinator();
+                restartCoordinatorTimeout();
             }
             case NEWCOORDINATOR -> {
                 if (from.equals(halter) && status == Status.ELECTION) {
@@ -208,13 +210,13 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
                 if (from.equals(coordinator) && status == Status.REORGANIZATION) {
                     status = Status.NORMAL;
                     follow(from);
-                    watchCoordinator();
+                    restartCoordinatorTimeout();
                 }
             }
             case AREYOUNORMAL -> {
                 yes = status == Status.NORMAL;
                 if (from.equals(coordinator)) {
-                    watchCoordinator();
+                    restartCoordinatorTimeout();
                 }
             }
             default -> {
@@ -224,15 +226,16 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
         host.send(from, new Message(message.procedure(), message.number(), true, yes));
     }
 
-    private void watchCoordinator() {
+    private void restartCoordinatorTimeout() {
         if (setting.heartbeatNanos() > 0 && !self.equals(leader())) {
-            // an election of another node may first wait for calls to crashed nodes
+            // Wait longer during an election, because the node that runs it may first have to wait for its calls to
+            // crashed nodes to time out.
             long wait = status == Status.NORMAL && coordinator != null ? 1 : 3;
             host.startTimer(WATCH, wait * setting.timeoutNanos(), wait * setting.timeoutNanos());
         }
     }
 
-    private void scheduleCheck() {
+    private void scheduleCheckOfOtherNodes() {
         if (setting.heartbeatNanos() > 0) {
             host.stopTimer(WATCH);
             host.startTimer(CHECK, setting.heartbeatNanos(), setting.heartbeatNanos());
@@ -246,7 +249,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
             case WATCH -> {
                 boolean electing = step != null && step != Procedure.PROBE;
                 if (electing) {
-                    watchCoordinator();
+                    restartCoordinatorTimeout();
                 } else if (status == Status.ELECTION || coordinator == null || coordinator.equals(self)) {
                     startElection();
                 } else {
@@ -255,7 +258,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
             }
             case CHECK -> {
                 if (self.equals(leader())) {
-                    scheduleCheck();
+                    scheduleCheckOfOtherNodes();
                     if (step == null) {
                         List<NodeId> others = new ArrayList<>(lower);
                         others.addAll(higher);

@@ -9,12 +9,12 @@ import java.util.List;
  * The modified Bully of M. S. Kordafshari et al., 2005, reconstructed from the descriptions of this and similar
  * algorithms. The node that starts the election (the starter) asks all higher nodes (ELECTION), collects their answers
  * (OK) for the time T1, and grants leadership to the highest of them (GRANT). That node announces itself to all lower
- * nodes (COORDINATOR). The other nodes that answered do nothing.
+ * nodes (COORDINATOR). The other nodes that answered do nothing. T1 is the timeout; a starter that receives no
+ * COORDINATOR within T2, which is twice T1, starts again.
  *
- * <p>Like Bully, it assumes reliable links and bounded delays; it also assumes a single starter. T1 is the timeout; a
- * starter that receives no COORDINATOR for twice that time starts again. If node i starts, the election takes 2(n-i) +
- * n-2 messages when the highest node has crashed, and 2(n-i) + n when no node is down. Like Bully, it needs no
- * majority, so it fails under the same faults.
+ * <p>Like Bully, the algorithm assumes reliable links and bounded delays, and asks no majority, so it fails under the
+ * same faults as Bully. It also assumes a single starter. If node i of n nodes starts, the election takes 2(n-i) + n-2
+ * messages when the highest node has crashed, and 2(n-i) + n when no node is down.
  */
 public final class BullyGrant extends AlgorithmKernel<BullyGrant.Message> {
     private static final String T1 = "T1";

@@ -17,7 +17,10 @@ public interface CountedMessage {
         return Purpose.ELECTION;
     }
 
-    /** Returns how many node ids the message carries, for the bit complexity. */
+    /**
+     * Returns how many node ids the message carries. The statistics use this number to compute how many bits an
+     * algorithm sends (its bit complexity).
+     */
     default int ids() {
         return 0;
     }
@@ -28,7 +31,10 @@ public interface CountedMessage {
         ELECTION,
         /** Announces the leader; counted as an election message too. */
         ANNOUNCE,
-        /** Heartbeats, probes of a failure detector, acknowledgements of a hop: never counted as election messages. */
+        /**
+         * Used to detect failures, like heartbeats, probes, and acknowledgements between ring neighbours. Such messages
+         * never count as election messages.
+         */
         LIVENESS
     }
 }

@@ -2,14 +2,17 @@ package dev.regente.sim.algorithm.paper;
 
 /**
  * The ring election of D. Dolev, M. Klawe, M. Rodeh, <i>An O(n log n) Unidirectional Distributed Algorithm for Extrema
- * Finding in a Circle</i>, Journal of Algorithms 3, 1982; the basic form. An active node holds a temporary id t. It
- * sends (1, t), receives (1, a), sends (2, a) and receives (2, b). If a is larger than t and b, the node stays active,
- * with a as its temporary id; otherwise it only forwards messages from then on. If it receives its own t, then t is the
- * largest id of all nodes that started the election, and wins.
+ * Finding in a Circle</i>, Journal of Algorithms 3, 1982, in its basic form.
  *
- * <p>Assumes a ring in one direction, FIFO links, no failures. Messages: 2n for each of P phases, n to detect that one
- * active node is left, n to announce. Each phase keeps only the ids that are local maxima on the ring, so P is at most
- * floor(lg n).
+ * <p>A node that still competes is called active, and holds a temporary id {@code t} (the field {@code held}), at first
+ * its own id. In each phase it sends {@code t} and receives an id {@code a}; it then sends {@code a} and receives an id
+ * {@code b}. If {@code a} is larger than both {@code t} and {@code b}, the node stays active, with {@code a} as its new
+ * temporary id. Otherwise it only forwards messages from then on. If a node receives its own {@code t}, then {@code t}
+ * is the largest id of all nodes that started the election, and the node with that id wins.
+ *
+ * <p>The algorithm assumes a unidirectional ring, FIFO links and no failures. With n nodes, it sends 2n messages in
+ * each phase, n to detect that one active node is left, and n to announce the winner. Each phase keeps only the ids
+ * that are larger than both of their neighbours, so there are at most floor(log2 n) phases.
  */
 public final class DolevKlaweRodeh extends TwoIdRing {
 

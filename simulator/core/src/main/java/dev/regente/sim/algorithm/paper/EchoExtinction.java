@@ -8,14 +8,17 @@ import java.util.List;
 /**
  * The echo algorithm with extinction, for any connected network (G. Tel, <i>Introduction to Distributed Algorithms</i>,
  * 2nd edition, 2000, chapter 7; W. Fokkink, <i>Distributed Algorithms: An Intuitive Approach</i>, 2nd edition, 2018,
- * section 9.3). Each node that starts the election (a starter) sends a wave with its id through the network. A node
- * joins a wave if the wave's id is the largest that the node has seen: the node passes the wave to its other neighbours
- * (EXPLORER), and when all of them have sent a message of the wave, it answers the neighbour from which the wave came
- * (ECHO). It ignores messages of smaller waves, which therefore die out. The starter that has heard its own wave from
- * all neighbours leads, and announces that over all links.
+ * section 9.3).
  *
- * <p>Assumes links in both directions and no failures; links need not be FIFO. A node knows only its neighbours.
- * Messages in a network with m links: exactly 2m if one node starts, at most 2m for each starter, and 2m to announce.
+ * <p>Each node that starts the election (a starter) floods the network with messages that carry its id. These messages
+ * are called a wave. A node joins a wave if the wave's id is the largest that the node has seen, and passes the wave to
+ * its other neighbours (EXPLORER). Once all of them have sent it a message of that wave, the node answers the neighbour
+ * from which the wave came (ECHO). Nodes ignore the messages of smaller waves, which therefore die out. The starter
+ * that has heard its own wave from all neighbours becomes the leader, and announces that over all links.
+ *
+ * <p>The algorithm assumes bidirectional links and no failures; links need not be FIFO. A node knows only its
+ * neighbours. In a network with m links, a single starter causes exactly 2m messages, and several starters cause at
+ * most 2m each. The announcement takes another 2m.
  */
 public final class EchoExtinction extends AlgorithmKernel<EchoExtinction.Message> {
 
@@ -45,7 +48,7 @@ public final class EchoExtinction extends AlgorithmKernel<EchoExtinction.Message
     }
 
     private final List<NodeId> neighbours;
-    private int wave; // the largest id so far; 0 for none
+    private int wave; // the id of the wave that this node has joined, which is the largest so far; 0 for none
     private NodeId parent; // the neighbour from which the wave came; null at its starter
     private int missing; // how many neighbours have not sent a message of the wave yet
     private int joined;

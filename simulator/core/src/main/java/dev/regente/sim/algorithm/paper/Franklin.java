@@ -8,13 +8,14 @@ import java.util.List;
 
 /**
  * The bidirectional ring election of W. R. Franklin, <i>On an Improved Algorithm for Decentralized Extrema Finding in
- * Circular Configurations of Processors</i>, Communications of the ACM 25(5), 1982. An active node sends its id in both
- * directions and receives those of the nearest active nodes. It stays active only if its id is larger than both. If it
- * receives its own id, it is the only active node left.
+ * Circular Configurations of Processors</i>, Communications of the ACM 25(5), 1982. A node that still competes is
+ * called active; the others only forward messages. In each phase, an active node sends its id in both directions, and
+ * receives the ids of the nearest active node on each side. It stays active only if its id is larger than both. If it
+ * receives its own id, it is the only active node left, and wins.
  *
- * <p>The algorithm assumes a bidirectional ring, FIFO links and no failures. It sends 2n messages for each of P phases,
- * 2n to detect that one active node is left, and n to announce the winner. The number of phases P is the same as in
- * {@link DolevKlaweRodeh}.
+ * <p>The algorithm assumes a bidirectional ring, FIFO links and no failures. With n nodes, it sends 2n messages in each
+ * phase, 2n to detect that one active node is left, and n to announce the winner. The number of phases is the same as
+ * in {@link DolevKlaweRodeh}.
  */
 public final class Franklin extends RingKernel {
     private static final String CANDIDATE = "CANDIDATE";
@@ -33,10 +34,10 @@ public final class Franklin extends RingKernel {
     @Override
     void startElection() {
         active = true;
-        sendBothWays();
+        sendIdToBothNeighbours();
     }
 
-    private void sendBothWays() {
+    private void sendIdToBothNeighbours() {
         sendToNeighbour(true, new RingMessage.Directed(CANDIDATE, self.number(), true));
         sendToNeighbour(false, new RingMessage.Directed(CANDIDATE, self.number(), false));
     }
@@ -66,7 +67,7 @@ public final class Franklin extends RingKernel {
         phases++;
         active = self.number() > Math.max(fromBehind.remove(), fromAhead.remove());
         if (active) {
-            sendBothWays();
+            sendIdToBothNeighbours();
         } else {
             fromBehind.forEach(id -> sendToNeighbour(true, new RingMessage.Directed(CANDIDATE, id, true)));
             fromAhead.forEach(id -> sendToNeighbour(false, new RingMessage.Directed(CANDIDATE, id, false)));

@@ -5,13 +5,15 @@ import dev.regente.election.kernel.StateFields;
 
 /**
  * The bidirectional ring election of D. S. Hirschberg, J. B. Sinclair, <i>Decentralized Extrema-Finding in Circular
- * Configurations of Processors</i>, Communications of the ACM 23(11), 1980. In phase k a candidate sends a probe over
- * 2^k links in both directions. A node with a larger id that also started the election (a starter) discards the probe;
- * otherwise the last node on its path replies. With both replies the candidate begins phase k + 1. A candidate that
- * receives its own probe is the largest starter.
+ * Configurations of Processors</i>, Communications of the ACM 23(11), 1980. The candidates are the nodes that start the
+ * election (the starters). In phase k, a candidate sends a probe with its id in each direction, which travels over 2^k
+ * links. A starter with a larger id discards the probe; otherwise the last node on the probe's path replies. A
+ * candidate that gets both replies begins phase k + 1. A candidate that receives its own probe has the largest id of
+ * all starters, and wins.
  *
- * <p>Assumes a ring in both directions, no failures; links need not be FIFO. The number of messages depends only on the
- * order of ids on the ring, not on timing: at most 8n + 8 ceil(n lg n), and n to announce.
+ * <p>The algorithm assumes a bidirectional ring and no failures; links need not be FIFO. The number of messages depends
+ * only on the order of the ids on the ring, not on timing. With n nodes it is at most 8n + 8 ceil(n log2 n), plus n to
+ * announce the winner.
  */
 public final class HirschbergSinclair extends RingKernel {
     private boolean competes;

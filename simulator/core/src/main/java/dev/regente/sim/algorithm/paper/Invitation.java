@@ -14,9 +14,11 @@ import java.util.TreeSet;
  * invites them and their members into a new group. The coordinator with the highest id invites first.
  *
  * <p>The algorithm guarantees one coordinator for each group, not one for all nodes: each side of a partition has its
- * own. A group is identified by (node, counter). The counter is durable, and every message about a group names that
- * group. The nodes that start the election look for other coordinators once, at the start. If heartbeats are enabled,
- * all coordinators do so in every heartbeat period, and members ask whether their coordinator is still there.
+ * own coordinator. A group is identified by the node that created it, together with a counter that this node stores on
+ * disk. Every message about a group carries both values.
+ *
+ * <p>The nodes that start the election look for other coordinators once, at the start. If heartbeats are enabled, all
+ * coordinators do so in every heartbeat period, and members ask whether their coordinator is still there.
  */
 public final class Invitation extends AlgorithmKernel<Invitation.Message> {
     private static final String STORE = "counter";
@@ -47,10 +49,11 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
     }
 
     /**
-     * One message.
+     * A message of the Invitation algorithm. Together, {@code node} and {@code counter} identify a group.
      *
-     * @param node the first coordinator of the group
-     * @param counter the counter of the group; for AREYOUCOORDINATOR and its answer, the sequence number of the query
+     * @param node the node that created the group
+     * @param counter that node's counter when it created the group; for AREYOUCOORDINATOR and its answer, the sequence
+     *     number of the query
      */
     public record Message(Kind kind, NodeId node, long counter) implements CountedMessage {
         @Override
@@ -107,7 +110,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         }
     }
 
-    /** Begins in the first group of the initial leader, which contains all nodes. */
+    /** Puts this node into the group that exists at time 0, which contains all nodes and is led by {@code leader}. */
     private void joinInitialGroup(NodeId leader) {
         status = Status.NORMAL;
         groupNode = leader;
@@ -118,13 +121,13 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
             host.persist(STORE, Value.of(counter));
             members.addAll(setting.others());
         } else {
-            awaitCoordinator();
+            restartCoordinatorTimeout();
         }
     }
 
     /**
-     * Forms a group of this node alone (Recovery in the paper). The counter value of the previous group is never used
-     * again.
+     * Forms a group of this node alone (the procedure Recovery in the paper). The group gets a new counter value, so
+     * that it cannot be confused with an earlier group.
      */
     private void formOwnGroup() {
         startNewGroup(false);
@@ -146,7 +149,10 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         host.persist(STORE, Value.of(counter));
     }
 
-    /** Called when a write has reached the disk; the first argument identifies the write. */
+    /**
+     * Called when a write has reached the disk. Once the counter of a new group is stored, this node either leads that
+     * group alone or, in a merge, sends the invitations.
+     */
     @Override
     public void durable(long ticket, Host<Message> current) {
         if (status != Status.ELECTION || hasFormedGroup()) {
@@ -159,7 +165,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
             status = Status.NORMAL;
             lead();
             if (setting.starts() && !looked) {
-                findCoordinators();
+                startCoordinatorSearch();
             }
             return;
         }
@@ -181,7 +187,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
     }
 
     /** Asks all nodes whether they are coordinators. */
-    private void findCoordinators() {
+    private void startCoordinatorSearch() {
         looked = true;
         looking = true;
         questions++;
@@ -190,7 +196,10 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         host.startTimer(ANSWERS, setting.timeoutNanos(), setting.timeoutNanos());
     }
 
-    /** Schedules the merge. The highest coordinator found merges first, and lower ones wait longer in order of rank. */
+    /**
+     * Schedules a merge with the coordinators that were found. The lower this node's id is compared with the highest of
+     * those coordinators, the longer it waits, so that the highest coordinator invites first.
+     */
     private void scheduleMerge() {
         looking = false;
         if (!isActiveCoordinator() || found.isEmpty()) {
@@ -220,7 +229,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         invited.addAll(guests);
     }
 
-    private void reorganize() {
+    private void sendReadyToMembers() {
         status = Status.REORGANIZATION;
         unready.clear();
         unready.addAll(members);
@@ -263,7 +272,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
                     if (status == Status.REORGANIZATION) {
                         status = Status.NORMAL;
                         follow(coordinator);
-                        awaitCoordinator();
+                        restartCoordinatorTimeout();
                     }
                     host.send(from, new Message(Kind.READY_OK, groupNode, groupCounter));
                 }
@@ -282,7 +291,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
             }
             case THERE_YES -> {
                 if (sameGroup && from.equals(coordinator)) {
-                    awaitCoordinator();
+                    restartCoordinatorTimeout();
                 }
             }
             case THERE_NO -> {
@@ -313,8 +322,11 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         host.startTimer(LEFT_ALONE, 4 * setting.timeoutNanos(), 4 * setting.timeoutNanos());
     }
 
-    /** If heartbeats are enabled, a group member that receives nothing within the timeout forms a group of its own. */
-    private void awaitCoordinator() {
+    /**
+     * Restarts the timeout after which a member that has heard nothing from its coordinator forms a group of its own.
+     * The timeout runs only if heartbeats are enabled.
+     */
+    private void restartCoordinatorTimeout() {
         host.stopTimer(LEFT_ALONE);
         if (setting.heartbeatNanos() > 0) {
             host.startTimer(LEFT_ALONE, setting.timeoutNanos(), setting.timeoutNanos());
@@ -327,14 +339,14 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
             case CHECK -> {
                 host.startTimer(CHECK, setting.heartbeatNanos(), setting.heartbeatNanos());
                 if (isActiveCoordinator() && !looking) {
-                    findCoordinators();
+                    startCoordinatorSearch();
                 } else if (status == Status.NORMAL && !self.equals(coordinator)) {
                     host.send(coordinator, new Message(Kind.AREYOUTHERE, groupNode, groupCounter));
                 }
             }
             case ANSWERS -> scheduleMerge();
             case MERGE -> mergeGroups();
-            case ACCEPTS -> reorganize();
+            case ACCEPTS -> sendReadyToMembers();
             case READIES, LEFT_ALONE -> formOwnGroup();
             default -> ignored("timer", timer);
         }

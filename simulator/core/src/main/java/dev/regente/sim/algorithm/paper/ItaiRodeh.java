@@ -5,10 +5,13 @@ import dev.regente.election.kernel.StateFields;
 
 /**
  * The randomized ring election of A. Itai, M. Rodeh, <i>Symmetry Breaking in Distributed Networks</i>, Information and
- * Computation 88(1), 1990, for nodes without ids that know the size of the ring. An active node draws a number from 1
- * to n and sends it around the ring. A node that receives a larger pair (round, number) than its own becomes passive
- * and only forwards messages from then on. An active node marks an equal pair as not unique and discards a smaller
- * pair. When its own token returns, it leads if the token is still unique; otherwise it draws again for the next round.
+ * Computation 88(1), 1990, for nodes without ids that know the size n of the ring.
+ *
+ * <p>In each round, a node that still competes (an active node) draws a number from 1 to n, and sends a message with
+ * the pair (round, number) around the ring. The paper calls this message a token. An active node compares each token
+ * that it receives with its own pair. If the token is larger, the node stops competing and only forwards tokens from
+ * then on. If the token is equal, the node marks it as not unique and forwards it. A smaller token is discarded. When a
+ * node's own token returns, the node leads if the token is still unique; otherwise it draws again for the next round.
  *
  * <p>The algorithm assumes a unidirectional ring, FIFO links and no failures. It terminates with probability one. The
  * ids of the nodes serve only to name the winner.

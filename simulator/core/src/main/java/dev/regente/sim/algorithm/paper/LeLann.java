@@ -6,11 +6,12 @@ import dev.regente.election.kernel.StateFields;
 /**
  * The ring election of G. Le Lann, <i>Distributed Systems: Towards a Formal Approach</i>, IFIP Congress 1977. Each node
  * that starts the election (a starter) sends its id around the ring and remembers the largest id that it receives. When
- * its own id returns, it has received all others, and the largest leads.
+ * its own id returns, the starter has received the ids of all other starters, and the node with the largest id is the
+ * leader.
  *
- * <p>Assumes a ring in one direction, FIFO links, no failures, and that starters start before they receive a message.
- * Messages: exactly n for each starter. There is no announcement: a node that did not start follows the largest id that
- * it has forwarded so far, and never learns whether that is final.
+ * <p>The algorithm assumes a unidirectional ring, FIFO links, no failures, and that starters start before they receive
+ * a message. With n nodes, it sends exactly n messages for each starter. The winner is not announced: a node that did
+ * not start follows the largest id that it has forwarded so far, and never learns whether that id is the final winner.
  */
 public final class LeLann extends RingKernel {
     private int largest;

@@ -3,8 +3,8 @@ package dev.regente.sim.algorithm.paper;
 import dev.regente.election.kernel.Notice;
 
 /**
- * A measurement that a simulated algorithm publishes, such as the length of a phase. The report of a run has the mean
- * of all values with this name, from all nodes, as {@code measured.NAME}.
+ * A measurement that a simulated algorithm publishes, such as the length of a phase. For each name, the report of a run
+ * shows the mean of the values from all nodes, under the key {@code measured.NAME}.
  *
  * @param name the name in the report; for a duration it ends in {@code Millis}
  * @param value the value, in the unit that {@code name} indicates

@@ -10,15 +10,18 @@ import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.scenario.ScenarioException;
 
 /**
- * The failure detector NFD-S: W. Chen, S. Toueg, M. K. Aguilera, <i>On the Quality of Service of Failure Detectors</i>,
- * IEEE Transactions on Computers 51(5), 2002. Heartbeat i is sent at the time i * eta, where eta is the period. From
- * the time i * eta + delta (a freshness point) until the next such point, the monitor trusts the sender if and only if
- * it has received heartbeat i or a later one.
+ * The failure detector NFD-S (New Failure Detector with Synchronized clocks): W. Chen, S. Toueg, M. K. Aguilera, <i>On
+ * the Quality of Service of Failure Detectors</i>, IEEE Transactions on Computers 51(5), 2002. The first node sends
+ * heartbeats; every other node monitors it and publishes {@code Suspected} and {@code Trusted}.
  *
- * <p>Assumes clocks that run at the same rate from the same zero. The first node sends; every other node monitors it
- * and publishes {@code Suspected} and {@code Trusted}. A crash is detected within eta + delta. As long as the sender
- * runs, all suspicions are mistakes, and the monitor publishes the paper's measures of them:
- * {@code mistakeRecurrenceMillis} (T_MR), {@code mistakeMillis} (T_M) and {@code accuracy} (P_A).
+ * <p>Heartbeat i is sent at the time i * eta, where eta is the period. It is due a fixed delay delta later, at the time
+ * i * eta + delta, which the paper calls freshness point i. From that point until the next one, a monitor trusts the
+ * sender if and only if it has received heartbeat i or a later one. A crash is therefore detected within eta + delta.
+ * The detector assumes that all clocks show the same time.
+ *
+ * <p>As long as the sender runs, every suspicion is a mistake. A monitor publishes the paper's three measures of such
+ * mistakes: {@code mistakeRecurrenceMillis} (T_MR, the time from one mistake to the next), {@code mistakeMillis} (T_M,
+ * how long a mistake lasts) and {@code accuracy} (P_A, the share of time in which the sender is trusted).
  */
 public final class NfdS implements Kernel<NfdS.Heartbeat> {
     private static final String SEND = "SEND";
@@ -95,7 +98,7 @@ public final class NfdS implements Kernel<NfdS.Heartbeat> {
                 host.startTimer(SEND, etaNanos, etaNanos);
             } else {
                 if (point
-                        > 0) { // Within a period, trust can only begin, never end, so the trusted time is one interval.
+                        > 0) { // Trust cannot end within a period, so the sender was trusted from trustedAt until now.
                     double trusted = trusts ? (double) (host.now() - trustedAt) / etaNanos : 0;
                     host.publish(new Measured("accuracy", Math.min(1, trusted)));
                 }

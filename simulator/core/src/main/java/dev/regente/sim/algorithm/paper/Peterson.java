@@ -2,14 +2,16 @@ package dev.regente.sim.algorithm.paper;
 
 /**
  * The unidirectional ring election of G. Peterson, <i>An O(n log n) Unidirectional Algorithm for the Circular Extrema
- * Problem</i>, ACM TOPLAS 4(4), 1982; the basic form. An active node sends its temporary id t, receives a, sends the
- * larger of the two, and receives b. If a is at least as large as t and b, the node stays active, with a as its
- * temporary id; otherwise it only forwards messages from then on. If it receives its own t, then t is the largest id of
- * all nodes that started the election, and wins.
+ * Problem</i>, ACM TOPLAS 4(4), 1982, in its basic form.
  *
- * <p>Assumes a ring in one direction, FIFO links, no failures. The message counts equal those of {@link
- * DolevKlaweRodeh}: b is the larger temporary id of the two preceding active nodes, so the same nodes stay active in
- * both algorithms.
+ * <p>A node that still competes is called active, and holds a temporary id {@code t} (the field {@code held}), at first
+ * its own id. In each phase it sends {@code t} and receives an id {@code a}; it then sends the larger of the two and
+ * receives an id {@code b}. If {@code a} is at least as large as both {@code t} and {@code b}, the node stays active,
+ * with {@code a} as its new temporary id. Otherwise it only forwards messages from then on. If a node receives its own
+ * {@code t}, then {@code t} is the largest id of all nodes that started the election, and the node with that id wins.
+ *
+ * <p>The algorithm assumes a unidirectional ring, FIFO links and no failures. It sends as many messages as {@link
+ * DolevKlaweRodeh}, because the same nodes stay active in both algorithms.
  */
 public final class Peterson extends TwoIdRing {
 

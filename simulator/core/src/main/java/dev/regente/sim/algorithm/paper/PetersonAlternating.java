@@ -1,13 +1,18 @@
 package dev.regente.sim.algorithm.paper;
 
 /**
- * The second ring election of G. Peterson, ACM TOPLAS 4(4), 1982, reconstructed from its description: one message in
- * each phase. An active node sends its temporary id t and receives a. In odd phases it stays active if t is larger than
- * a; in even phases if a is larger than t, and then a is its new temporary id. If it receives its own t, then t is the
- * largest id of all nodes that started the election, and wins.
+ * The second ring election of G. Peterson, ACM TOPLAS 4(4), 1982, reconstructed from its description. Each node sends
+ * only one message in each phase.
  *
- * <p>Assumes a ring in one direction, FIFO links, no failures. Messages: n for each of k phases, n to detect that one
- * active node is left, n to announce; k is at most about 1.44 lg n.
+ * <p>A node that still competes is called active, and holds a temporary id {@code t} (the field {@code held}), at first
+ * its own id. In each phase it sends {@code t} and receives an id {@code a}. In an odd phase, the node stays active if
+ * {@code t} is larger than {@code a}. In an even phase, it stays active if {@code a} is larger than {@code t}, and
+ * takes {@code a} as its new temporary id. If a node receives its own {@code t}, then {@code t} is the largest id of
+ * all nodes that started the election, and the node with that id wins.
+ *
+ * <p>The algorithm assumes a unidirectional ring, FIFO links and no failures. With n nodes, it sends n messages in each
+ * phase, n to detect that one active node is left, and n to announce the winner. There are at most about 1.44 log2 n
+ * phases.
  */
 public final class PetersonAlternating extends TemporaryIdRing {
 

@@ -11,11 +11,12 @@ import java.util.Deque;
 
 /**
  * The phi accrual failure detector: N. Hayashibara, X. Defago, R. Yared, T. Katayama, <i>The phi Accrual Failure
- * Detector</i>, SRDS 2004. The monitor keeps the last intervals between heartbeats and assumes that they are normally
- * distributed. It suspects the sender when phi(t) = -log10 P(an interval is longer than t) reaches a threshold, that
- * is, when the last heartbeat is older than the mean plus z standard deviations.
+ * Detector</i>, SRDS 2004. The first node sends heartbeats at the given intervals and then stops; every other node
+ * monitors it.
  *
- * <p>The first node sends at the given intervals and then stops; every other node monitors it.
+ * <p>A monitor keeps the most recent intervals between heartbeats, and assumes that they are normally distributed. It
+ * suspects the sender when the time t since the last heartbeat exceeds the mean interval by z standard deviations. That
+ * is equivalent to the paper's rule, which compares phi(t) = -log10 P(an interval is longer than t) with a threshold.
  */
 public final class PhiAccrual implements Kernel<NfdS.Heartbeat> {
     private static final String SEND = "SEND";
@@ -37,7 +38,8 @@ public final class PhiAccrual implements Kernel<NfdS.Heartbeat> {
      *
      * @param intervalsNanos the intervals between the sender's heartbeats; the array is neither copied nor modified
      * @param window how many intervals the monitor keeps
-     * @param z the threshold as a number of standard deviations: the quantile of the normal distribution at 1 - 10^-phi
+     * @param z by how many standard deviations a silence must exceed the mean interval to cause a suspicion. For the
+     *     paper's threshold phi, pass the quantile of the standard normal distribution at 1 - 10^-phi
      */
     public PhiAccrual(Setting setting, long[] intervalsNanos, int window, double z) {
         this.setting = setting;

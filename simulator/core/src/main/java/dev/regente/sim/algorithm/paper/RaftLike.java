@@ -10,15 +10,16 @@ import java.util.TreeSet;
 
 /**
  * The election of Raft, without the log: D. Ongaro, <i>Consensus: Bridging Theory and Practice</i>, 2014, chapters 3
- * and 9. A node that receives nothing from a leader for a time drawn from [T, 2T] increments its term, votes for itself
- * and requests the votes of all others. A node grants one vote in a term, to the first candidate that asks, and answers
- * when the vote is durable. A candidate with votes of a majority of all configured nodes leads.
+ * and 9. A node that receives nothing from a leader for a random time increments its term, votes for itself and
+ * requests the votes of all others. A node grants one vote in a term, to the first candidate that asks, and answers
+ * when the vote is durable. A candidate becomes the leader once a majority of all configured nodes has voted for it.
+ * This guarantees at most one leader per term, even if messages are delayed, lost or duplicated, or nodes restart.
  *
- * <p>It guarantees at most one leader per term under any delay, loss, duplication and restart. T is the timeout; with
- * the setting {@code range} the time is drawn from [T, T + range] instead. The nodes that the scenario selects to start
- * the election become candidates without waiting for the first timeout. If heartbeats are disabled, a leader announces
- * itself once, and a node that knows a leader runs no election timer. Messages, with one node crashed and no split
- * vote: 3n-4.
+ * <p>The random time is drawn from [T, 2T], where T is the timeout, or from [T, T + range] if the scenario has the
+ * setting {@code range}. The nodes that the scenario selects to start the election become candidates without waiting
+ * for the first timeout. If heartbeats are disabled, a leader announces itself once, and a node that knows a leader
+ * runs no election timer. If one of n nodes has crashed and the votes are not split between candidates, an election
+ * takes 3n-4 messages.
  */
 public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
     private static final String STORE = "vote";
@@ -35,7 +36,7 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
         REJECTED
     }
 
-    /** One message; {@code granted} has a meaning in a VOTE only. */
+    /** A message of the election. {@code granted} says whether the vote is granted, and is used only in a VOTE. */
     public record Message(Kind kind, long term, boolean granted) implements CountedMessage {
         @Override
         public String type() {
@@ -117,7 +118,10 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
         ticket = host.persist(STORE, Value.rec("vote").with("term", term).with("votedFor", node));
     }
 
-    /** Called when a write has reached the disk; the first argument identifies the write. */
+    /**
+     * Called when a write has reached the disk. Once the newest vote is stored, this node sends it to the candidate or,
+     * if it voted for itself, requests the votes of the others.
+     */
     @Override
     public void durable(long written, Host<Message> current) {
         if (written != ticket || votedFor == null) {
@@ -213,7 +217,7 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
         }
     }
 
-    /** Returns the term: each term is one attempt to elect a leader. */
+    /** Returns the current term as the number of phases, because each term is one attempt to elect a leader. */
     @Override
     public long phases() {
         return term;

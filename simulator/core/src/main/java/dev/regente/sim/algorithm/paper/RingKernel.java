@@ -48,7 +48,10 @@ abstract class RingKernel extends AlgorithmKernel<RingMessage> {
         sendToSuccessor(new RingMessage.Elected(id));
     }
 
-    /** Passes an announcement on around the ring, and hands every other message to {@code handleMessage}. */
+    /**
+     * Accepts the announced winner and passes the announcement on, until it is back at the node that sent it first.
+     * Hands every other message to {@code handleMessage}.
+     */
     @Override
     public final void received(NodeId from, RingMessage message, Host<RingMessage> current) {
         if (!(message instanceof RingMessage.Elected elected)) {

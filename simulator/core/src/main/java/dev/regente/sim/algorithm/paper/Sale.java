@@ -4,8 +4,8 @@ import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Notice;
 
 /**
- * A client's request to record a sale, in the lab {@code log}. A client that gets no acknowledgement sends the same
- * sale again, to any node.
+ * A client's request to record a sale. It is used in the course exercise (lab) named {@code log}, in which students
+ * write a replicated log. A client that gets no acknowledgement sends the same sale again, to any node.
  *
  * @param id identifies the sale, such as {@code sale-07}
  */

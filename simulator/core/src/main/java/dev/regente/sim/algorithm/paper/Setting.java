@@ -13,21 +13,22 @@ import java.util.regex.Pattern;
 
 /**
  * The configuration of one node's kernel (a protocol state machine): the node's position in the cluster, its timeouts,
- * and the scenario's custom settings. A class that a scenario names with {@code class:...} must have a public
+ * and the scenario's custom settings. A kernel class that a scenario names with {@code class:...} must have a public
  * constructor whose only parameter is a {@code Setting}.
  *
  * @param self this node
- * @param nodes all nodes that take part, in the order of configuration, which is the direction of travel of a ring;
- *     shared by all kernels of a run and unmodifiable
+ * @param nodes all nodes that take part, in the order in which the scenario lists them. In a ring, messages travel in
+ *     this order. The list is unmodifiable, and shared by all kernels of a run
  * @param index the index of this node in {@code nodes}, from 0
  * @param starts whether this node begins an election as soon as its process starts
  * @param restarted whether this node has run before and is now restarting
  * @param initialLeader the node that all nodes accept as the leader at time 0, or null
- * @param timeoutNanos how long to wait for an answer that a live node sends at once
- * @param heartbeatNanos the period of the failure detector; 0 for none
- * @param settings the entries of {@code cluster.settings} in the scenario, by name; a list is YAML on one line. Methods
- *     such as {@link #number} convert them
- * @param neighbours the nodes to which this node has a link, in the order of configuration
+ * @param timeoutNanos how long to wait for an answer from a node before assuming that it has crashed
+ * @param heartbeatNanos the interval between heartbeats; 0 if heartbeats are off
+ * @param settings the entries of {@code cluster.settings} in the scenario, by name. Each value is text; a list looks
+ *     like {@code [a, b]}. Methods such as {@link #number} convert the text
+ * @param neighbours the nodes to which this node has a link, in the order of {@code nodes}; pass null if it has a link
+ *     to all other nodes
  */
 public record Setting(
         NodeId self,
@@ -73,7 +74,7 @@ public record Setting(
                 timeoutNanos,
                 heartbeatNanos,
                 settings,
-                null); // a list for each of a million nodes would not fit into memory
+                null); // means all other nodes; a list per node would not fit into memory in a huge cluster
     }
 
     /** Creates a setting without entries of {@code cluster.settings}. */
@@ -105,7 +106,7 @@ public record Setting(
      * @throws ScenarioException if it is not a duration
      */
     public long nanos(String name, long otherwise) {
-        return parseSettingOrDefault(name, otherwise, Units::nanos);
+        return parseSettingOrDefault(name, otherwise, Units::parseNanos);
     }
 
     /**
@@ -216,7 +217,7 @@ public record Setting(
         return Double.parseDouble(number) / (share ? 100 : 1);
     }
 
-    /** Returns the nodes to which this node has a link, in the order of configuration. */
+    /** Returns the nodes to which this node has a link, in the order of {@code nodes}. */
     @Override
     public List<NodeId> neighbours() {
         return neighbours == null ? others() : neighbours;
@@ -227,7 +228,7 @@ public record Setting(
         return nodes.size();
     }
 
-    /** Returns all nodes except this one, in the order of configuration. */
+    /** Returns all nodes except this one, in the order of {@code nodes}. */
     public List<NodeId> others() {
         return nodes.stream().filter(node -> !node.equals(self)).toList();
     }

@@ -8,13 +8,16 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.ElectionNotice;
 
 /**
- * The direct probe of SWIM: A. Das, I. Gupta, A. Motivala, <i>SWIM: Scalable Weakly-consistent Infection-style Process
- * Group Membership Protocol</i>, DSN 2002. In every period each node sends a ping to one other node, chosen at random,
- * and suspects it if it does not answer within half a period. A crashed node is first detected after 1 / (1 - (1 -
- * 1/(n-1))^(n-1)) periods on average, e/(e-1) in large groups. Each node sends one probe in a period, whatever the size
- * of the group.
+ * The direct probe of the failure detector SWIM: A. Das, I. Gupta, A. Motivala, <i>SWIM: Scalable Weakly-consistent
+ * Infection-style Process Group Membership Protocol</i>, DSN 2002. In every period, each node sends a ping to one other
+ * node, chosen at random, and suspects that node if it does not answer within half a period. So each node sends one
+ * probe per period, whatever the size of the group.
  *
- * <p>Leaves out indirect probes and the dissemination of membership changes: no message is lost here.
+ * <p>In a large group, a crashed node is first detected after about 1.58 periods on average, which is e/(e-1). For n
+ * nodes the exact average is 1 / (1 - (1 - 1/(n-1))^(n-1)).
+ *
+ * <p>This class assumes that no message is lost. It leaves out SWIM's indirect probes and its dissemination of
+ * membership changes.
  */
 public final class SwimProbe implements Kernel<SwimProbe.Message> {
     private static final String PERIOD = "PERIOD";

@@ -9,19 +9,21 @@ import java.util.stream.IntStream;
 
 /**
  * A randomized ring election that proceeds in rounds: each node draws a number and sends it around the ring, and knows
- * all numbers of a round before the next one begins. One of two rules selects the winner.
+ * all numbers of a round before the next round begins. One of two rules selects the winner.
  *
  * <ul>
  *   <li>{@link Rule#LARGEST_UNIQUE}: the synchronous form of Itai and Rodeh's algorithm that comes with the model
- *       checker PRISM. All nodes draw from 1 to K; the largest number that only one node drew wins. If there is none,
- *       all draw again. The expected number of rounds is 1 / P(some number is unique).
+ * checker PRISM. All nodes draw a number between 1 and a fixed limit; the largest number that only one node drew wins.
+ * If there is no such number, all draw again. The expected number of rounds is 1 divided by the probability that some
+ * number is unique.
  *   <li>{@link Rule#VOLUNTEER}: C. Lavault, G. Louchard, <i>Asymptotic analysis of a leader election algorithm</i>,
- *       Theoretical Computer Science 359, 2006. Each of the m remaining nodes volunteers with probability 1/m. If there
- *       are volunteers, only they remain. The expected number of rounds tends to 2.4417.
+ * Theoretical Computer Science 359, 2006. Each of the m remaining nodes volunteers with probability 1/m. If there are
+ * volunteers, only they remain, and a single volunteer wins. In a large ring, the expected number of rounds tends to
+ * 2.4417.
  * </ul>
  *
- * <p>Assumes FIFO links and no failures; all nodes take part, even if the scenario lets only some of them start the
- * election. Messages: n(n-1) in each round.
+ * <p>The algorithm assumes FIFO links and no failures. All n nodes take part, even if the scenario lets only some of
+ * them start the election. Each round takes n(n-1) messages.
  */
 public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
 
@@ -33,8 +35,8 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
 
     private final Rule rule;
     private final int numbers;
-    private final int[] drawn; // by distance against the direction of travel; index 0 is this node
-    private final boolean[] left; // whether the node still competes; same indexes
+    private final int[] drawn; // drawn[i] is the number of the node i hops behind this one; 0 is this node
+    private final boolean[] left; // left[i] is whether the node i hops behind this one still competes
     private int seen; // how many numbers of this round are known
     private int round;
     private boolean over;

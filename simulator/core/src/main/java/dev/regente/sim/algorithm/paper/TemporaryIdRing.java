@@ -4,14 +4,15 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * The base class of algorithms for a ring in one direction whose active nodes compare temporary ids in phases. A node
- * that receives its own temporary id has won: that id is the largest of all nodes that started the election. Inactive
- * nodes only forward messages.
+ * The base class of elections on a unidirectional ring that eliminate candidates in phases. A node that still competes
+ * is called active; the others only forward messages. Each active node holds a temporary id, which is at first its own
+ * id and may be replaced by an id that it receives. When a node receives the temporary id that it holds, the election
+ * is over: that id is the largest of all nodes that started the election, and the node whose real id it is wins.
  */
 abstract class TemporaryIdRing extends RingKernel {
     private final String firstType;
     private boolean active;
-    int held; // the temporary id t
+    int held; // the temporary id that this node holds
     long phases;
 
     /** Creates the state machine of one node; {@code firstType} is the type of the message that begins a phase. */

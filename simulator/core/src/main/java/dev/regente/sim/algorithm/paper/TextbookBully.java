@@ -10,20 +10,26 @@ import java.util.List;
 
 /**
  * Bully as in textbooks (Tanenbaum and van Steen; Coulouris et al.), after H. Garcia-Molina, 1982. A node asks all
- * higher nodes (ELECTION). If a higher node answers (OK), the asking node waits for the COORDINATOR message; if no node
- * answers within the time T1, the asking node becomes the leader and announces that to all lower nodes (COORDINATOR).
+ * higher nodes (ELECTION). If a higher node answers (OK), the asking node waits up to the time T2 for the COORDINATOR
+ * message. If no node answers within the time T1, the asking node becomes the leader and announces that to all lower
+ * nodes (COORDINATOR).
  *
- * <p>Assumes a bound on delays, reliable links and correct crash detection. T1 is the timeout, and must be at least two
- * delays; T2, the wait for the COORDINATOR message, is twice that. A node holds one election at a time. After a node
- * has learned who the coordinator is, late ELECTION messages do not make that node start a second election for the time
- * T1. Without this rule, the message counts would exceed those in the textbooks. Messages, if the highest node has
- * crashed and node i starts: (n-i)^2 + n-2 sent, whatever the delays within the bound.
+ * <p>The algorithm assumes a bound on message delays, reliable links and correct crash detection. T1 is the timeout,
+ * and must be at least twice the longest delay; T2 is twice T1.
+ *
+ * <p>A node holds one election at a time. After it has learned who the coordinator is, it lets the time T1 pass before
+ * a late ELECTION message can make it start a second election. Without this rule, the message counts would exceed those
+ * in the textbooks. If the highest of n nodes has crashed and node i starts, the nodes send (n-i)^2 + n-2 messages, for
+ * any delays within the bound.
  *
  * <p>With the setting {@code form: coulouris}, a node that notices the failure of the leader right above it knows that
- * no higher node is running, and announces itself at once: n-2 messages.
+ * no higher node is running, and announces itself at once. That takes only n-2 messages.
  */
 public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> {
-    /** The name of the setting that chooses the form of the algorithm. */
+    /**
+     * The name of the entry in {@code cluster.settings} that chooses the variant: {@code tanenbaum} (the default) or
+     * {@code coulouris}.
+     */
     public static final String FORM = "form";
 
     /** The variant in which a node skips the election if it knows that all higher nodes have crashed. */
@@ -61,8 +67,8 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
     private final List<NodeId> lower;
     private final boolean skipsKnownDead;
     private Phase phase = Phase.IDLE;
-    private boolean held; // whether this node has held an election in this round of elections
-    private boolean settled; // whether the coordinator of this round is known
+    private boolean held; // whether this node has started its own election since the previous one was settled
+    private boolean settled; // whether this node has learned the coordinator within the last T1
 
     /** Creates the state machine of the node that {@code setting} describes. */
     public TextbookBully(Setting setting) {
@@ -86,8 +92,9 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
     }
 
     /**
-     * Reacts to the failure of the leader {@code failed}, which is null if no leader was known. All nodes above a
-     * leader must have failed before it won, so the node directly below it may skip the election.
+     * Starts an election because the leader {@code failed} has crashed; {@code failed} is null if no leader was known.
+     * In the variant of Coulouris, the node directly below that leader takes over without an election, because all
+     * higher nodes must already have failed when that leader won.
      */
     private void onLeaderFailed(NodeId failed) {
         if (skipsKnownDead && !higher.isEmpty() && higher.get(0).equals(failed)) {
@@ -98,7 +105,7 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
         }
     }
 
-    /** Handles a request from the application or the scenario. */
+    /** Starts an election if the scenario requests one. Other requests are ignored. */
     @Override
     public void asked(Ask ask, Host<Message> current) {
         if (ask instanceof ClassicRing.Start) {

@@ -3,8 +3,10 @@ package dev.regente.sim.algorithm.paper;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * The base class of the ring elections of Peterson and of Dolev, Klawe and Rodeh. In each phase an active node compares
- * its temporary id t with the two ids that it receives, first a and then b.
+ * The base class of the ring elections of Peterson and of Dolev, Klawe and Rodeh. A node that still competes is called
+ * active, and holds a temporary id, which is at first its own id. In each phase, an active node receives two ids from
+ * its predecessor, first {@code a} and then {@code b}, and compares them with its temporary id to decide whether it
+ * stays active.
  */
 abstract class TwoIdRing extends TemporaryIdRing {
     private final String secondType;
@@ -19,7 +21,10 @@ abstract class TwoIdRing extends TemporaryIdRing {
     /** Returns the id that a node sends after it has received the first id of a phase, {@code a}. */
     abstract int secondIdToSend(int a);
 
-    /** Returns whether a node that has received both ids stays active, with {@code a} as its temporary id. */
+    /**
+     * Returns whether a node that has received both ids of a phase stays active. If it does, {@code a} becomes its
+     * temporary id.
+     */
     abstract boolean staysActive(int a, int b);
 
     @Override

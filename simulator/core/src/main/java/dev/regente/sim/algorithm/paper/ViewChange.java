@@ -10,14 +10,16 @@ import java.util.TreeSet;
 
 /**
  * The view change of B. Liskov and J. Cowling, <i>Viewstamped Replication Revisited</i>, MIT-CSAIL-TR-2012-021, without
- * the log. Each view has a fixed leader: nodes take turns in the order of configuration, and the first leads view 1. A
- * node that receives nothing from the leader changes to the next view and tells all others (STARTVIEWCHANGE). A node
- * that receives STARTVIEWCHANGE from f = floor((n-1)/2) others tells the leader of the new view (DOVIEWCHANGE). When
- * the new leader has f+1 DOVIEWCHANGE messages, including its own, it starts to lead (STARTVIEW).
+ * the log. A view is a numbered period with a fixed leader, like a term. The n nodes lead the views in turn, in the
+ * order in which they are configured, and the first node leads view 1.
  *
- * <p>The number of the view is durable before it is sent, whereas the paper relies on its recovery protocol instead. A
- * node that restarts changes to the next view, so that no node becomes the leader twice in one view. After a crash of
+ * <p>A node that receives nothing from the leader changes to the next view and tells all others (STARTVIEWCHANGE). A
+ * node that receives STARTVIEWCHANGE from f = floor((n-1)/2) others tells the leader of the new view (DOVIEWCHANGE).
+ * When the new leader has f+1 DOVIEWCHANGE messages, including its own, it starts to lead (STARTVIEW). After a crash of
  * the leader, the view change takes (n-1)^2 + 2n-3 messages if all other nodes take part.
+ *
+ * <p>Unlike in the paper, which relies on a recovery protocol, a node writes a view number to disk before it sends that
+ * number. A node that restarts changes to the next view, so that no node becomes the leader twice in one view.
  */
 public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
     private static final String STORE = "view";
@@ -32,7 +34,7 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
         HEARTBEAT
     }
 
-    /** A message of a view. */
+    /** A message of the protocol, with the number of the view that it belongs to. */
     public record Message(Kind kind, long view) implements CountedMessage {
         @Override
         public String type() {
@@ -66,10 +68,11 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
         f = (setting.size() - 1) / 2;
     }
 
-    private NodeId leaderOf(long number) {
+    private NodeId findLeaderOfView(long number) {
         return setting.nodes().get((int) Math.floorMod(number - 1, (long) setting.size()));
     }
 
+    /** Returns the number of the current view, because each view is one attempt to choose a leader. */
     @Override
     public long phases() {
         return view;
@@ -101,12 +104,12 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
     /** Begins normal operation in the current view. */
     private void enterView() {
         normal = true;
-        if (leaderOf(view).equals(self)) {
+        if (findLeaderOfView(view).equals(self)) {
             host.stopTimer(SILENT);
             lead(view);
             scheduleHeartbeat();
         } else {
-            follow(leaderOf(view));
+            follow(findLeaderOfView(view));
             startSilenceTimer();
         }
     }
@@ -156,10 +159,10 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
         }
         if (!sentDoViewChange && changing.size() >= f) {
             sentDoViewChange = true;
-            if (leaderOf(view).equals(self)) {
+            if (findLeaderOfView(view).equals(self)) {
                 ready.add(self);
             } else {
-                host.send(leaderOf(view), new Message(Kind.DOVIEWCHANGE, view));
+                host.send(findLeaderOfView(view), new Message(Kind.DOVIEWCHANGE, view));
             }
         }
         if (ready.contains(self) && ready.size() > f) {

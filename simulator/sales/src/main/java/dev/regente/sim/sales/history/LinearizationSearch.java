@@ -17,19 +17,21 @@ import java.util.function.UnaryOperator;
  * answer. A request without an answer takes effect at any moment after its start, or never. If one request is answered
  * at the same instant at which another starts, the two count as concurrent.
  *
- * <p>The search runs on one thread, and depends only on its input. It extends partial orders, which here are prefixes
- * of a possible linearization. Its budget is the maximum number of partial orders that it may visit. If the budget is
- * exceeded, the outcome is {@code UNKNOWN}; otherwise the result is exact. Time and memory grow with the budget.
+ * <p>The search builds a prefix of a possible linearization, one request at a time, and backtracks when no request can
+ * follow. Its budget is the maximum number of prefixes that it may visit. If the budget is exceeded, the outcome is
+ * {@code UNKNOWN}; otherwise the result is exact. Time and memory grow with the budget. The search runs on one thread,
+ * and depends only on its input.
  *
  * @param <S> the state of the system that the requests act on; an immutable value with {@code equals}
  */
 final class LinearizationSearch<S> {
-    /** The time of an answer that did not arrive. */
+    /** The value of {@code endNanos} for a request that was never answered. */
     static final long NEVER = Long.MAX_VALUE;
 
     /**
      * A request.
      *
+     * @param what the caller's description of the request, which the search does not use
      * @param startNanos the time when it was sent
      * @param endNanos the time of its answer; {@link #NEVER} if there was none
      * @param effect returns the state after the request, or null if the request's answer is impossible in the given
@@ -44,23 +46,23 @@ final class LinearizationSearch<S> {
     /**
      * The result of a search.
      *
-     * @param tried the number of partial orders visited
-     * @param stuck if there is no linearization, the requests that had to come next after the longest partial order but
-     *     whose answers were impossible at that point
-     * @param state the state after the longest partial order
+     * @param tried the number of prefixes visited
+     * @param stuck if there is no linearization, the requests that had to come next after the longest prefix but whose
+     *     answers were impossible at that point
+     * @param state the state after the longest prefix
      */
     record Result<S>(Outcome outcome, int tried, List<Call<S>> stuck, S state) {}
 
     private record VisitedState<S>(BitSet done, S state) {}
 
-    /** A partial order, and the requests that may follow it. */
-    private static final class Step<S> {
+    /** A prefix of a possible linearization: its last request, the state after it, and the requests that may follow. */
+    private static final class Prefix<S> {
         final S state;
         final int call;
         final List<Integer> candidates;
         int position;
 
-        Step(S state, int call, List<Integer> candidates) {
+        Prefix(S state, int call, List<Integer> candidates) {
             this.state = state;
             this.call = call;
             this.candidates = candidates;
@@ -72,7 +74,7 @@ final class LinearizationSearch<S> {
     private final Set<VisitedState<S>> tried = new HashSet<>();
     private int unplaced;
     private int fewestUnplaced = Integer.MAX_VALUE;
-    private Step<S> longest;
+    private Prefix<S> longest;
 
     private LinearizationSearch(List<Call<S>> history) {
         calls = new ArrayList<>(history);
@@ -83,17 +85,17 @@ final class LinearizationSearch<S> {
     /**
      * Searches for a linearization.
      *
-     * @param budget the maximum number of partial orders to visit
+     * @param budget the maximum number of prefixes to visit
      */
-    static <S> Result<S> check(List<Call<S>> history, S initial, int budget) {
+    static <S> Result<S> findLinearization(List<Call<S>> history, S initial, int budget) {
         return new LinearizationSearch<S>(history).search(initial, budget);
     }
 
     private Result<S> search(S initial, int budget) {
-        Deque<Step<S>> path = new ArrayDeque<>();
-        path.push(new Step<>(initial, -1, findCandidates()));
+        Deque<Prefix<S>> path = new ArrayDeque<>();
+        path.push(new Prefix<>(initial, -1, findCandidates()));
         while (!path.isEmpty()) {
-            Step<S> top = path.peek();
+            Prefix<S> top = path.peek();
             if (unplaced < fewestUnplaced) {
                 fewestUnplaced = unplaced;
                 longest = top;
@@ -106,9 +108,9 @@ final class LinearizationSearch<S> {
             }
             if (top.position == top.candidates.size()) {
                 path.pop();
-                undo(top.call);
+                removeRequestFromPrefix(top.call);
             } else {
-                Step<S> extended = append(top, top.candidates.get(top.position++));
+                Prefix<S> extended = tryAppendRequest(top, top.candidates.get(top.position++));
                 if (extended != null) {
                     path.push(extended);
                 }
@@ -128,10 +130,10 @@ final class LinearizationSearch<S> {
     }
 
     /**
-     * Appends a request to a partial order. Returns null if the request's answer is impossible at that point, or if the
-     * resulting state was visited before.
+     * Appends a request to a prefix, and returns the longer prefix. Returns null if the request's answer is impossible
+     * at that point, or if the longer prefix need not be explored, for example because its state was visited before.
      */
-    private Step<S> append(Step<S> from, int index) {
+    private Prefix<S> tryAppendRequest(Prefix<S> from, int index) {
         Call<S> call = calls.get(index);
         S after = call.effect().apply(from.state);
         // A request without an answer and without an effect may as well be left out.
@@ -144,10 +146,10 @@ final class LinearizationSearch<S> {
             return null;
         }
         unplaced -= call.isAnswered() ? 1 : 0;
-        return new Step<>(after, index, findCandidates());
+        return new Prefix<>(after, index, findCandidates());
     }
 
-    private void undo(int index) {
+    private void removeRequestFromPrefix(int index) {
         if (index >= 0) {
             done.clear(index);
             unplaced += calls.get(index).isAnswered() ? 1 : 0;

@@ -33,7 +33,7 @@ public record SaleCall(
         VOID,
         /** Read this sale. */
         LOOK,
-        /** Return the number and sum of all valid sales. */
+        /** Return the number and sum of all sales that are not voided. */
         TOTAL
     }
 
@@ -41,7 +41,7 @@ public record SaleCall(
     public enum Answer {
         /** This request recorded or voided the sale. */
         DONE,
-        /** An earlier request did the same, with the same content. */
+        /** An earlier request had already recorded or voided the sale, with the same content. */
         REPEAT,
         /** The id belongs to a sale with other content. */
         OTHER_CONTENT,
@@ -51,7 +51,7 @@ public record SaleCall(
         VOIDED,
         /** There is no such sale. */
         ABSENT,
-        /** The answer is the total. */
+        /** The service returned the total, which is in {@code count} and {@code cents}. */
         SUM,
         /** There was no answer: the request may have taken effect at any later moment, or never. */
         NONE
@@ -74,7 +74,7 @@ public record SaleCall(
         return new SaleCall(client, Request.LOOK, sale, cents, 0, answer, startNanos, endNanos);
     }
 
-    /** Creates an answered request for the number and sum of all valid sales. */
+    /** Creates an answered request for the number and sum of all sales that are not voided. */
     public static SaleCall ofTotal(String client, long count, long cents, long startNanos, long endNanos) {
         return new SaleCall(client, Request.TOTAL, "", cents, count, Answer.SUM, startNanos, endNanos);
     }

@@ -16,17 +16,15 @@ import java.util.function.ToLongFunction;
  * linearizability search finds every wrong count.
  */
 final class SaleCountCheck {
-    /**
-     * For each sale, the earliest time at which a response proved that the sale was recorded. {@link #requested} holds,
-     * for each sale, the start time of the first request that may have recorded it. Both arrays are sorted.
-     */
+    /** For each sale, the earliest time at which a response proved that the sale was recorded. The array is sorted. */
     private final long[] recorded;
 
+    /** For each sale, the start time of the first request that may have recorded the sale. The array is sorted. */
     private final long[] requested;
 
     SaleCountCheck(Collection<List<SaleCall>> sales) {
         recorded = findEarliestTimes(sales, SaleCall::provesRecorded, SaleCall::endNanos);
-        // The answer REPEAT means that an earlier request had recorded the sale.
+        // A request with the answer REPEAT is left out, because an earlier request had already recorded the sale.
         requested = findEarliestTimes(
                 sales,
                 call -> call.request() == Request.RECORD
@@ -43,7 +41,7 @@ final class SaleCountCheck {
                 .toArray();
     }
 
-    /** Returns a sentence for each count that cannot be right. */
+    /** Checks the counts in the given answered requests, and returns a message for each count that cannot be right. */
     List<String> findViolations(List<SaleCall> counts) {
         List<String> faults = new ArrayList<>();
         List<SaleCall> byAnswer = counts.stream()

@@ -13,16 +13,19 @@ import java.util.function.UnaryOperator;
  * sequential order of the requests explains every answer, and respects the order of requests that did not overlap. In a
  * linearizable history no acknowledged sale is lost or duplicated.
  *
- * <p>Sales are independent, so a history without totals is checked one sale at a time. A request for the total reads
- * all sales at one moment, so a history with totals is also checked as a whole. That check is too expensive for long
- * histories. They therefore record only the number of sales in each total, which {@link SaleCountCheck} checks cheaply.
+ * <p>Sales are independent, so the history is checked one sale at a time. A request for the total reads all sales at
+ * one moment, so a history with such requests is also checked as a whole. That check is too expensive for a long
+ * history. In that case, the caller should add each total with only its number of sales, and with {@link
+ * SaleCall#UNKNOWN_AMOUNT} as its sum. {@link SaleCountCheck} checks these numbers cheaply.
  *
- * <p>Thread-safe. A check uses time and memory up to its budget, and reports if the budget was not enough.
+ * <p>This class is thread-safe. Each check has a budget that limits its time and memory, and reports {@link
+ * Outcome#UNKNOWN} if the budget was not enough.
  */
 public final class SalesHistory {
     /**
-     * The default budget of a check, which is the maximum number of partial orders (prefixes of a possible sequential
-     * order) to visit. The budget applies separately to each sale and to the whole history.
+     * The default budget of a check. A check builds a sequential order one request at a time, and the budget is the
+     * maximum number of such incomplete orders that it may try. The budget applies separately to each sale and to the
+     * whole history.
      */
     public static final int BUDGET = 200_000;
 
@@ -47,7 +50,7 @@ public final class SalesHistory {
      *
      * @param faults one line for each violation, and for each search that exceeded the budget, with the requests
      *     involved
-     * @param tried the number of partial orders visited
+     * @param tried the number of incomplete sequential orders that the check tried
      */
     public record Judgement(Outcome outcome, List<String> faults, long tried) {
         public Judgement {
@@ -56,11 +59,11 @@ public final class SalesHistory {
     }
 
     /** The state of one sale. */
-    private record Entry(boolean exists, long cents, boolean voided) {
-        static final Entry ABSENT = new Entry(false, 0, false);
+    private record SaleState(boolean exists, long cents, boolean voided) {
+        static final SaleState ABSENT = new SaleState(false, 0, false);
 
         /** Returns the state after the request, or null if the request's answer is impossible in this state. */
-        Entry apply(SaleCall call) {
+        SaleState apply(SaleCall call) {
             boolean fits =
                     switch (call.answer()) {
                         case DONE -> call.request() == SaleCall.Request.RECORD ? !exists : exists && !voided;
@@ -76,8 +79,8 @@ public final class SalesHistory {
                 return null;
             }
             return switch (call.request()) {
-                case RECORD -> exists ? this : new Entry(true, call.cents(), false);
-                case VOID -> exists ? new Entry(true, cents, true) : this;
+                case RECORD -> exists ? this : new SaleState(true, call.cents(), false);
+                case VOID -> exists ? new SaleState(true, cents, true) : this;
                 case LOOK, TOTAL -> this;
             };
         }
@@ -88,17 +91,17 @@ public final class SalesHistory {
     }
 
     /** The state of all sales. The map is never changed. */
-    private record AllSalesState(Map<String, Entry> sales, long count, long cents) {
+    private record AllSalesState(Map<String, SaleState> sales, long count, long cents) {
         AllSalesState apply(SaleCall call) {
             if (call.request() == SaleCall.Request.TOTAL) {
                 return call.count() == count && call.cents() == cents ? this : null;
             }
-            Entry before = sales.getOrDefault(call.sale(), Entry.ABSENT);
-            Entry after = before.apply(call);
+            SaleState before = sales.getOrDefault(call.sale(), SaleState.ABSENT);
+            SaleState after = before.apply(call);
             if (after == null || after.equals(before)) {
                 return after == null ? null : this;
             }
-            Map<String, Entry> changed = new HashMap<>(sales);
+            Map<String, SaleState> changed = new HashMap<>(sales);
             changed.put(call.sale(), after);
             int sign = after.voided() ? -1 : 1;
             return new AllSalesState(changed, count + sign, cents + sign * after.cents());
@@ -127,7 +130,7 @@ public final class SalesHistory {
         return all;
     }
 
-    /** Returns the ids of all sales in requests. */
+    /** Returns the ids of all sales that occur in at least one request. */
     public synchronized List<String> saleIds() {
         return List.copyOf(bySale.keySet());
     }
@@ -145,28 +148,30 @@ public final class SalesHistory {
     }
 
     /**
-     * Checks the history.
+     * Checks whether the history is linearizable.
      *
-     * @param budget the maximum number of partial orders to visit for each sale, and for the whole history
+     * @param budget the maximum number of incomplete sequential orders to try for each sale, and for the whole history
      */
     public synchronized Judgement checkLinearizability(int budget) {
-        Verdicts verdicts = new Verdicts();
-        bySale.forEach((sale, calls) -> verdicts.add(
+        ResultCollector verdicts = new ResultCollector();
+        bySale.forEach((sale, calls) -> verdicts.addSearchResult(
                 "sale " + sale,
                 calls,
-                LinearizationSearch.check(
+                LinearizationSearch.findLinearization(
                         calls.stream()
-                                .map(call -> SalesHistory.<Entry>toSearchCall(call, entry -> entry.apply(call)))
+                                .map(call -> SalesHistory.<SaleState>toSearchCall(call, entry -> entry.apply(call)))
                                 .toList(),
-                        Entry.ABSENT,
+                        SaleState.ABSENT,
                         budget)));
         if (!totals.isEmpty() && verdicts.worst == Outcome.OK) {
             List<Call<AllSalesState>> all = new ArrayList<>();
             bySale.values()
                     .forEach(calls -> calls.forEach(call -> all.add(toSearchCall(call, book -> book.apply(call)))));
             totals.forEach(call -> all.add(toSearchCall(call, book -> book.apply(call))));
-            verdicts.add(
-                    "all sales", List.of(), LinearizationSearch.check(all, new AllSalesState(Map.of(), 0, 0), budget));
+            verdicts.addSearchResult(
+                    "all sales",
+                    List.of(),
+                    LinearizationSearch.findLinearization(all, new AllSalesState(Map.of(), 0, 0), budget));
         }
         new SaleCountCheck(bySale.values()).findViolations(counts).forEach(verdicts::addViolation);
         return new Judgement(verdicts.worst, verdicts.faults, verdicts.tried);
@@ -177,7 +182,8 @@ public final class SalesHistory {
         return new Call<>(call, call.startNanos(), answered ? call.endNanos() : LinearizationSearch.NEVER, effect);
     }
 
-    private static final class Verdicts {
+    /** Combines the results of several searches into the worst outcome and a list of messages. */
+    private static final class ResultCollector {
         private Outcome worst = Outcome.OK;
         private final List<String> faults = new ArrayList<>();
         private long tried;
@@ -187,7 +193,7 @@ public final class SalesHistory {
             faults.add(fault);
         }
 
-        void add(String what, List<SaleCall> calls, LinearizationSearch.Result<?> result) {
+        void addSearchResult(String what, List<SaleCall> calls, LinearizationSearch.Result<?> result) {
             tried += result.tried();
             if (result.outcome() == Outcome.OK) {
                 return;

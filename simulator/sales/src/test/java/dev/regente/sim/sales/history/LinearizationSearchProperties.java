@@ -52,7 +52,7 @@ class LinearizationSearchProperties {
         Statistics.label("no order").collect(!exists).coverage(tries -> tries.check(true)
                 .percentage(share -> share >= 15));
 
-        assertThat(LinearizationSearch.check(calls, 0, 1_000_000).outcome())
+        assertThat(LinearizationSearch.findLinearization(calls, 0, 1_000_000).outcome())
                 .as("%s", calls)
                 .isEqualTo(exists ? Outcome.OK : Outcome.VIOLATED);
     }

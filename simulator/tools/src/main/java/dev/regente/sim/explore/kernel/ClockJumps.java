@@ -43,8 +43,9 @@ final class ClockJumps {
     }
 
     /**
-     * Returns the number of possible outcomes of a clock jump. In the index of an outcome, bit i is set if the clock of
-     * node i runs fast.
+     * Returns the number of possible outcomes of a clock jump: one without drift, and otherwise one for each
+     * combination of fast and slow clocks. The outcomes are numbered from 0. Bit i of an outcome's number is set if the
+     * clock of node i runs fast.
      */
     int outcomeCount() {
         return driftNanos > 0 ? 1 << nodes.size() : 1;
@@ -54,7 +55,8 @@ final class ClockJumps {
         return ((outcome >>> node) & 1) != 0;
     }
 
-    long jumpNanos(int node, int outcome) {
+    /** Returns by how much the clock of the node with the given index advances in the given outcome of a jump. */
+    long clockAdvanceNanos(int node, int outcome) {
         return jumpNanos + (isFast(node, outcome) ? driftNanos : -driftNanos);
     }
 

@@ -3,12 +3,12 @@ package dev.regente.sim.explore.kernel;
 import java.util.List;
 
 /**
- * The state of a cluster at one moment. The model checker may begin from a snapshot instead of from newly started
- * nodes.
+ * The state of a cluster at one moment. The model checker can begin its search from such a snapshot, instead of from
+ * newly started nodes.
  *
  * @param nodes the state of each node, in the order of {@link ExploredCluster#nodes}
  * @param messages the messages in flight
- * @param memory the history that the property checks have accumulated so far; see {@link StateChecks}
+ * @param memory what the property checks ({@link StateChecks}) remember about the steps before the snapshot
  */
 public record ClusterSnapshot(List<NodeState> nodes, List<Sent> messages, Object memory) {
     /** Copies the lists. */

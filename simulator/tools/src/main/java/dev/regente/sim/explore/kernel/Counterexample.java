@@ -7,20 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A sequence of actions that violates a property, with all events and messages, ready to be displayed. Each action is a
- * {@link Turn}, and the last one causes the violation. Events are ordered but have no timestamps, because in the model
- * checker, clocks advance only by explicit jumps.
+ * A sequence of actions that the model checker has found to violate a property, with all events and messages, ready to
+ * be displayed. Each action is described by a {@link ExecutedAction}, and the last action causes the violation. Events are
+ * ordered but have no timestamps, because the model checker does not simulate the passing of time; its clocks advance
+ * only by explicit jumps.
  *
  * @param nodes all nodes, in the order of configuration
  * @param begin the state of each node before the first action, in the same order
  * @param underWay the messages in flight before the first action
+ * @param turns the actions, in order
  */
 public record Counterexample(
         List<NodeId> nodes,
         BrokenProperty violation,
         List<NodeState> begin,
         List<NumberedMessage> underWay,
-        List<Turn> turns) {
+        List<ExecutedAction> turns) {
     /** Copies the lists. */
     public Counterexample {
         nodes = List.copyOf(nodes);
@@ -45,24 +47,27 @@ public record Counterexample(
      * @param received the message that was received or lost; null if there was none
      * @param sent the messages that were sent, in order
      */
-    public record Turn(String words, Step step, NumberedMessage received, List<NumberedMessage> sent) {
+    public record ExecutedAction(String words, Step step, NumberedMessage received, List<NumberedMessage> sent) {
         /** Copies the list. */
-        public Turn {
+        public ExecutedAction {
             sent = List.copyOf(sent);
         }
     }
 
-    /** Executes the steps that led to a violation again, and records all events and messages. */
+    /**
+     * Creates the counterexample for a violation that the model checker found. To do so, it executes the steps that led
+     * to the violation again, and records all events and messages.
+     */
     public static Counterexample of(KernelModel model, ViolationPath<SystemState> finding) {
         List<NodeState> begin = new ArrayList<>();
         for (int node = 0; node < model.nodes().size(); node++) {
-            begin.add(finding.start().node(node).state);
+            begin.add(finding.start().nodeAt(node).state);
         }
         MessageTracker numbering = new MessageTracker(model);
         finding.start().messages.all().forEach(numbering::recordSent);
         List<NumberedMessage> underWay = List.copyOf(numbering.waiting);
         List<String> words = finding.describeSteps(model);
-        List<Turn> turns = new ArrayList<>();
+        List<ExecutedAction> turns = new ArrayList<>();
         SystemState state = finding.start();
         for (int i = 0; i < words.size(); i++) {
             turns.add(numbering.replayTurn(words.get(i), state, finding.steps().get(i)));
@@ -96,10 +101,10 @@ public record Counterexample(
             return sent;
         }
 
-        Turn replayTurn(String words, SystemState before, ViolationPath.Step<SystemState> taken) {
+        ExecutedAction replayTurn(String words, SystemState before, ViolationPath.Step<SystemState> taken) {
             KernelAction action = (KernelAction) taken.action();
             if (action.kind() == Step.Kind.TICK) {
-                return new Turn(words, null, null, List.of());
+                return new ExecutedAction(words, null, null, List.of());
             }
             Step step = model.computeSteps(before, action).stream()
                     .filter(each -> each.choice().equals(taken.outcome().choice()))
@@ -111,13 +116,13 @@ public record Counterexample(
                 sent.add(recordSent(
                         model.internMessage(action.node(), model.nodes().indexOf(each.to()), each.message())));
             }
-            return new Turn(words, step, received, sent);
+            return new ExecutedAction(words, step, received, sent);
         }
 
         /**
-         * Finds the message that an action receives, and removes it from the messages in flight unless it can be
-         * delivered again. Among equal messages, picks the oldest. If the network can redeliver messages, picks the
-         * newest instead.
+         * Returns the message that the given action receives or loses. The message is removed from the messages in
+         * flight, unless it can be delivered again. If several equal messages are in flight, the oldest is chosen,
+         * except in a network that can redeliver messages, where the newest is chosen.
          */
         private NumberedMessage takeReceivedMessage(KernelAction action) {
             NumberedMessage found = null;

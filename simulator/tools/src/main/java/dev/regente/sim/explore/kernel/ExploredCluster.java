@@ -30,11 +30,12 @@ public interface ExploredCluster {
     }
 
     /** Returns the checks of the properties that must hold. */
-    StateChecks checks();
+    StateChecks propertyChecks();
 
     /**
-     * Returns whether a kernel's state is within the exploration's limits, such as the highest term. States beyond the
-     * limits are not explored, so none of them may lead back to a state within the limits.
+     * Returns whether a kernel's state is within the limits of the exploration, such as the highest term. The model
+     * checker does not continue from a state beyond the limits. The limits must therefore be chosen so that a kernel
+     * can never return from such a state to a state within them; otherwise the search would miss states.
      */
     default boolean isWithinBounds(Kernel<?> kernel) {
         return true;
@@ -81,17 +82,21 @@ public interface ExploredCluster {
     }
 
     /**
-     * Returns the requests that the application may make to a node. The order of the list must depend only on the
-     * arguments.
+     * Returns the requests that the simulated application may make to a node. Calls with the same arguments must return
+     * the requests in the same order.
+     *
+     * @param application the current state of the application
+     * @param node the zero-based index of the node
      */
-    default List<Asking> listRequests(Object application, int node, NodeState state) {
+    default List<PossibleRequest> listRequests(Object application, int node, NodeState state) {
         return List.of();
     }
 
     /**
-     * A request that the application can make, with the application's state after making it.
+     * A request that the application can make to a node.
      *
-     * @param after the state of the application afterwards
+     * @param ask the request
+     * @param after the state of the application after it has made the request
      */
-    record Asking(Ask ask, Object after) {}
+    record PossibleRequest(Ask ask, Object after) {}
 }

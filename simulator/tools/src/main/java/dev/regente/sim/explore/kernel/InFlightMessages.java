@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The messages in flight in one state of the model checker. The collection is immutable and sorted, so that equal sets
- * of messages give equal states. It is sorted by receiver and then by hash; in a FIFO network, by receiver, sender and
- * order of sending.
+ * The messages that have been sent but not yet received, in one state of the model checker. The collection is
+ * immutable. It is kept sorted, so that two states with the same messages are equal.
+ *
+ * <p>Messages are normally sorted by receiver and then by hash. In a FIFO network they are sorted by receiver, then by
+ * sender, and then by the order of sending.
  */
 final class InFlightMessages {
     private static final int SPARE_CAPACITY = 16;
@@ -30,7 +32,7 @@ final class InFlightMessages {
         return new InFlightMessages(network);
     }
 
-    InFlightMessages with(List<InFlightMessage> sent) {
+    InFlightMessages withAdded(List<InFlightMessage> sent) {
         if (sent.isEmpty()) {
             return this;
         }
@@ -38,7 +40,7 @@ final class InFlightMessages {
         more.addAll(List.of(all));
         for (InFlightMessage message : sent) {
             int at = 0;
-            while (at < more.size() && !isBefore(message, more.get(at))) {
+            while (at < more.size() && !sortsBefore(message, more.get(at))) {
                 at++;
             }
             boolean known = at > 0 && more.get(at - 1).equals(message);
@@ -49,7 +51,7 @@ final class InFlightMessages {
         return new InFlightMessages(network, more.toArray(InFlightMessage[]::new));
     }
 
-    private boolean isBefore(InFlightMessage one, InFlightMessage other) {
+    private boolean sortsBefore(InFlightMessage one, InFlightMessage other) {
         if (one.to() != other.to()) {
             return one.to() < other.to();
         }

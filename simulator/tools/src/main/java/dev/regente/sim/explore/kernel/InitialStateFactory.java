@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates the initial state for the model checker. The startup of the processes is not explored, so all its writes are
- * made durable at once. Its messages are delivered too, if {@link ExploredCluster#deliversStartupMessagesFirst} is
- * true.
+ * Creates the state from which the model checker starts: either a newly started cluster, or a snapshot of a recorded
+ * run.
+ *
+ * <p>The model checker does not explore the startup of the processes. This class therefore makes all writes of the
+ * startup durable at once. If {@link ExploredCluster#deliversStartupMessagesFirst} is true, it also delivers the
+ * messages that are sent during the startup.
  */
 record InitialStateFactory(KernelModel model, ExploredCluster cluster, Network network) {
     private static final int MAX_MESSAGES = 10_000;
@@ -22,14 +25,14 @@ record InitialStateFactory(KernelModel model, ExploredCluster cluster, Network n
 
     /** Returns the state in which all processes run and are connected. */
     SystemState createStartedState() {
-        CachedNode[] nodes = new CachedNode[nodeCount()];
+        CachedNodeState[] nodes = new CachedNodeState[nodeCount()];
         for (int node = 0; node < nodeCount(); node++) {
             nodes[node] = model.internNode(node, NodeState.createDown(0, 0, 0, FIRST_NANOS, Map.of()));
         }
         SystemState state = createState(
                 nodes,
                 InFlightMessages.empty(network),
-                CheckerState.of(cluster.checks().initialMemory()));
+                HashedState.of(cluster.propertyChecks().initialMemory()));
         for (int node = 0; node < nodeCount(); node++) {
             if (!cluster.initiallyDownNodes().contains(cluster.nodes().get(node))) {
                 state = applyAndSync(state, model.createStartAction(state, node));
@@ -41,12 +44,12 @@ record InitialStateFactory(KernelModel model, ExploredCluster cluster, Network n
         return (cluster.deliversStartupMessagesFirst() ? deliverAll(state) : state).withCountersReset();
     }
 
-    private SystemState createState(CachedNode[] nodes, InFlightMessages messages, CheckerState checks) {
+    private SystemState createState(CachedNodeState[] nodes, InFlightMessages messages, HashedState checks) {
         return new SystemState(
                 nodes,
                 messages,
                 checks,
-                CheckerState.of(cluster.initialApplicationState()),
+                HashedState.of(cluster.initialApplicationState()),
                 new byte[Bound.values().length]);
     }
 
@@ -54,9 +57,9 @@ record InitialStateFactory(KernelModel model, ExploredCluster cluster, Network n
         SystemState now = state;
         for (int node = 0; node < nodeCount(); node++) {
             for (int peer = 0; peer < nodeCount(); peer++) {
-                NodeState here = now.node(node).state;
+                NodeState here = now.nodeAt(node).state;
                 boolean knows = ((here.links() >> peer) & 1) != 0;
-                if (node != peer && here.up() && now.node(peer).state.up() && !knows) {
+                if (node != peer && here.up() && now.nodeAt(peer).state.up() && !knows) {
                     now = applyAndSync(now, KernelAction.ofLinkChange(node, peer, true));
                 }
             }
@@ -69,7 +72,7 @@ record InitialStateFactory(KernelModel model, ExploredCluster cluster, Network n
         for (int i = 0; i < MAX_MESSAGES; i++) {
             SystemState before = now;
             List<InFlightMessage> waiting = before.messages.all().stream()
-                    .filter(message -> before.node(message.to()).state.up())
+                    .filter(message -> before.nodeAt(message.to()).state.up())
                     .toList();
             if (waiting.isEmpty()) {
                 break;
@@ -82,16 +85,17 @@ record InitialStateFactory(KernelModel model, ExploredCluster cluster, Network n
     /** Returns the state after an action, with all writes durable. */
     private SystemState applyAndSync(SystemState state, KernelAction action) {
         SystemState now = applyAction(state, action);
-        while (!now.node(action.node()).state.pending().isEmpty()) {
+        while (!now.nodeAt(action.node()).state.pending().isEmpty()) {
             now = applyAction(now, KernelAction.of(Step.Kind.DURABLE, action.node(), 0));
         }
         return now;
     }
 
     private SystemState applyAction(SystemState state, KernelAction action) {
-        // Remove the message here, because Network.SET keeps delivered messages, so deliverAll would never finish.
+        // A network of the kind SET keeps a message after its delivery, so that it can be delivered again. Remove the
+        // message here, because otherwise deliverAll would never run out of messages.
         boolean remains = network == Network.SET && action.message() != null;
-        SystemState before = remains ? state.with(state.messages.without(action.message())) : state;
+        SystemState before = remains ? state.withMessages(state.messages.without(action.message())) : state;
         Model.Outcome<SystemState> outcome = model.take(before, action).get(0);
         if (outcome.violation() != null) {
             throw new IllegalArgumentException("a property is already violated at the start: " + outcome.violation());
@@ -100,13 +104,13 @@ record InitialStateFactory(KernelModel model, ExploredCluster cluster, Network n
     }
 
     SystemState createFromSnapshot(ClusterSnapshot snapshot) {
-        CachedNode[] nodes = new CachedNode[nodeCount()];
+        CachedNodeState[] nodes = new CachedNodeState[nodeCount()];
         for (int node = 0; node < nodeCount(); node++) {
             nodes[node] = model.internNode(node, snapshot.nodes().get(node));
         }
         List<InFlightMessage> sent = snapshot.messages().stream()
                 .map(each -> model.internMessage(each.from(), each.to(), each.message()))
                 .toList();
-        return createState(nodes, InFlightMessages.empty(network).with(sent), CheckerState.of(snapshot.memory()));
+        return createState(nodes, InFlightMessages.empty(network).withAdded(sent), HashedState.of(snapshot.memory()));
     }
 }

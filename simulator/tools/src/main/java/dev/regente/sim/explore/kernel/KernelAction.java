@@ -10,11 +10,12 @@ import java.util.List;
  * @param node the zero-based index of the node, or -1 for a jump of all clocks
  * @param message the message that is received or lost; null if there is none
  * @param timer the timer that expires; null if there is none
- * @param number an argument whose meaning depends on the kind: for a crash, the number of pending writes that survive;
- *     for a restored disk, the number of records that remain; for a connection, the index of the peer; for a restart, a
- *     bit mask of the connected nodes; for a clock jump, its length in nanoseconds
- * @param connected true if the connection opens, false if it closes
- * @param asking the request of the application; null if there is none
+ * @param number an argument whose meaning depends on the kind. For a crash, it is the number of pending writes that
+ *     survive. For a restored disk, it is the number of records that remain. For a connection change, it is the index
+ *     of the peer. For a restart, it is a bit mask of the connected nodes. For a clock jump, it is the length of the
+ *     jump in nanoseconds
+ * @param connected for a connection change, true if the connection opens and false if it closes
+ * @param asking the request that the application makes to the node; null if there is none
  */
 record KernelAction(
         Step.Kind kind,
@@ -23,7 +24,7 @@ record KernelAction(
         String timer,
         long number,
         boolean connected,
-        ExploredCluster.Asking asking)
+        ExploredCluster.PossibleRequest asking)
         implements Action {
     static KernelAction of(Step.Kind kind, int node, long number) {
         return new KernelAction(kind, node, null, null, number, false, null);
@@ -41,11 +42,14 @@ record KernelAction(
         return new KernelAction(Step.Kind.LINK, node, null, null, peer, connected, null);
     }
 
-    static KernelAction ofRequest(int node, ExploredCluster.Asking asking) {
+    static KernelAction ofRequest(int node, ExploredCluster.PossibleRequest asking) {
         return new KernelAction(Step.Kind.ASK, node, null, null, 0, false, asking);
     }
 
-    /** Returns a key that is equal for all messages on one link, and for all expiries of one timer. */
+    /**
+     * Returns a key that identifies where this action comes from: a link, a timer, or else the node and the kind of
+     * action. For example, all deliveries on one link have equal keys. Random schedulers assign priorities by this key.
+     */
     @Override
     public Object source() {
         return List.of(node, message != null ? message.from() : timer != null ? timer : kind);

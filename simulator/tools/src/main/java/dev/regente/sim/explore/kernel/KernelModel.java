@@ -18,8 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The model checker's state space for a cluster of kernels (the nodes' state machines) within given bounds: its states,
- * the actions possible in each, and their outcomes.
+ * Defines the state space that the model checker explores for a cluster of kernels (the nodes' state machines): the
+ * initial state, the actions that are possible in each state, and the outcomes of these actions. The state space is
+ * limited by {@code Bounds}, such as a maximum number of crashes.
  */
 // The limits are stored in an array that is indexed by the ordinal of the bound.
 @SuppressWarnings("EnumOrdinal")
@@ -37,9 +38,12 @@ public final class KernelModel implements Model<SystemState> {
     private final ClockJumps clocks;
     private final int size;
     private final ThreadLocal<KernelRunner> runner;
-    private final Map<Long, CachedNode> nodes = new ConcurrentHashMap<>();
+    private final Map<Long, CachedNodeState> nodes = new ConcurrentHashMap<>();
     private final Map<Long, InFlightMessage> messages = new ConcurrentHashMap<>();
-    /** Interns the top-level fields of kernel states to save memory, because most steps change only a few of them. */
+    /**
+     * Holds one shared instance of each distinct value of a top-level field of a kernel's state. Sharing saves memory,
+     * because most steps change only a few fields.
+     */
     private final Map<Value, Value> parts = new ConcurrentHashMap<>();
 
     private final AtomicLong outcomeCount = new AtomicLong();
@@ -63,7 +67,7 @@ public final class KernelModel implements Model<SystemState> {
     public KernelModel(
             ExploredCluster cluster, Bounds bounds, Network network, long jumpNanos, ClusterSnapshot snapshot) {
         this.cluster = cluster;
-        this.checks = cluster.checks();
+        this.checks = cluster.propertyChecks();
         this.bounds = bounds;
         this.network = network;
         this.size = cluster.nodes().size();
@@ -89,17 +93,17 @@ public final class KernelModel implements Model<SystemState> {
 
     // ------------------------------------------------------------------ shared objects
 
-    CachedNode internNode(int nodeIndex, NodeState state) {
+    CachedNodeState internNode(int nodeIndex, NodeState state) {
         long hash = ContentHashes.of(StableHash.of(state), nodeIndex);
-        CachedNode known = nodes.get(hash);
+        CachedNodeState known = nodes.get(hash);
         if (known != null) {
             return known;
         }
-        Kernel<?> kernel = runner.get().restore(nodeIndex, state);
+        Kernel<?> kernel = runner.get().restoreKernel(nodeIndex, state);
         boolean withinBounds = kernel == null || cluster.isWithinBounds(kernel);
-        CachedNode made =
-                new CachedNode(internKernelState(state), hash, checks.extractFact(state, kernel), withinBounds);
-        CachedNode other = nodes.putIfAbsent(hash, made);
+        CachedNodeState made =
+                new CachedNodeState(internKernelState(state), hash, checks.extractFact(state, kernel), withinBounds);
+        CachedNodeState other = nodes.putIfAbsent(hash, made);
         return other == null ? made : other;
     }
 
@@ -134,7 +138,7 @@ public final class KernelModel implements Model<SystemState> {
     public List<BrokenProperty> check(SystemState state) {
         List<Object> facts = new ArrayList<>(size);
         for (int node = 0; node < size; node++) {
-            facts.add(state.node(node).fact);
+            facts.add(state.nodeAt(node).fact);
         }
         List<BrokenProperty> broken = checks.checkState(state.checks.what(), facts);
         List<BrokenProperty> atEnd = checks.checkFinalState(state.checks.what());
@@ -143,7 +147,7 @@ public final class KernelModel implements Model<SystemState> {
 
     private boolean isQuiescent(SystemState state) {
         for (int node = 0; node < size; node++) {
-            NodeState here = state.node(node).state;
+            NodeState here = state.nodeAt(node).state;
             if (here.up()
                     && !(here.timers().isEmpty()
                             && here.pending().isEmpty()
@@ -165,7 +169,7 @@ public final class KernelModel implements Model<SystemState> {
     public List<Action> actions(SystemState state) {
         List<Action> actions = new ArrayList<>();
         for (int node = 0; node < size; node++) {
-            NodeState here = state.node(node).state;
+            NodeState here = state.nodeAt(node).state;
             if (here.up()) {
                 addNodeActions(state, node, here, actions);
             } else if (allowsAnotherAction(state, Bound.RESTARTS) && cluster.mayRestart(here)) {
@@ -175,7 +179,8 @@ public final class KernelModel implements Model<SystemState> {
                 actions.add(KernelAction.of(Step.Kind.WIPE, node, 0));
             }
             if (allowsAnotherAction(state, Bound.RETURNS)) {
-                // A disk restored from a backup has at least one record, because an empty disk counts as a new disk.
+                // Try each number of records that the backup may contain. Zero is left out, because an empty disk
+                // counts as a new disk and not as a backup.
                 int most = here.durable().values().stream()
                         .mapToInt(List::size)
                         .max()
@@ -210,7 +215,7 @@ public final class KernelModel implements Model<SystemState> {
         if (allowsAnotherAction(state, Bound.LINKS)) {
             for (int peer = 0; peer < size; peer++) {
                 boolean connected = ((here.links() >> peer) & 1) != 0;
-                if (peer != node && connected != state.node(peer).state.up()) {
+                if (peer != node && connected != state.nodeAt(peer).state.up()) {
                     actions.add(KernelAction.ofLinkChange(node, peer, !connected));
                 }
             }
@@ -221,7 +226,7 @@ public final class KernelModel implements Model<SystemState> {
             }
         }
         if (allowsAnotherAction(state, Bound.ASKS)) {
-            actions.addAll(state.node(node)
+            actions.addAll(state.nodeAt(node)
                     .applicationRequests
                     .computeIfAbsent(
                             state.application,
@@ -235,7 +240,7 @@ public final class KernelModel implements Model<SystemState> {
     KernelAction createStartAction(SystemState state, int node) {
         long connected = 0;
         for (int peer = 0; peer < size && cluster.reportsConnectionChanges(); peer++) {
-            connected |= peer != node && state.node(peer).state.up() ? 1L << peer : 0;
+            connected |= peer != node && state.nodeAt(peer).state.up() ? 1L << peer : 0;
         }
         return KernelAction.of(Step.Kind.RESTART, node, connected);
     }
@@ -253,8 +258,8 @@ public final class KernelModel implements Model<SystemState> {
             }
             return all;
         }
-        for (CachedNode.Outcome each : computeOutcomes(state, action)) {
-            CachedNode.CheckResult judged = checkOutcome(state.checks, each);
+        for (CachedNodeState.Outcome each : computeOutcomes(state, action)) {
+            CachedNodeState.CheckResult judged = checkOutcome(state.checks, each);
             BrokenProperty violation = each.violation() == null ? judged.violation() : each.violation();
             all.add(new Outcome<>(applyOutcome(state, action, each, judged.memory()), each.choice(), violation));
         }
@@ -262,66 +267,70 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     private SystemState applyClockJump(SystemState state, int outcomeIndex) {
-        CachedNode[] later = new CachedNode[size];
+        CachedNodeState[] later = new CachedNodeState[size];
         for (int node = 0; node < size; node++) {
-            KernelAction jump = KernelAction.of(Step.Kind.TICK, node, clocks.jumpNanos(node, outcomeIndex));
+            KernelAction jump = KernelAction.of(Step.Kind.TICK, node, clocks.clockAdvanceNanos(node, outcomeIndex));
             later[node] = computeOutcomes(state, jump).get(0).after();
         }
         return new SystemState(
-                later, state.messages, state.checks, state.application, incrementActionCount(state, Bound.TICKS));
+                later, state.messages, state.checks, state.application, computeNextActionCounts(state, Bound.TICKS));
     }
 
     private SystemState applyOutcome(
-            SystemState state, KernelAction action, CachedNode.Outcome outcome, CheckerState memory) {
+            SystemState state, KernelAction action, CachedNodeState.Outcome outcome, HashedState memory) {
         boolean received = action.kind() == Step.Kind.DELIVER && network != Network.SET;
         InFlightMessages left =
                 received || action.kind() == Step.Kind.DROP ? state.messages.without(action.message()) : state.messages;
         return new SystemState(
                 state.copyNodesWith(action.node(), outcome.after()),
-                left.with(outcome.sent()),
+                left.withAdded(outcome.sent()),
                 memory,
                 action.asking() == null
                         ? state.application
-                        : CheckerState.of(action.asking().after()),
-                incrementActionCount(state, action.kind().bound()));
+                        : HashedState.of(action.asking().after()),
+                computeNextActionCounts(state, action.kind().bound()));
     }
 
     /**
-     * Returns the action counters after one more of the actions that {@code bound} limits. Unlimited actions are not
-     * counted, because the count would make otherwise equal states differ.
+     * Returns the action counters with the counter for {@code bound} increased by one. If actions of this kind are
+     * unlimited, the counters are returned unchanged, because counting would make otherwise equal states differ.
      */
-    private byte[] incrementActionCount(SystemState state, Bound bound) {
+    private byte[] computeNextActionCounts(SystemState state, Bound bound) {
         return bound != null && limits[bound.ordinal()] > 0
                 ? state.copyCountsAndIncrement(bound.ordinal())
                 : state.actionCounts();
     }
 
-    private CachedNode.CheckResult checkOutcome(CheckerState memory, CachedNode.Outcome outcome) {
+    private CachedNodeState.CheckResult checkOutcome(HashedState memory, CachedNodeState.Outcome outcome) {
         return outcome.step() == null
-                ? new CachedNode.CheckResult(memory, null)
+                ? new CachedNodeState.CheckResult(memory, null)
                 : outcome.remembered().computeIfAbsent(memory, before -> {
                     List<BrokenProperty> broken = new ArrayList<>();
                     Object after = checks.updateMemory(before.what(), outcome.step(), broken::add);
-                    return new CachedNode.CheckResult(CheckerState.of(after), broken.isEmpty() ? null : broken.get(0));
+                    return new CachedNodeState.CheckResult(
+                            HashedState.of(after), broken.isEmpty() ? null : broken.get(0));
                 });
     }
 
-    /** Returns the outcomes of an action at its node. They are cached: the kernel runs only for the first call. */
-    private List<CachedNode.Outcome> computeOutcomes(SystemState state, KernelAction action) {
-        CachedNode node = state.node(action.node());
-        List<CachedNode.Outcome> known = node.outcomes.get(action);
+    /**
+     * Returns the outcomes of an action for the node on which it happens. The result is cached, so the kernel runs only
+     * once for each combination of node state and action.
+     */
+    private List<CachedNodeState.Outcome> computeOutcomes(SystemState state, KernelAction action) {
+        CachedNodeState node = state.nodeAt(action.node());
+        List<CachedNodeState.Outcome> known = node.outcomes.get(action);
         if (known != null) {
             return known;
         }
         List<Step> steps = computeSteps(state, action);
-        List<CachedNode.Outcome> made = new ArrayList<>();
+        List<CachedNodeState.Outcome> made = new ArrayList<>();
         for (Step step : steps) {
-            CachedNode after = internNode(action.node(), step.after());
+            CachedNodeState after = internNode(action.node(), step.after());
             if (after.withinBounds || step.violation() != null) {
                 made.add(createOutcome(action.node(), step, after));
             }
         }
-        List<CachedNode.Outcome> other = node.outcomes.putIfAbsent(action, List.copyOf(made));
+        List<CachedNodeState.Outcome> other = node.outcomes.putIfAbsent(action, List.copyOf(made));
         // If two threads computed the same action concurrently, only the first one updates the counters.
         if (other == null) {
             outcomeCount.addAndGet(made.size());
@@ -330,11 +339,11 @@ public final class KernelModel implements Model<SystemState> {
         return made;
     }
 
-    private CachedNode.Outcome createOutcome(int node, Step step, CachedNode after) {
+    private CachedNodeState.Outcome createOutcome(int node, Step step, CachedNodeState after) {
         List<InFlightMessage> sent = step.sent().stream()
                 .map(each -> internMessage(node, cluster.nodes().indexOf(each.to()), each.message()))
                 .toList();
-        return new CachedNode.Outcome(
+        return new CachedNodeState.Outcome(
                 after,
                 sent,
                 checks.affectsMemory(step) ? step : null,
@@ -345,7 +354,7 @@ public final class KernelModel implements Model<SystemState> {
 
     /** Returns the steps that an action may cause: one for each combination of the kernel's random choices. */
     List<Step> computeSteps(SystemState state, KernelAction action) {
-        return runner.get().computeSteps(state.node(action.node()).state, action);
+        return runner.get().computeSteps(state.nodeAt(action.node()).state, action);
     }
 
     // ------------------------------------------------------------------ descriptions
@@ -357,7 +366,7 @@ public final class KernelModel implements Model<SystemState> {
             return clocks.describeJump();
         }
         return cluster.nodes().get(action.node()) + " " + action.kind().description()
-                + describeDetails(state.node(action.node()).state, action);
+                + describeDetails(state.nodeAt(action.node()).state, action);
     }
 
     private String describeDetails(NodeState here, KernelAction action) {
@@ -385,7 +394,7 @@ public final class KernelModel implements Model<SystemState> {
     public List<String> show(SystemState state) {
         List<String> lines = new ArrayList<>();
         for (int node = 0; node < size; node++) {
-            NodeState here = state.node(node).state;
+            NodeState here = state.nodeAt(node).state;
             NodeId id = cluster.nodes().get(node);
             lines.add(id
                     + (here.up() ? " " + here.kernel() : " down")
@@ -402,7 +411,7 @@ public final class KernelModel implements Model<SystemState> {
         return lines;
     }
 
-    /** Returns the nodes, in the order of configuration. */
+    /** Returns the ids of the nodes, in the order in which the cluster lists them. */
     public List<NodeId> nodes() {
         return cluster.nodes();
     }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Executes a kernel (a node's state machine) to compute the states that can follow from a node's state and an action.
- * Not thread-safe.
+ * Runs a kernel (a node's state machine) for the model checker. Given the state of one node and an action, it computes
+ * the states that the node can have afterwards. This class is not thread-safe.
  */
 final class KernelRunner {
     private final ExploredCluster cluster;
@@ -36,10 +36,10 @@ final class KernelRunner {
     }
 
     /**
-     * Returns a kernel restored to the given state, or null if the node is down. The kernel is valid only until the
-     * next call.
+     * Returns a kernel restored to the given state, or null if the node is down. The instance may be reused, so it is
+     * valid only until the next call to this runner.
      */
-    Kernel<?> restore(int nodeIndex, NodeState state) {
+    Kernel<?> restoreKernel(int nodeIndex, NodeState state) {
         if (state.kernel() == null) {
             return null;
         }
@@ -168,8 +168,8 @@ final class KernelRunner {
     }
 
     /**
-     * Returns an id for the node's disk. The id changes when the disk is lost or, if the node has no persistent disk,
-     * at every restart.
+     * Returns an id for the node's disk. The id changes whenever the disk is lost. If the node has no persistent disk,
+     * the id also changes at every restart.
      */
     private long computeDiskId(NodeId node, NodeState state) {
         return 1_000L * node.number() + state.wipes() + (cluster.keepsDisk(node) ? 0 : state.life()) + 1;

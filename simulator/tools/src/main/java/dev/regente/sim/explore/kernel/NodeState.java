@@ -11,6 +11,9 @@ import java.util.function.Predicate;
 /**
  * The state of one node in the model checker: its process, clock, disk and connections. Immutable.
  *
+ * <p>The disk holds named logs of records, called stores. Where a method takes {@code keepsOnlyLast}, that predicate
+ * selects the stores in which each write replaces all earlier records.
+ *
  * @param up whether the node's process is running
  * @param life the number of processes started on this node so far
  * @param wipes the number of disks lost on this node so far
@@ -18,7 +21,7 @@ import java.util.function.Predicate;
  * @param clock the local time in nanoseconds
  * @param kernel the saved state of the node's kernel (its state machine); null if the node is down
  * @param timers the names of the running timers, sorted
- * @param durable the records on the disk, oldest first, keyed by the name of the store (log) that holds them
+ * @param durable the records on the disk, oldest first, keyed by the name of their store
  * @param pending the writes that are not durable yet, oldest first
  * @param tickets the number of writes that the current process has issued; each write is identified by its number,
  *     called a ticket
@@ -61,7 +64,8 @@ public record NodeState(
     }
 
     /**
-     * Returns the state after a crash. The oldest {@code kept} pending writes reach the disk, and the others are lost.
+     * Returns the state after a crash. The oldest pending writes reach the disk and the others are lost; {@code kept}
+     * is the number that reach the disk.
      */
     NodeState afterCrash(int kept, Predicate<String> keepsOnlyLast) {
         NodeState rest = this;

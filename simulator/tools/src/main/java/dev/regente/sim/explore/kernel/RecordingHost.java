@@ -54,7 +54,7 @@ final class RecordingHost implements Host<Object> {
         labels.clear();
     }
 
-    /** Starts the enumeration: every choice gets its first value. */
+    /** Restarts the enumeration of random choices, so that every choice returns 0 during the next event. */
     void resetChoices() {
         choices.clear();
     }

@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The properties that must hold in every state and step that the model checker explores. Checks that depend on history
- * keep it in their "memory", an immutable record that is part of the explored state, so a larger memory means more
- * states. Implementations must be thread-safe.
+ * Checks the properties that must hold in every state and step that the model checker explores. Implementations must be
+ * thread-safe.
+ *
+ * <p>Some checks need to know what happened earlier, for example which nodes have been leader. They keep this history
+ * in an immutable record called the memory. The memory is part of each explored state, so the more it records, the more
+ * distinct states the model checker must explore.
  */
 public interface StateChecks {
     /** Returns the memory before the first step. */

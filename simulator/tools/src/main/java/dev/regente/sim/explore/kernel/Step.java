@@ -61,7 +61,7 @@ public record Step(
         RETURN("returns from a copy", Bound.RETURNS),
         /** A connection opens or closes. */
         LINK("hears of a connection", Bound.LINKS),
-        /** The application makes a request. */
+        /** The application makes a request to the node, for example to transfer the leadership. */
         ASK("is asked", Bound.ASKS),
         /** A message is received, and a copy of it stays in flight. */
         DUPLICATE("receives, and will again,", Bound.DUPLICATES),

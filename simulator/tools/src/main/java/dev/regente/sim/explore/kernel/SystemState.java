@@ -7,22 +7,25 @@ import java.util.Arrays;
  * faults so far.
  */
 public final class SystemState {
-    private final CachedNode[] nodes;
+    private final CachedNodeState[] nodes;
     final InFlightMessages messages;
     /** The history that the property checks keep; see {@link StateChecks}. */
-    final CheckerState checks;
-    /** The state of the application. */
-    final CheckerState application;
-    /** How many actions of each limited kind, such as crashes, have happened so far; indexed by the limit's ordinal. */
+    final HashedState checks;
+    /** The state of the simulated application that makes requests to the nodes. */
+    final HashedState application;
+    /**
+     * How many actions of each limited kind, such as crashes, have happened so far. The index is the ordinal of the
+     * {@code Bound} that limits the kind.
+     */
     private final byte[] actionCounts;
 
     final long hash;
 
     SystemState(
-            CachedNode[] nodes,
+            CachedNodeState[] nodes,
             InFlightMessages messages,
-            CheckerState checks,
-            CheckerState application,
+            HashedState checks,
+            HashedState application,
             byte... actionCounts) {
         this.nodes = nodes;
         this.messages = messages;
@@ -30,13 +33,13 @@ public final class SystemState {
         this.application = application;
         this.actionCounts = actionCounts;
         long sum = ContentHashes.of(messages.hash, Arrays.hashCode(actionCounts));
-        for (CachedNode node : nodes) {
+        for (CachedNodeState node : nodes) {
             sum = ContentHashes.of(sum, node.hash);
         }
         this.hash = ContentHashes.of(ContentHashes.of(sum, checks.hash()), application.hash());
     }
 
-    CachedNode node(int nodeIndex) {
+    CachedNodeState nodeAt(int nodeIndex) {
         return nodes[nodeIndex];
     }
 
@@ -44,7 +47,7 @@ public final class SystemState {
         return actionCounts[bound];
     }
 
-    SystemState with(InFlightMessages others) {
+    SystemState withMessages(InFlightMessages others) {
         return new SystemState(nodes, others, checks, application, actionCounts);
     }
 
@@ -53,8 +56,8 @@ public final class SystemState {
         return new SystemState(nodes, messages, checks, application, new byte[actionCounts.length]);
     }
 
-    CachedNode[] copyNodesWith(int nodeIndex, CachedNode node) {
-        CachedNode[] changed = nodes.clone();
+    CachedNodeState[] copyNodesWith(int nodeIndex, CachedNodeState node) {
+        CachedNodeState[] changed = nodes.clone();
         changed[nodeIndex] = node;
         return changed;
     }

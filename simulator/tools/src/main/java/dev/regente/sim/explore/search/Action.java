@@ -19,8 +19,8 @@ public interface Action {
     Object kind();
 
     /**
-     * Returns a key for the origin of the action. All messages on one link have equal keys, as do all expiries of one
-     * timer.
+     * Returns a key that identifies where the action comes from, such as a link or a timer. All deliveries on one link
+     * have equal keys, and so do all expiries of one timer. Random schedulers assign priorities by this key.
      */
     Object source();
 }

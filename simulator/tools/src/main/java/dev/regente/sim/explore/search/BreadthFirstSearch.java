@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Searches all states of a model breadth first, so the first violation found has a shortest path. Worker threads
- * compute the successors for slices of the current level, and one thread then adds them in slice order. The results
- * therefore do not depend on the number of threads.
+ * Searches all states of a model breadth first, so that the first violation found has a shortest path.
+ *
+ * <p>A level is the set of states at the same distance from the initial states. Each level is divided into slices,
+ * whose successors are computed in parallel by worker threads. A single thread then records the successors in the order
+ * of the slices, so the results do not depend on the number of threads.
  */
 public final class BreadthFirstSearch<S> {
     private static final int SLICE = 256;
@@ -27,7 +29,10 @@ public final class BreadthFirstSearch<S> {
     private int depth;
     private long generated;
 
-    /** A successor of a state, which may have been visited before. */
+    /**
+     * A state that one step leads to. It may have been visited before. {@code from} is the hash of the state before the
+     * step, and {@code hash} is the hash of the state after it.
+     */
     private record Successor<S>(long from, long hash, ViolationPath.Step<S> step) {}
 
     /** A violation, the hash of the state before it, and the step that caused it. */

@@ -7,13 +7,19 @@ public enum ExplorationStrategy {
     /** Breadth-first search, which visits all states and finds a shortest counterexample. */
     BFS,
     /**
-     * Random walks by probabilistic concurrency testing, which uses random priorities that change only a few times
-     * (Burckhardt et al., 2010).
+     * Random walks that use probabilistic concurrency testing (Burckhardt et al., 2010): actions are chosen by random
+     * priorities, which change only a few times in a walk.
      */
     PCT,
-    /** Random walks by partial-order sampling (Yuan et al., 2018). */
+    /**
+     * Random walks that use partial-order sampling (Yuan et al., 2018): actions are chosen by random priorities, which
+     * are drawn again after each action on the same node.
+     */
     POS,
-    /** Random walks that each leave out some kinds of actions and prefer others (Groce et al., 2012). */
+    /**
+     * Random walks that use swarm testing (Groce et al., 2012): each walk leaves out some kinds of actions and prefers
+     * others.
+     */
     SWARM,
     /** Random walks that use PCT, POS and SWARM in rotation. */
     PORTFOLIO;

@@ -3,8 +3,8 @@ package dev.regente.sim.explore.search;
 import java.util.List;
 
 /**
- * A state space that the searches in this package can explore: its initial states, the actions possible in each state,
- * and the properties to check. Implementations must be thread-safe.
+ * A system that the model checker can explore, described as a state space: its initial states, the actions possible in
+ * each state, and the properties to check. Implementations must be thread-safe.
  *
  * @param <S> the type of the states, which must be immutable
  */
@@ -30,15 +30,18 @@ public interface Model<S> {
      */
     record Outcome<S>(S state, String choice, BrokenProperty violation) {}
 
-    /** Returns a hash that is the same in every run of the program, and almost never equal for different states. */
+    /**
+     * Returns a hash that identifies the state. It must be the same in every run of the program, and different states
+     * must almost never have the same hash.
+     */
     long hash(S state);
 
-    /** Returns the violations in a state. */
+    /** Checks the properties in the given state, and returns those that are violated. */
     List<BrokenProperty> check(S state);
 
     /**
-     * Returns the violation that the action caused or, failing that, the first violation in the resulting state.
-     * Returns null if there is neither.
+     * Returns the violation in an outcome, or null if there is none. A violation that the action itself caused takes
+     * precedence; otherwise the result is the first violation that {@link #check} finds in the resulting state.
      */
     default BrokenProperty violation(Outcome<S> outcome) {
         return outcome.violation() != null
@@ -46,7 +49,10 @@ public interface Model<S> {
                 : check(outcome.state()).stream().findFirst().orElse(null);
     }
 
-    /** Describes {@code action} as taken in {@code state}, leaving out the random choices that it makes. */
+    /**
+     * Returns a one-line description of taking {@code action} in {@code state}. It does not include the random choices
+     * that the action makes.
+     */
     String describe(S state, Action action);
 
     /** Describes a state, with one line for each of its parts, such as a node or a message. */
@@ -61,8 +67,8 @@ public interface Model<S> {
     }
 
     /**
-     * Returns the number of actions that were not taken because they would exceed a bound of the search, such as the
-     * highest term.
+     * Returns the number of actions that were skipped because they would exceed a bound of the search, such as the
+     * limit on the election term.
      */
     default long beyondBounds() {
         return 0;

@@ -6,7 +6,10 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Shortens the path to a violation by removing steps for as long as the remaining steps violate the same property. */
+/**
+ * Shortens a path that leads to a violation, so that the counterexample is easier to read. A step is removed if the
+ * remaining steps still violate the same property.
+ */
 public final class PathShrinker<S> {
     private final Model<S> model;
     private final ViolationPath<S> found;
@@ -24,19 +27,20 @@ public final class PathShrinker<S> {
     public static <S> ViolationPath<S> shrink(Model<S> model, ViolationPath<S> found, long nanos) {
         long begun = System.nanoTime();
         PathShrinker<S> shrinker = new PathShrinker<>(model, found);
-        List<ViolationPath.Step<S>> all = shrinker.execute(shrinker.findCausalSteps())
+        List<ViolationPath.Step<S>> all = shrinker.replaySteps(shrinker.findCausalSteps())
                 .map(ViolationPath::steps)
                 .orElse(found.steps());
-        return shrinker.execute(DeltaDebugging.minimize(
+        return shrinker.replaySteps(DeltaDebugging.minimize(
                         all,
                         steps -> System.nanoTime() - begun < nanos
-                                && shrinker.execute(steps).isPresent()))
+                                && shrinker.replaySteps(steps).isPresent()))
                 .orElse(found);
     }
 
     /**
-     * Returns the last step and all steps on which it may depend, directly or not. A step depends on the earlier steps
-     * of the same node and, if it receives a message, on those of the sender.
+     * Returns the last step of the path and all steps on which it may depend, directly or indirectly. A step depends on
+     * the earlier steps of the same node. A step that receives a message also depends on the earlier steps of the
+     * sender.
      */
     private List<ViolationPath.Step<S>> findCausalSteps() {
         BitSet nodes = new BitSet();
@@ -60,7 +64,7 @@ public final class PathShrinker<S> {
      * Executes the steps, skipping any that are no longer possible. Returns the resulting counterexample, or empty if
      * the steps do not violate the original property.
      */
-    private Optional<ViolationPath<S>> execute(List<ViolationPath.Step<S>> steps) {
+    private Optional<ViolationPath<S>> replaySteps(List<ViolationPath.Step<S>> steps) {
         List<ViolationPath.Step<S>> taken = new ArrayList<>();
         S state = found.start();
         for (ViolationPath.Step<S> step : steps) {

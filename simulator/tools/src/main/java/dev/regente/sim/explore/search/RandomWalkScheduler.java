@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 /** Chooses the next action in each step of one random walk through a state space. */
 interface RandomWalkScheduler {
     /** Returns one of {@code actions}, which must not be empty. */
-    Action choose(List<Action> actions);
+    Action chooseAction(List<Action> actions);
 
     /** Creates a scheduler for a walk of at most {@code length} actions. */
     static RandomWalkScheduler of(ExplorationStrategy strategy, SplittableRandom random, int length) {
@@ -23,9 +23,9 @@ interface RandomWalkScheduler {
     }
 
     /**
-     * Probabilistic concurrency testing (PCT): each source of actions, such as a link or a timer, has a random
-     * priority, and the source with the highest priority runs first. At a few random steps, that source is demoted to
-     * the lowest priority.
+     * Implements probabilistic concurrency testing (PCT). Each source of actions, such as a link or a timer, gets a
+     * random priority, and an action of the source with the highest priority is chosen. At a few randomly chosen steps,
+     * the source that currently has the highest priority is given the lowest priority.
      */
     final class PctScheduler implements RandomWalkScheduler {
         private static final int MAX_CHANGES = 5;
@@ -38,8 +38,8 @@ interface RandomWalkScheduler {
 
         PctScheduler(SplittableRandom random, int length) {
             this.random = random;
-            // Some violations need early priority changes, so all changes are placed in a prefix of the walk, whose
-            // length is random.
+            // Some violations appear only if the priorities change early in the walk. So all changes are placed in the
+            // first part of the walk, and the length of that part is random.
             int part = Math.max(2, length >> random.nextInt(6));
             for (int i = random.nextInt(MAX_CHANGES + 1); i > 0; i--) {
                 changes.add(random.nextInt(part));
@@ -47,16 +47,16 @@ interface RandomWalkScheduler {
         }
 
         @Override
-        public Action choose(List<Action> actions) {
-            Action best = findHighestPriority(actions);
+        public Action chooseAction(List<Action> actions) {
+            Action best = assignPrioritiesAndPickHighest(actions);
             if (changes.contains(step++)) {
                 priorities.put(best.source(), --lowest);
-                best = findHighestPriority(actions);
+                best = assignPrioritiesAndPickHighest(actions);
             }
             return best;
         }
 
-        private Action findHighestPriority(List<Action> actions) {
+        private Action assignPrioritiesAndPickHighest(List<Action> actions) {
             Action best = actions.get(0);
             int highest = Integer.MIN_VALUE;
             int equal = 0;
@@ -75,7 +75,8 @@ interface RandomWalkScheduler {
     }
 
     /**
-     * Partial-order sampling: each action has a random priority, which is drawn again after an action at the same node.
+     * Implements partial-order sampling (POS). Each action gets a random priority, and the action with the highest
+     * priority is chosen. All actions on the same node as the chosen action then get new random priorities.
      */
     final class PosScheduler implements RandomWalkScheduler {
         private final SplittableRandom random;
@@ -86,7 +87,7 @@ interface RandomWalkScheduler {
         }
 
         @Override
-        public Action choose(List<Action> actions) {
+        public Action chooseAction(List<Action> actions) {
             Action best = null;
             long highest = Long.MIN_VALUE;
             for (Action each : actions) {
@@ -106,8 +107,9 @@ interface RandomWalkScheduler {
     }
 
     /**
-     * Swarm testing: disables some kinds of actions, gives random weights to the others, and makes one in eight sources
-     * of actions (links or timers) less likely to be chosen.
+     * Implements swarm testing. Some kinds of actions are disabled, and the other kinds get random weights. In
+     * addition, about one in eight sources of actions (links or timers) is made slow, so that its actions are chosen
+     * less often.
      */
     final class SwarmScheduler implements RandomWalkScheduler {
         private static final int NORMAL_SPEED = 16;
@@ -128,7 +130,7 @@ interface RandomWalkScheduler {
         }
 
         @Override
-        public Action choose(List<Action> actions) {
+        public Action chooseAction(List<Action> actions) {
             int sum = actions.stream().mapToInt(this::getOrAssignWeight).sum();
             if (sum == 0) {
                 return actions.get(random.nextInt(actions.size()));

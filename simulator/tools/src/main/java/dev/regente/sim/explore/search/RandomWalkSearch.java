@@ -16,8 +16,8 @@ public final class RandomWalkSearch<S> {
             List.of(ExplorationStrategy.PCT, ExplorationStrategy.POS, ExplorationStrategy.SWARM);
     private static final int WALKS_PER_ROUND = 32;
     /**
-     * The default number of steps in a walk. It is small because most violations appear early, and because starting a
-     * new walk escapes from dead ends.
+     * The default number of steps in a walk. Walks are short because most violations appear early, and because a long
+     * walk may get stuck in a part of the state space where nothing new happens.
      */
     private static final int DEFAULT_LENGTH = 100;
 
@@ -112,7 +112,7 @@ public final class RandomWalkSearch<S> {
     private ViolationPath.Step<S> executeRandomAction(S state, RandomWalkScheduler scheduler, SplittableRandom random) {
         List<Action> actions = new ArrayList<>(model.actions(state));
         while (!actions.isEmpty()) {
-            Action action = scheduler.choose(actions);
+            Action action = scheduler.chooseAction(actions);
             List<Model.Outcome<S>> outcomes = model.take(state, action);
             if (!outcomes.isEmpty()) {
                 return new ViolationPath.Step<>(action, outcomes.get(random.nextInt(outcomes.size())));

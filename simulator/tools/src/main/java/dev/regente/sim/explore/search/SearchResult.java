@@ -5,12 +5,14 @@ import java.util.List;
 /**
  * The result of a state-space search.
  *
- * @param generated the number of initial states and computed successors
- * @param distinct the number of different states among them
- * @param depth the number of levels that the search reached, counting the initial states as the first level
+ * @param generated the number of states that the search produced, including the initial states and counting a state
+ *     again each time it is reached
+ * @param distinct the number of different states that the search produced
+ * @param depth the number of levels that the search reached. The initial states are level 1, their successors are level
+ *     2, and so on
  * @param stopped why the search stopped early; empty if it visited all states
- * @param left the number of states that were found but not visited
- * @param nanos the duration
+ * @param left the number of states that were found, but whose successors were not explored
+ * @param nanos the duration of the search
  * @param findings one counterexample for each violated property, shortest first
  */
 public record SearchResult<S>(

@@ -53,8 +53,8 @@ final class VisitedStateTable {
     }
 
     /**
-     * Returns the approximate memory needed for the next few thousand states. While the table is resized, both the old
-     * and the new arrays are in memory.
+     * Estimates the most memory that the table will need while the next few thousand states are added. If a resize is
+     * near, the estimate includes both the old and the new arrays, which are in memory together during the resize.
      */
     long estimatePeakBytes() {
         return size > hashes.length / 2 ? 3 * sizeInBytes() : sizeInBytes();

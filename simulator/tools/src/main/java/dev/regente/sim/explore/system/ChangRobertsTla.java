@@ -6,8 +6,9 @@ import dev.regente.sim.explore.Explorable;
 import dev.regente.sim.explore.search.Model;
 
 /**
- * The Chang-Roberts ring election as its TLA+ specification defines it. The number of states of that specification is
- * known, so it can be used to verify the model checker.
+ * Offers the Chang-Roberts ring election to the model checker, exactly as the algorithm's published TLA+ specification
+ * defines it. The number of states of that specification is known, so exploring this system tests the model checker
+ * itself.
  */
 public class ChangRobertsTla implements Explorable {
     @Override

@@ -23,27 +23,31 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Checks the safety properties of an election in the model checker. It is the counterpart of
- * {@link dev.regente.sim.election.ElectionChecks} and uses the same property names. As part of the explored state, it
- * keeps a history (the "memory"): which process held each term, and which nodes currently claim to be the leader. A
- * leader's fencing token is its term.
+ * Checks the safety properties of an election in the model checker. {@link dev.regente.sim.election.ElectionChecks}
+ * does the same for simulated runs, under the same property names.
+ *
+ * <p>The checks keep a history, called the memory, which is part of each explored state. It records which process was
+ * the leader in each term, and which nodes currently claim to be the leader. A leader's fencing token is its term, so
+ * "token" and "term" mean the same number here.
  *
  * <p>How {@code one-leader-at-a-time} is checked depends on the configured safety level:
  *
  * <ul>
- *   <li>{@code leased}: by calling {@code isLeader()} on each node;
- *   <li>{@code classic}: against the leadership changes that the nodes announce;
- *   <li>{@code tokens}: not at all, because this level allows leaders to overlap.
+ * <li>{@code leased}: by calling {@code isLeader()} on each node;
+ * <li>{@code classic}: against the leadership changes that the nodes announce;
+ * <li>{@code tokens}: not at all, because this level allows leaders to overlap.
  * </ul>
  *
- * @param expected the properties to report first, if one step violates several
+ * @param exclusivity what the safety level guarantees about two leaders at the same instant
+ * @param expected the properties that the scenario expects to hold. If one step violates several properties, these are
+ *     reported first
  */
 public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> expected) implements StateChecks {
     /** What the safety level guarantees about two leaders at the same instant. */
     public enum Exclusivity {
         /** No guarantee: leaders may overlap, and fencing tokens tell them apart. */
         NOT_PROMISED,
-        /** {@code isLeader()} is never true on two nodes. */
+        /** {@code isLeader()} is never true on two nodes at the same instant. */
         LEASED,
         /** No two nodes declare themselves leader at the same time. */
         SELF_DECLARED
@@ -89,8 +93,8 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
     }
 
     /**
-     * Checks that a voter never acknowledges a lower term than before. Its earlier acknowledgements are read from its
-     * durable records.
+     * Checks that a voter never acknowledges a heartbeat of a lower term than it has acknowledged before. The earlier
+     * terms are read from the voter's durable records.
      */
     @Override
     public BrokenProperty checkStep(Step step) {

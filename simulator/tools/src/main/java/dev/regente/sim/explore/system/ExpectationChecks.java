@@ -20,10 +20,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Adds a scenario's expectations to the safety checks that the model checker applies to an election. As in a simulated
- * run, the expectations are evaluated on notices: the facts that nodes report to their application, such as "elected".
- * These notices become part of the checks' history (the "memory"), and so of the explored state, only if an expectation
- * needs them.
+ * Checks a scenario's expectations in the model checker, in addition to the election's safety properties.
+ *
+ * <p>As in a simulated run, expectations are evaluated on notices: the facts that nodes report to their application,
+ * such as "elected". What the notices have shown so far is kept in a history, called the memory, which is part of each
+ * explored state. A larger memory means more states, so this class is used only if the scenario has an expectation that
+ * needs it.
  */
 final class ExpectationChecks implements StateChecks {
 
@@ -57,6 +59,8 @@ final class ExpectationChecks implements StateChecks {
     /**
      * The history kept by the election checks and by the expectations.
      *
+     * @param election the history of the election's safety checks
+     * @param views what the notices have shown about each running node
      * @param elections the number of elections, capped at the largest count that an expectation mentions
      * @param failed the expectations that a step has violated
      * @param waiting the goals in the scenario's {@code expect.eventually} that have not been true yet
@@ -102,10 +106,11 @@ final class ExpectationChecks implements StateChecks {
     }
 
     /**
-     * Selects the expectations that satisfy {@code wanted} and can be checked without a notion of time.
+     * Selects the expectations that satisfy {@code wanted} and that the model checker can check. Expectations that
+     * depend on elapsed time are left out.
      *
-     * @param faultFree true if no faults can happen. Only then must a run reach the goals of {@code eventually} before
-     *     it ends
+     * @param faultFree true if no faults can happen. The goals in {@code expect.eventually} are selected only in this
+     *     case, because a run with faults may end without reaching them
      */
     static Expect.Goals selectCheckable(Expect.Goals all, Predicate<Proposition> wanted, boolean faultFree) {
         List<Proposition> always = all.always().stream()
@@ -162,7 +167,7 @@ final class ExpectationChecks implements StateChecks {
                 .filter(what -> happensInStep(what, step, elections))
                 .forEach(what -> failed.add(what.toString()));
         List<String> waiting = before.waiting().stream()
-                .filter(goal -> !evaluate(
+                .filter(goal -> !holdsInState(
                         Proposition.parse(goal), views, node -> views.get(node).token() >= 0))
                 .toList();
         return new Memory(election.updateMemory(before.election(), step, broken), views, elections, failed, waiting);
@@ -215,7 +220,7 @@ final class ExpectationChecks implements StateChecks {
                         < now.views().get(node).untilNanos();
         for (Proposition what : always) {
             if (STATE_PROPOSITIONS.contains(what.name())
-                    ? !evaluate(what, now.views(), leads)
+                    ? !holdsInState(what, now.views(), leads)
                     : now.failed().contains(what.toString())) {
                 broken.add(new BrokenProperty(what.toString(), "must always hold"));
             }
@@ -232,7 +237,7 @@ final class ExpectationChecks implements StateChecks {
                         .toList();
     }
 
-    private static boolean evaluate(Proposition what, Map<NodeId, View> views, Predicate<NodeId> leads) {
+    private static boolean holdsInState(Proposition what, Map<NodeId, View> views, Predicate<NodeId> leads) {
         List<NodeId> leaders = views.keySet().stream().filter(leads).toList();
         List<Integer> followed =
                 views.values().stream().map(View::leader).distinct().toList();

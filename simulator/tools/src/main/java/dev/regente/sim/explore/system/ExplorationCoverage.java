@@ -77,7 +77,9 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
         unused.addAll(cluster.shuffled() ? List.of() : List.of("seed"));
         unused.addAll(resized ? List.of("cluster.ids", "cluster.down", "cluster.starters") : List.of());
         unused.addAll(
-                resized || ScenarioModels.confirmsLeaders(scenario) ? List.of("cluster.initial-leader") : List.of());
+                resized || ScenarioModelFactory.confirmsLeaders(scenario)
+                        ? List.of("cluster.initial-leader")
+                        : List.of());
         return new ExplorationCoverage(
                 checked, List.copyOf(unchecked), ScenarioFormat.findNonDefaultKeys(scenario, unused));
     }

@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * What the model checker explores, together with its model and bounds. It is an {@link Explorable} system, a scenario,
- * or the state of a recorded run at a given time.
+ * The system that the user has asked the model checker to explore, with its model and bounds. The user may name a
+ * built-in {@link Explorable} system, a scenario, or the state of a recorded run at a given time.
  *
  * @param name the name as the user gave it
  * @param scenario the lines of the scenario if it came from a file, otherwise empty
@@ -58,10 +58,10 @@ public record ExploreTarget(
         int at = name.lastIndexOf('@');
         if (at > 0 && Files.isRegularFile(Path.of(name.substring(0, at)))) {
             RunFile file = RunFiles.load(Path.of(name.substring(0, at)));
-            Bounds all = bounds.or(ScenarioModels.defaultBounds(file.scenario()));
-            long nanos = Units.nanos(name.substring(at + 1));
+            Bounds all = bounds.or(ScenarioModelFactory.defaultBounds(file.scenario()));
+            long nanos = Units.parseNanos(name.substring(at + 1));
             ExplorationCoverage coverage = ExplorationCoverage.of(file.scenario(), all, wanted);
-            KernelModel model = ScenarioModels.createModelFromRun(file, nanos, all, coverage.checked());
+            KernelModel model = ScenarioModelFactory.createModelFromRun(file, nanos, all, coverage.checked());
             return new ExploreTarget(
                     name,
                     List.of(),
@@ -104,8 +104,8 @@ public record ExploreTarget(
             Bounds bounds,
             Predicate<Proposition> wanted,
             UnaryOperator<Scenario> asExplored) {
-        Scenario scenario = asExplored.apply(source.scenario());
-        Bounds all = bounds.or(ScenarioModels.defaultBounds(scenario));
+        Scenario scenario = asExplored.apply(source.parseScenario());
+        Bounds all = bounds.or(ScenarioModelFactory.defaultBounds(scenario));
         ExplorationCoverage coverage = ExplorationCoverage.of(scenario, all, wanted);
         boolean hasFiles = source.files() != null && !source.files().texts().isEmpty();
         return new ExploreTarget(
@@ -113,7 +113,7 @@ public record ExploreTarget(
                 hasFiles ? ScenarioYaml.write(scenario).lines().toList() : lines,
                 AlgorithmCatalog.usesKernelClass(scenario.cluster()),
                 all,
-                ScenarioModels.createModel(scenario, all, coverage.checked()),
+                ScenarioModelFactory.createModel(scenario, all, coverage.checked()),
                 coverage);
     }
 }

@@ -14,12 +14,21 @@ import java.util.stream.IntStream;
  * messages to a node form a set, and any of them may be received next. Any set of nodes may start the election, and
  * among them the node with the lowest id wins.
  *
- * <p>A message is a node's id, and each id is in at most one node's inbox, so eight bits per node are enough. Four bits
- * hold the position of the node's id (0 if it is not in flight, otherwise the receiver's index + 1). One bit says
- * whether the node has taken its first step, one whether it starts the election, and two hold its role. With up to six
- * nodes, the remaining high bits select the order of the ids around the ring.
+ * <p>A message consists only of a node's id, and each id is in at most one node's inbox. So eight bits per node are
+ * enough:
+ *
+ * <ul>
+ * <li>Bits 0 to 3 say where the message with this node's id is: 0 if there is no such message, otherwise the receiver's
+ * index plus 1.
+ * <li>Bit 4 says whether the node has taken its first step.
+ * <li>Bit 5 says whether the node starts the election.
+ * <li>Bits 6 and 7 hold the node's role: candidate, lost or won.
+ * </ul>
+ *
+ * <p>A model that explores every order of the ids around the ring has at most six nodes, and stores the index of the
+ * order in the remaining high bits.
  */
-// This class relies throughout on shifts binding more tightly than masks.
+// In Java, shifts have a higher precedence than & and |. This class relies on that and omits the parentheses.
 @SuppressWarnings("OperatorPrecedence")
 public final class PackedRingModel implements Model<Long> {
     private static final int MAX_NODES = 8;
@@ -219,7 +228,10 @@ public final class PackedRingModel implements Model<Long> {
         return List.of();
     }
 
-    /** Returns a collision-free hash: the SplitMix64 mixing function is invertible. */
+    /**
+     * Returns a hash of the state. Different states never have the same hash, because the SplitMix64 mixing function is
+     * invertible.
+     */
     @Override
     public long hash(Long state) {
         return SplitMix64.mix(state + SplitMix64.GAMMA);

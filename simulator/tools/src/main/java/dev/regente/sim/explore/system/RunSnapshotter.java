@@ -38,7 +38,7 @@ final class RunSnapshotter implements Checker {
 
     /** Replays the run up to the virtual time {@code atNanos} and returns a snapshot of the cluster. */
     static ClusterSnapshot takeSnapshot(RunFile file, long atNanos, ScenarioCluster cluster) {
-        RunSnapshotter moment = new RunSnapshotter(cluster.checks());
+        RunSnapshotter moment = new RunSnapshotter(cluster.propertyChecks());
         Simulation simulation = new ScenarioRun(file.scenario()).prepare(Choices.replay(file.choices()));
         simulation.watch(moment);
         while (simulation.step(atNanos)) {

@@ -55,7 +55,7 @@ final class ScenarioCluster implements ExploredCluster {
             throw new ScenarioException("system " + scenario.system() + " runs " + parts.size()
                     + " kernels on each node; explore supports only one kernel per node");
         }
-        UserKernelChecks.findClass(scenario).ifPresent(UserKernelChecks::requireNoStaticState);
+        UserKernelChecks.findUserKernelClass(scenario).ifPresent(UserKernelChecks::requireNoStaticState);
         this.part = parts.get(0).name();
         this.confirms =
                 parts.get(0).kernel() instanceof ElectionKernel || parts.get(0).kernel() instanceof LeaseKernel;
@@ -95,8 +95,9 @@ final class ScenarioCluster implements ExploredCluster {
     }
 
     /**
-     * Creates a kernel. The second call of a {@link Program} for the same node returns the kernel for a restart. So if
-     * {@code restarted} is true, this method calls the program twice.
+     * Creates a kernel for the node's first start or, if {@code restarted} is true, for a restart. A {@link Program}
+     * returns the kernel for a restart only when it is asked for the same node a second time, so in that case this
+     * method asks twice.
      */
     @Override
     public Kernel<?> createKernel(NodeId node, boolean restarted) {
@@ -111,7 +112,7 @@ final class ScenarioCluster implements ExploredCluster {
     }
 
     @Override
-    public StateChecks checks() {
+    public StateChecks propertyChecks() {
         return checks;
     }
 
@@ -148,21 +149,22 @@ final class ScenarioCluster implements ExploredCluster {
     }
 
     /**
-     * Returns the possible leadership transfers: one without a target, and one to each other node. If the scenario
-     * changes the membership, returns membership changes instead.
+     * Returns the requests that the application may make to the node. Normally these are leadership transfers: a
+     * transfer that names no successor, and a transfer to each other node. If the scenario changes the membership, they
+     * are membership changes instead.
      */
     @Override
-    public List<Asking> listRequests(Object application, int node, NodeState state) {
-        List<Asking> all = new ArrayList<>();
+    public List<PossibleRequest> listRequests(Object application, int node, NodeState state) {
+        List<PossibleRequest> all = new ArrayList<>();
         if (confirms && scenario.changesMembers()) {
             for (List<Configuration.Member> members : findNextMemberships(state)) {
-                all.add(new Asking(new ElectionAsk.ChangeMembers(members), application));
+                all.add(new PossibleRequest(new ElectionAsk.ChangeMembers(members), application));
             }
         } else if (confirms) {
-            all.add(new Asking(new ElectionAsk.HandOff(null), application));
+            all.add(new PossibleRequest(new ElectionAsk.HandOff(null), application));
             for (NodeId target : nodes()) {
                 if (!target.equals(nodes().get(node))) {
-                    all.add(new Asking(new ElectionAsk.HandOff(target), application));
+                    all.add(new PossibleRequest(new ElectionAsk.HandOff(target), application));
                 }
             }
         }
@@ -170,8 +172,9 @@ final class ScenarioCluster implements ExploredCluster {
     }
 
     /**
-     * Returns the memberships that a leader may be asked to change to. Each takes its voters from one of the scenario's
-     * membership changes, and has all other nodes as observers (members without a vote).
+     * Returns the member lists that a leader may be asked to switch to. There is one list for each membership change in
+     * the scenario that would alter the current voters. All nodes that are not voters in a list are observers (members
+     * without a vote).
      */
     private List<List<Configuration.Member>> findNextMemberships(NodeState state) {
         if (((Value.Rec) state.kernel()).rec("tenure").num("token") == 0) {

@@ -39,10 +39,10 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
      * A lifecycle processor that skips the {@link LeaderOnly} beans. Unlike a proxy around each bean, it works with
      * final classes and methods.
      */
-    public static final class Processor extends DefaultLifecycleProcessor {
+    public static final class SkippingLifecycleProcessor extends DefaultLifecycleProcessor {
         private final ConfigurableListableBeanFactory beans;
 
-        public Processor(ConfigurableListableBeanFactory beans) {
+        public SkippingLifecycleProcessor(ConfigurableListableBeanFactory beans) {
             this.beans = beans;
         }
 
@@ -95,7 +95,8 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
         // Spring lists a singleton after those that it depends on, which gives the start order within a phase.
         List<String> created = List.of(beans.getSingletonNames());
         found.sort(Comparator.comparingInt(each -> created.indexOf(each.name())));
-        for (ListenerContainer container : listenerIds.isEmpty() ? Set.<ListenerContainer>of() : findContainers()) {
+        for (ListenerContainerAdapter container :
+                listenerIds.isEmpty() ? Set.<ListenerContainerAdapter>of() : findContainers()) {
             container.prepareForLeaderControl();
             context.addApplicationListener(container);
             found.add(new LeaderOnlyComponent(container.id(), () -> container, List.of()));
@@ -109,10 +110,10 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
     }
 
     /**
-     * Makes the components start after, and stop before, the other lifecycle beans, even those of the same phase. It
-     * sets the order by registering dependencies. Because Spring starts every dependency, only
-     * beans that
-     * would start anyway are registered: those that start automatically, and those that a component uses.
+     * Makes the components start after, and stop before, the other lifecycle beans, even those of the same phase. To
+     * set that order, it registers the other beans as dependencies of the bean that controls the components. Spring
+     * starts every dependency, so only beans that would start anyway are registered: those that start automatically,
+     * and those that a component uses.
      */
     private void orderAfterOtherBeans(List<String> componentNames) {
         Stream.of(beans.getBeanNamesForType(Lifecycle.class, false, false))
@@ -143,7 +144,7 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
             throw SettingException.exactlyOnceImpossible(
                     name, "it is a lifecycle bean, not a scheduled method", "put the attribute on a scheduled method");
         }
-        boolean isSkippedBySpring = beans.getBean("lifecycleProcessor") instanceof Processor;
+        boolean isSkippedBySpring = beans.getBean("lifecycleProcessor") instanceof SkippingLifecycleProcessor;
         if (!isSkippedBySpring && bean instanceof SmartLifecycle smart && smart.isAutoStartup()) {
             throw new SettingException(
                     "this application's lifecycleProcessor would start the @LeaderOnly bean '" + name
@@ -156,19 +157,19 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
     }
 
     /** Returns all containers of the listeners in {@code regente.listeners}. */
-    private Set<ListenerContainer> findContainers() {
-        Set<ListenerContainer> found = new LinkedHashSet<>();
-        List<ListenerContainer> all = beans.getBeansOfType(SmartLifecycle.class, false, false).values().stream()
-                .flatMap(registry -> ListenerContainer.findAllIn(registry).stream())
-                .sorted(Comparator.comparing(ListenerContainer::id))
+    private Set<ListenerContainerAdapter> findContainers() {
+        Set<ListenerContainerAdapter> found = new LinkedHashSet<>();
+        List<ListenerContainerAdapter> all = beans.getBeansOfType(SmartLifecycle.class, false, false).values().stream()
+                .flatMap(registry -> ListenerContainerAdapter.findAllIn(registry).stream())
+                .sorted(Comparator.comparing(ListenerContainerAdapter::id))
                 .toList();
         for (String id : listenerIds) {
-            List<ListenerContainer> named =
+            List<ListenerContainerAdapter> named =
                     all.stream().filter(each -> each.id().equals(id)).toList();
             if (named.isEmpty()) {
                 throw new SettingException(
                         "regente.listeners names '" + id + "', but the listener containers have the ids "
-                                + all.stream().map(ListenerContainer::id).toList(),
+                                + all.stream().map(ListenerContainerAdapter::id).toList(),
                         "correct regente.listeners, or give the listener this id, as in @JmsListener(id = \"" + id
                                 + "\", ...). A @KafkaListener also needs idIsGroup = false, or the id becomes its consumer"
                                 + " group and its offsets are lost. With spring.main.lazy-initialization, its bean needs @Lazy(false)");
@@ -182,8 +183,11 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
     }
 
     /**
-     * Warns of a lazy {@link LeaderOnly} bean that the search missed, because its definition did not reveal its class.
-     * Throwing would do harm: Spring creates the bean again at shutdown, and stops no other bean if that fails.
+     * Warns if a lazy {@link LeaderOnly} bean is created after the search for components, and so will never run. The
+     * search misses a bean whose definition does not reveal its class.
+     *
+     * <p>This method must not throw an exception instead. Spring would try to create the bean again at shutdown, and
+     * would stop no other bean when that fails.
      */
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {

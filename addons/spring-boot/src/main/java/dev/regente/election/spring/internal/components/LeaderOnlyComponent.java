@@ -86,13 +86,14 @@ final class LeaderOnlyComponent {
     }
 
     /**
-     * Returns whether the stop is complete. If {@code stop} threw an exception, the bean's {@code isRunning} decides.
+     * Returns whether the bean has finished stopping. If the bean's {@code stop} method threw an exception, the bean
+     * counts as stopped once its {@code isRunning} returns false.
      */
     boolean hasStopped() {
-        return isComplete(stopped);
+        return isStopComplete(stopped);
     }
 
-    private boolean isComplete(CompletableFuture<Void> stop) {
+    private boolean isStopComplete(CompletableFuture<Void> stop) {
         return stop.isDone() && !(stop.isCompletedExceptionally() && bean.isRunning());
     }
 
@@ -108,14 +109,14 @@ final class LeaderOnlyComponent {
         startControlThread(onChange);
     }
 
-    /** Requests a stop, and returns at once. A start that is in progress ends first. */
+    /** Requests a stop, and returns at once. If the bean is still starting, it is stopped after its start has ended. */
     void stop() {
         stopRequest.countDown();
     }
 
     /**
-     * Stops the bean if other code has started it. A listener registry starts all its containers when its context
-     * restarts.
+     * Stops the bean if it should not be running but other code has started it. That happens, for example, when the
+     * application context restarts, because a listener registry then starts all its containers.
      */
     void stopIfStartedByOthers(Runnable onChange) {
         if (hasStopped() && bean.isRunning()) {
@@ -131,7 +132,7 @@ final class LeaderOnlyComponent {
         }
     }
 
-    synchronized void interruptStartAfter(Duration timeout) {
+    synchronized void interruptStartIfTimedOut(Duration timeout) {
         if (starter != null && hasElapsed(timeout, startBegan)) {
             failure = name + " has not started within regente.stop-timeout, " + timeout.toMillis() + " ms";
             LOG.error("{}", failure);
@@ -148,14 +149,14 @@ final class LeaderOnlyComponent {
     }
 
     /**
-     * Runs the bean until its stop is requested, and restarts it after a failure or a refresh. Returns the future of
-     * the final stop.
+     * Runs the bean until its stop is requested, and restarts it after a failure or after Spring Cloud's refresh scope
+     * has replaced it. Returns a future that completes when the bean has finally stopped.
      */
     private CompletableFuture<Void> runUntilStop(Runnable onChange) {
         long pauseSeconds = 0;
         while (shouldRun()) {
             long began = System.nanoTime();
-            runOnce(onChange);
+            startAndWatchBean(onChange);
             if (!shouldRun()) {
                 break;
             }
@@ -163,7 +164,7 @@ final class LeaderOnlyComponent {
             boolean isNewFault = pauseSeconds == 0 || (hasStarted && hasElapsed(LONGEST_PAUSE, began));
             pauseSeconds = isNewFault ? 1 : Math.min(2 * pauseSeconds, LONGEST_PAUSE.toSeconds());
             CompletableFuture<Void> stop = stopBean();
-            while (!isComplete(stop)) {
+            while (!isStopComplete(stop)) {
                 hasEnded = true;
                 if (awaitStopRequest(POLL)) {
                     return stop;
@@ -178,15 +179,15 @@ final class LeaderOnlyComponent {
     }
 
     /** Starts the bean, and waits until it fails, is refreshed or must stop. */
-    private void runOnce(Runnable onChange) {
+    private void startAndWatchBean(Runnable onChange) {
         try {
             startBean();
             hasStarted = true;
             onChange.run();
             long began = System.nanoTime();
-            while (!awaitStopRequest(POLL) && source.get() == bean && !detectFatalError()) {
+            while (!awaitStopRequest(POLL) && source.get() == bean && !pollAndRecordFatalError()) {
                 // Allow one second, because some beans report isRunning() only shortly after their start.
-                recordEnded(hasElapsed(Duration.ofSeconds(1), began) && !bean.isRunning());
+                recordWhetherEnded(hasElapsed(Duration.ofSeconds(1), began) && !bean.isRunning());
             }
         } catch (Throwable e) {
             LOG.error("the start of {} failed", name, e);
@@ -213,22 +214,23 @@ final class LeaderOnlyComponent {
         }
     }
 
-    private boolean detectFatalError() {
-        String error = bean instanceof ListenerContainer container ? container.pollFatalError() : null;
+    private boolean pollAndRecordFatalError() {
+        String error = bean instanceof ListenerContainerAdapter container ? container.pollFatalError() : null;
         if (error != null) {
             failure = name + " has stopped after a fatal error (" + error + ")";
         }
         return error != null;
     }
 
-    private void recordEnded(boolean ended) {
+    private void recordWhetherEnded(boolean ended) {
         if (ended && !hasEnded) {
             LOG.warn(
                     "{} has stopped although this node is the leader. Regente restarts it during this"
                             + " leadership only if it reports a fatal error",
                     name);
         }
-        boolean isError = ended && bean instanceof ListenerContainer container && container.hasStoppedAbnormally();
+        boolean isError =
+                ended && bean instanceof ListenerContainerAdapter container && container.hasStoppedAbnormally();
         failure = isError ? name + " was stopped because of an error" : null;
         hasEnded = ended;
     }

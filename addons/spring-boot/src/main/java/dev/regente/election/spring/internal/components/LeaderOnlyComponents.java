@@ -83,6 +83,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
         return Optional.ofNullable(stuck);
     }
 
+    /** Returns a message if a component has failed to stop in time, or should be running but has failed. */
     public Optional<String> whyNotRunning() {
         return whyStuck().or(() -> finder.components().stream()
                 .flatMap(each -> each.failure().stream())
@@ -98,8 +99,9 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     }
 
     /**
-     * Returns whether this node may lead. A leader whose component does not stop keeps its leadership, so that no other
-     * node starts the same component. Such a node is not elected again, though.
+     * Returns whether this node may be the leader. It may unless a component has failed to stop in time. In that case a
+     * current leader keeps its leadership, so that no other node starts the same component, but the node cannot win a
+     * new election.
      */
     public Eligibility eligibility() {
         Lead lead = startedIn;
@@ -118,7 +120,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
             }
             LeaderElection election = elections.getObject();
             group.markUsed();
-            Thread watcher = new Thread(() -> watch(election), "regente-components");
+            Thread watcher = new Thread(() -> watchLeadership(election), "regente-components");
             // A non-daemon thread keeps a follower's JVM alive, as the listeners' threads would if they were running.
             watcher.setDaemon(false);
             thread = watcher;
@@ -126,11 +128,11 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
         }
     }
 
-    private void watch(LeaderElection election) {
+    private void watchLeadership(LeaderElection election) {
         try {
             while (running) {
                 try {
-                    runOneLeadership(election);
+                    runComponentsWhileLeader(election);
                 } catch (RuntimeException | Error e) {
                     LOG.error(
                             "unexpected error while starting or stopping the components {}; trying again",
@@ -145,11 +147,11 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
         }
     }
 
-    private void runOneLeadership(LeaderElection election) throws InterruptedException {
+    private void runComponentsWhileLeader(LeaderElection election) throws InterruptedException {
         finder.components().forEach(each -> each.stopIfStartedByOthers(this::wakeWatcher));
         stopAll(null);
         Lead lead = election.lead().orElse(null);
-        if (lead == null || !group.runningWork().begin(String.join(", ", componentNames()))) {
+        if (lead == null || !group.runningWork().tryBeginWork(String.join(", ", componentNames()))) {
             return;
         }
         boolean mayStepDown = !hasSteppedDown
@@ -157,10 +159,10 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
                 && real.config().safety() != Safety.CLASSIC;
         boolean stepsDown;
         try {
-            stepsDown = !runAll(lead, mayStepDown);
+            stepsDown = !startAndSuperviseAll(lead, mayStepDown);
             stopAll(lead);
         } finally {
-            group.runningWork().end();
+            group.runningWork().endWork();
         }
         if (stepsDown && lead.isValid()) {
             stepDown((Election) election, lead);
@@ -173,14 +175,14 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
 
     /**
      * Starts the components one after the other, and blocks for as long as they should run. A component that cannot
-     * start delays only those that depend on it.
+     * start delays only the components that depend on it.
      *
-     * @return false if a component could not start and {@code mayStepDown} is set
+     * @return false if this node should step down, because a component could not start and {@code mayStepDown} is set
      */
-    private boolean runAll(Lead lead, boolean mayStepDown) throws InterruptedException {
+    private boolean startAndSuperviseAll(Lead lead, boolean mayStepDown) throws InterruptedException {
         List<LeaderOnlyComponent> all = finder.components();
         while (shouldRun(lead)) {
-            all.forEach(each -> each.interruptStartAfter(timeout));
+            all.forEach(each -> each.interruptStartIfTimedOut(timeout));
             List<LeaderOnlyComponent> missing =
                     all.stream().filter(each -> !each.hasStarted()).toList();
             if (missing.isEmpty()) {
@@ -243,8 +245,9 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     }
 
     /**
-     * Steps down after a failed start, so that another node can try. This happens only once, because a node without a
-     * successor would otherwise keep interrupting its own jobs.
+     * Steps down after a component has failed to start, so that another node can try. If this node is elected again, it
+     * does not step down a second time until all components have started once. Otherwise a node that has no successor
+     * would step down again and again, and interrupt its own jobs each time.
      */
     private void stepDown(Election election, Lead lead) {
         LOG.warn("a @LeaderOnly component cannot start, so this node steps down to let another node try."

@@ -1,6 +1,6 @@
 package dev.regente.election.spring.internal.components;
 
-import static dev.regente.election.spring.internal.components.ListenerContainer.invokeIfPresent;
+import static dev.regente.election.spring.internal.components.ListenerContainerAdapter.invokeIfPresent;
 
 import dev.regente.election.NotLeaderException;
 import dev.regente.election.fencing.StaleTokenException;
@@ -36,8 +36,8 @@ final class MessageRequeuing {
     private static final int MAX_CAUSES = 20;
     private static final long POLL_MILLIS = 100;
     /**
-     * The longest pause of a JMS consumer after a fencing refusal. Its container stops well within this time after the
-     * instance has lost the leadership.
+     * The longest time for which a JMS consumer pauses after a fencing check has refused its handler. The pause
+     * normally ends much earlier, because the container is stopped soon after this instance has lost the leadership.
      */
     private static final Duration JMS_PAUSE = Duration.ofSeconds(5);
 
@@ -65,8 +65,9 @@ final class MessageRequeuing {
     }
 
     /**
-     * Makes a RabbitMQ container requeue the message after a fencing refusal. The exception is hidden from the
-     * application's advice, which would retry and then reject or republish the message.
+     * Makes a RabbitMQ container requeue the message after a fencing refusal. The application's advice (its
+     * interceptors around the handler) must not see the exception, or it would retry and then reject or republish the
+     * message. So an inner interceptor catches the exception, and an outer interceptor then requests the requeuing.
      */
     private static void configureRabbit(SmartLifecycle container) {
         @SuppressWarnings("ThreadLocalUsage") // removed after each delivery
@@ -106,8 +107,9 @@ final class MessageRequeuing {
     }
 
     /**
-     * Makes a Kafka container pass fencing refusals to an error handler that retries forever. The container then stops
-     * without committing the offset.
+     * Makes a Kafka container pass fencing refusals to an error handler that retries forever. The retries end when the
+     * container is stopped because the leadership is lost. The message's offset is then not committed, so the next
+     * leader receives the message.
      */
     private static void configureKafka(SmartLifecycle container) {
         Object applicationHandler = invokeIfPresent(container, "getCommonErrorHandler");
@@ -139,8 +141,8 @@ final class MessageRequeuing {
     }
 
     /**
-     * Pauses the consumer after a refusal until its container has stopped, because the broker counts each redelivery
-     * against the message.
+     * Makes a JMS consumer pause after a fencing refusal until its container has stopped. Otherwise it would receive
+     * the same message again and again, and each redelivery counts towards the broker's limit for that message.
      */
     private static void configureJms(String id, SmartLifecycle container) {
         ErrorHandler applicationHandler = (ErrorHandler) invokeIfPresent(container, "getErrorHandler");

@@ -33,8 +33,8 @@ public record KubernetesStoreFactory(Environment environment) {
     }
 
     /**
-     * Creates the Kubernetes store. A test may set {@code KUBECONFIG} as a Spring property, which overrides the
-     * environment variable.
+     * Connects to Kubernetes with the pod's service account or a kubeconfig. A test may set {@code KUBECONFIG} as a
+     * Spring property, which overrides the environment variable.
      */
     private KubernetesLeases createLeases() {
         String kubeconfig = environment.getProperty("KUBECONFIG");

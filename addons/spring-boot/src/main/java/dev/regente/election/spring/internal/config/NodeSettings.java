@@ -23,10 +23,11 @@ public record NodeSettings(Environment environment) {
     public static final String DEFAULT_STOP_TIMEOUT = "30s";
 
     /**
-     * Returns the path that a property names in the file system. Spring Boot would resolve a name such as {@code data}
-     * to a directory on the class path, if there is one.
+     * Returns the value of a property as a path in the file system. Spring Boot's own conversion is not used for a
+     * plain name such as {@code data}, because it would prefer a directory of that name on the class path.
      *
-     * @param bound the value as Spring Boot has bound it
+     * @param bound the value as Spring Boot has converted it, which is returned if the property is not set or has a
+     *     prefix such as {@code classpath:}
      */
     @Nullable
     public Path resolvePath(String property, @Nullable Path bound) {
@@ -50,7 +51,8 @@ public record NodeSettings(Environment environment) {
     }
 
     /**
-     * Returns whether the application asks for an election. A profile can switch the election off with an empty value.
+     * Returns whether the properties ask for an election, through a database, Kubernetes or a list of peers. An empty
+     * {@code regente.peers} counts as not set, so that a profile can switch the election off.
      */
     public boolean hasElection() {
         return usesLeaseStore() || !peers().isBlank();
@@ -87,8 +89,10 @@ public record NodeSettings(Environment environment) {
     }
 
     /**
-     * Returns the name of the cluster. Applications that share a database need names of their own, or they would take
-     * part in one election.
+     * Returns the name of the cluster, which is {@code regente.cluster} if that is set. With a database or Kubernetes
+     * the default is {@code spring.application.name}, and startup fails if that is missing too: applications that share
+     * a lease store need different names, or they would take part in the same election. Otherwise the default is {@link
+     * #DEFAULT_CLUSTER}.
      */
     public String clusterName() {
         String given = environment.getProperty("regente.cluster");

@@ -16,7 +16,8 @@ import org.springframework.stereotype.Component;
  * Finds the application's {@code DataSource}, which is its only one or the {@code @Primary} one, and owns Regente's
  * dedicated connections to that database.
  */
-@Component("dev.regente.election.spring.ApplicationDatabase") // the released name of the bean
+@Component(
+        "dev.regente.election.spring.ApplicationDatabase") // The bean keeps the name that it has in earlier releases.
 public final class ApplicationDatabase implements AutoCloseable {
     private final ObjectProvider<DataSource> databases;
     private final boolean usesDedicatedConnections;
@@ -30,13 +31,14 @@ public final class ApplicationDatabase implements AutoCloseable {
     }
 
     /**
-     * Returns the application's {@code DataSource}, or null if there is none. Fails startup if there are several.
+     * Returns the application's {@code DataSource}, or null if there is none. Fails startup if there are several and
+     * none is {@code @Primary}.
      *
      * @param need the beginning of the error message, such as "job groups need"
      * @param remedy what the user should do about several {@code DataSource}s
      */
     @Nullable
-    public DataSource find(String need, String remedy) {
+    public DataSource findDataSource(String need, String remedy) {
         try {
             return databases.getIfAvailable();
         } catch (NoUniqueBeanDefinitionException e) {
@@ -51,8 +53,8 @@ public final class ApplicationDatabase implements AutoCloseable {
      * Returns the application's {@code DataSource}, or fails startup with a message that names the feature that needs
      * it.
      */
-    public DataSource require(String feature) {
-        DataSource database = find(feature + " needs", "mark one as @Primary");
+    public DataSource requireDataSource(String feature) {
+        DataSource database = findDataSource(feature + " needs", "mark one as @Primary");
         if (database == null) {
             throw new SettingException(
                     feature + " needs a DataSource bean, and there is none",
@@ -75,7 +77,8 @@ public final class ApplicationDatabase implements AutoCloseable {
      * Returns the connections for one purpose, such as elections or jobs. Each purpose has a pool of its own, so that a
      * slow statement for one purpose never delays another purpose.
      */
-    DedicatedConnections getOrCreateConnections(String purpose, int maxSize, DedicatedConnections.Check check) {
+    DedicatedConnections getOrCreateConnections(
+            String purpose, int maxSize, DedicatedConnections.SameTablesCheck check) {
         return connections.computeIfAbsent(
                 purpose,
                 any -> new DedicatedConnections(

@@ -62,11 +62,11 @@ public record DatabaseStoreFactory(NodeSettings settings, ApplicationDatabase da
 
     private JdbcRegister createLeaseStore(DataSource connections, ElectionProperties properties) {
         JdbcRegister leaseStore = JdbcRegister.of(connections);
-        leaseStore = schema().map(leaseStore::inSchema).orElse(leaseStore);
+        leaseStore = readSchema().map(leaseStore::inSchema).orElse(leaseStore);
         for (String schema : readApplicationSchemas()) {
             leaseStore = leaseStore.orInSchema(schema);
         }
-        leaseStore = createsTables() ? leaseStore : leaseStore.neverCreateTables();
+        leaseStore = shouldCreateTables() ? leaseStore : leaseStore.neverCreateTables();
         leaseStore = properties.openPort() ? leaseStore : leaseStore.withoutPort();
         String address = properties.reachableAt();
         return address == null || address.isBlank() ? leaseStore : leaseStore.reachableAt(address);
@@ -86,30 +86,31 @@ public record DatabaseStoreFactory(NodeSettings settings, ApplicationDatabase da
 
     private JdbcSlots createSlotStore(DataSource connections) {
         JdbcSlots slots = SlotStore.inDatabase(connections);
-        slots = schema().map(slots::inSchema).orElse(slots);
+        slots = readSchema().map(slots::inSchema).orElse(slots);
         for (String schema : readApplicationSchemas()) {
             slots = slots.orInSchema(schema);
         }
-        slots = createsTables() ? slots : slots.neverCreateTables();
+        slots = shouldCreateTables() ? slots : slots.neverCreateTables();
         return settings.usesDatabase() ? slots.inCluster(settings.clusterName()) : slots;
     }
 
     public JdbcGuard createGuard(String resource) {
-        JdbcGuard guard = schema().map(JdbcGuard.of(resource)::inSchema).orElse(JdbcGuard.of(resource));
-        return createsTables() ? guard : guard.neverCreateTables();
+        JdbcGuard guard = readSchema().map(JdbcGuard.of(resource)::inSchema).orElse(JdbcGuard.of(resource));
+        return shouldCreateTables() ? guard : guard.neverCreateTables();
     }
 
     /**
-     * Returns the connection on which a new fencing token is registered before its first use. A separate connection is
-     * needed because the caller is in a transaction, and so already holds a connection of the application's pool.
+     * Returns the dedicated connection on which a new leader stores its fencing token in the guard's table, before the
+     * token is first used. A separate connection is needed because the caller is in a transaction, and so already holds
+     * a connection of the application's pool.
      */
-    public DedicatedConnections tokenRegistrationConnections() {
+    public DedicatedConnections getOrCreateFencingConnections() {
         return database.getOrCreateConnections("fences", 1, (dedicated, random) -> {
             JdbcGuard guard = createGuard(CHECK_KEY);
             guard.prepare(dedicated.dataSource());
             // The test token must exceed the stored one, because the guard accepts only larger tokens.
             long token = readHighestToken(guard, dedicated.dataSource()) + 1 + random % Integer.MAX_VALUE;
-            guard.seal(dedicated.dataSource(), token, fenceTimeout());
+            guard.seal(dedicated.dataSource(), token, readFenceTimeout());
             return dedicated.callOnDedicated(() -> readHighestToken(guard, dedicated.dataSource()) == token);
         });
     }
@@ -120,21 +121,21 @@ public record DatabaseStoreFactory(NodeSettings settings, ApplicationDatabase da
         }
     }
 
-    public Duration fenceTimeout() {
+    public Duration readFenceTimeout() {
         return settings.read("regente.fence-timeout", Duration.class).orElse(Duration.ofSeconds(5));
     }
 
-    private Optional<String> schema() {
+    private Optional<String> readSchema() {
         return settings.read("regente.schema", String.class).filter(name -> !name.isBlank());
     }
 
-    private boolean createsTables() {
+    private boolean shouldCreateTables() {
         return settings.read("regente.create-tables", Boolean.class).orElse(true);
     }
 
     /**
-     * Returns the schemas that the application names. If a property lists several schemas, only the first counts,
-     * because Flyway creates tables in that schema.
+     * Returns the schemas that the application has configured for Flyway, Liquibase and Hibernate. If a property lists
+     * several schemas, only the first counts, because Flyway creates tables in that schema.
      */
     private List<String> readApplicationSchemas() {
         Stream<String> migrated = APPLICATION_SCHEMAS.stream()

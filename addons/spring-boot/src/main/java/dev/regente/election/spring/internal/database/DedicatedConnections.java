@@ -19,9 +19,10 @@ import org.springframework.util.ClassUtils;
  * A few database connections that are reserved for one purpose, such as elections, so that Regente keeps working when
  * the application's pool is exhausted. Thread-safe.
  *
- * <p>A copied pool might reach a different database or schema than the original. So the application's pool is used
- * until a check has passed: a random value that is written through that pool must be visible through a dedicated
- * connection. The application's pool is also the fallback whenever no dedicated connection is available.
+ * <p>The connections come from a small pool that copies the settings of the application's pool. That copy might still
+ * reach a different database or schema. So the application's pool is used until a check has passed: a random value that
+ * is written through the application's pool must be visible through a dedicated connection. The application's pool is
+ * also the fallback whenever no dedicated connection is available.
  */
 public final class DedicatedConnections implements AutoCloseable {
     public static final boolean HAS_HIKARI =
@@ -38,14 +39,16 @@ public final class DedicatedConnections implements AutoCloseable {
     private final DataSource application;
     private final String purpose;
     private final int maxSize;
-    private final Check check;
+    private final SameTablesCheck check;
     private final DataSource dataSource;
     private final AtomicBoolean hasBegun = new AtomicBoolean();
     /** The dedicated pool once it has passed its check; null while the application's pool is used. */
     private final AtomicReference<@Nullable HikariPoolCopy> checked = new AtomicReference<>();
 
     /**
-     * Set during {@link #callOnDedicated}, and inherited by the threads that the lease store starts for its statements.
+     * Makes the current thread use a dedicated connection even though the check has not passed yet. It is set during
+     * {@link #callOnDedicated}. It is inheritable, because the lease store runs its statements on threads that it
+     * starts.
      */
     private final ThreadLocal<Boolean> forcesDedicated = new InheritableThreadLocal<>();
 
@@ -55,7 +58,7 @@ public final class DedicatedConnections implements AutoCloseable {
 
     /** Checks that the dedicated connections reach the same tables as the application's pool. */
     @FunctionalInterface
-    public interface Check {
+    public interface SameTablesCheck {
         /**
          * Writes {@code random} through {@link #dataSource}, and returns whether a read inside {@link #callOnDedicated}
          * finds that value.
@@ -67,7 +70,7 @@ public final class DedicatedConnections implements AutoCloseable {
      * Prepares up to {@code maxSize} connections, which are opened at their first use. If {@code maxSize} is 0, the
      * application's pool is used instead.
      */
-    public DedicatedConnections(DataSource application, String purpose, int maxSize, Check check) {
+    public DedicatedConnections(DataSource application, String purpose, int maxSize, SameTablesCheck check) {
         this.application = application;
         this.purpose = purpose;
         this.maxSize = maxSize;
@@ -93,13 +96,13 @@ public final class DedicatedConnections implements AutoCloseable {
     public boolean openOnce() {
         boolean begins = maxSize > 0 && !hasBegun.getAndSet(true);
         if (begins) {
-            open();
+            openAndCheckPool();
         }
         return begins;
     }
 
     /** Returns whether dedicated connections are wanted, but have not been checked yet. */
-    public boolean awaitsFirstCheck() {
+    public boolean isFirstCheckPending() {
         return maxSize > 0 && !hasBegun.get();
     }
 
@@ -107,13 +110,14 @@ public final class DedicatedConnections implements AutoCloseable {
         if (forcesDedicated.get() != null) {
             return copy.borrow();
         }
-        // The first caller is about to look up a table, which must happen through the application's pool.
+        // The very first call opens the dedicated pool, but still gets a connection of the application's pool. Its
+        // caller is about to look up a table, and must find the table that the application sees.
         HikariPoolCopy dedicated = openOnce() ? null : checked.get();
         if (dedicated != null) {
             try {
                 return dedicated.borrow();
             } catch (SQLException e) {
-                if (!dedicated.isUsable() && checked.compareAndSet(dedicated, null)) {
+                if (!dedicated.hasOpenConnections() && checked.compareAndSet(dedicated, null)) {
                     retryLater(e.getMessage());
                 }
             }
@@ -131,7 +135,7 @@ public final class DedicatedConnections implements AutoCloseable {
         }
     }
 
-    private void open() {
+    private void openAndCheckPool() {
         try {
             closeCopy();
             copy = HAS_HIKARI && !isClosed
@@ -163,7 +167,7 @@ public final class DedicatedConnections implements AutoCloseable {
     private void retryLater(@Nullable String reason) {
         warnOnce(reason + ". Regente tries again every " + RETRY_SECONDS + " s");
         CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS, TenantFreeConnector::startThread)
-                .execute(this::open);
+                .execute(this::openAndCheckPool);
     }
 
     private void warnOnce(String reason) {

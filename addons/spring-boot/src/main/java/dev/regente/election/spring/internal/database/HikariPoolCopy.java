@@ -16,8 +16,8 @@ import org.springframework.util.ClassUtils;
  */
 public sealed class HikariPoolCopy extends HikariDataSource {
     /**
-     * The longest wait for a connection. It is not set as {@code connectionTimeout}, which would also become the login
-     * timeout of all drivers in this JVM.
+     * The longest wait for a connection. It is passed to each call instead of being set as HikariCP's {@code
+     * connectionTimeout}, because that setting would also become the login timeout of all JDBC drivers in this JVM.
      */
     private static final long BORROW_MILLIS = 1_000;
 
@@ -47,10 +47,10 @@ public sealed class HikariPoolCopy extends HikariDataSource {
     }
 
     /**
-     * Returns whether the {@code DataSource} is a HikariCP pool itself. A wrapper does not count, because it might
-     * route by tenant.
+     * Returns whether the {@code DataSource} is a HikariCP pool itself. A wrapper around a pool does not count, because
+     * in a multi-tenant application it might send each tenant to a different database.
      */
-    public static boolean isPool(DataSource application) {
+    public static boolean isHikariPool(DataSource application) {
         return application instanceof HikariDataSource;
     }
 
@@ -63,7 +63,7 @@ public sealed class HikariPoolCopy extends HikariDataSource {
         HikariPoolCopy copy = create(original, purpose, maxSize);
         boolean isKept = false;
         try {
-            isKept = !copy.isSerializable();
+            isKept = !copy.usesSerializableIsolation();
         } finally {
             if (!isKept) {
                 copy.close();
@@ -88,7 +88,7 @@ public sealed class HikariPoolCopy extends HikariDataSource {
      * Returns whether connections use serializable isolation. It asks a real connection, because the level may come
      * from the pool, the URL or the server. For SQLite it returns false, because SQLite has no other level.
      */
-    private boolean isSerializable() throws SQLException {
+    private boolean usesSerializableIsolation() throws SQLException {
         try (Connection connection = getConnection()) {
             return connection.getTransactionIsolation() == Connection.TRANSACTION_SERIALIZABLE
                     && !connection.getMetaData().getDatabaseProductName().equals("SQLite");
@@ -120,7 +120,7 @@ public sealed class HikariPoolCopy extends HikariDataSource {
     }
 
     /** Returns whether this pool has open connections, even if all are busy. */
-    boolean isUsable() {
+    boolean hasOpenConnections() {
         return !original.isClosed() && getHikariPoolMXBean().getTotalConnections() > 0;
     }
 
@@ -135,8 +135,9 @@ public sealed class HikariPoolCopy extends HikariDataSource {
     }
 
     /**
-     * The variant for HikariCP 6 and later. It is a separate class because earlier versions lack the type {@link
-     * Credentials}, and would fail when they inspect the getters for their debug log.
+     * The pool copy for HikariCP 6 and later, which reads the user and password as one {@link Credentials} object. It
+     * is a separate class because earlier versions lack that type. They inspect all getters of a pool for their debug
+     * log, and would fail on a getter that returns it.
      */
     private static final class WithCredentials extends HikariPoolCopy {
         private WithCredentials(HikariDataSource original, String purpose, int maxSize) {

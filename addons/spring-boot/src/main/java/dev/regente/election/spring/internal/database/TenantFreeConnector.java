@@ -9,8 +9,9 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens connections on a new thread that has no thread-local state. A {@code DataSource} may route by the tenant of the
- * calling thread, and a job may have left a tenant set on that thread.
+ * Opens database connections on a new thread that has no thread-local state. In a multi-tenant application, a {@code
+ * DataSource} may choose the database by the tenant that is stored in a thread-local variable, and a job may have left
+ * a tenant set on the calling thread. Regente's connections must always reach the same database.
  */
 public final class TenantFreeConnector {
     private TenantFreeConnector() {}
@@ -19,7 +20,7 @@ public final class TenantFreeConnector {
         return openOnNewThread(() -> {
             Connection connection = database.getConnection();
             try {
-                connection.getMetaData(); // a lazy proxy chooses its database only now
+                connection.getMetaData(); // Forces a lazy connection proxy to choose its database now, on this thread.
                 return connection;
             } catch (SQLException | RuntimeException e) {
                 connection.close();

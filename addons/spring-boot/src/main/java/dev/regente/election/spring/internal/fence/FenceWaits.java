@@ -11,8 +11,10 @@ import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
 /**
- * Tracks, for the health indicator, the resources for which the {@link TransactionFence} is waiting to lock the row
- * that holds their fencing token. A long wait that failed stays listed for a minute. Thread-safe.
+ * Tracks which resources are blocked by a database lock, so that the health indicator can report them. To check a
+ * fencing token, the {@link TransactionFence} locks the row that stores the resource's highest token, and it may have
+ * to wait for that lock. If a wait of a second or more ends with an exception, the resource stays listed for another
+ * minute. Thread-safe.
  */
 @Component("dev.regente.election.spring.FenceWaits") // the bean name of earlier releases
 public final class FenceWaits {
@@ -21,7 +23,7 @@ public final class FenceWaits {
     private final Map<String, Long> waitingSince = new ConcurrentHashMap<>();
 
     /** Runs work that locks the row of a resource, and lists the resource as waiting meanwhile. */
-    <T> T track(String resource, Supplier<T> work) {
+    <T> T runAndTrackWait(String resource, Supplier<T> work) {
         long began = System.nanoTime();
         long first = waitingSince.computeIfAbsent(resource, any -> began);
         try {
@@ -36,6 +38,7 @@ public final class FenceWaits {
         }
     }
 
+    /** Returns a message that names the resources that have been waiting for more than a second, if there are any. */
     public Optional<String> describeLongWaits() {
         long now = System.nanoTime();
         List<String> names = waitingSince.entrySet().stream()

@@ -16,26 +16,33 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /**
- * Checks the fencing token for one call of the {@link TransactionFence} in one transaction. The check runs when the
- * transaction begins to commit, or at once if the commit is already under way. After a refusal nothing of the
- * transaction is committed, even if the application catches the exception. An instance is used by only one thread.
+ * A Spring transaction callback that lets a transaction commit only if its fencing token is still current. Each call of
+ * the {@link TransactionFence} registers one instance. The token is checked when the transaction begins to commit, or
+ * at once if the commit is already under way. If the token is refused, nothing of the transaction is committed, even if
+ * the application catches the exception. An instance is used by only one thread.
  */
 final class FencedTransaction implements TransactionSynchronization {
     private final ConnectionHolder holder;
     private final Connection connection;
     private final BooleanSupplier markRollbackOnly;
-    /** The method in which the commit is running, such as {@code beforeCommit}; null if the commit has not begun. */
+    /**
+     * The method of the commit from which the fence was called, such as the callback {@code beforeCommit}. Null in the
+     * usual case, in which the fence was called before the commit began.
+     */
     private final @Nullable String commitStep = findCommitStep();
 
-    private Check check = isDuringCommit -> () -> {};
-    /** Restores the connection's idle timeout. Null until the token has passed its check. */
+    private TokenCheck check = isDuringCommit -> () -> {};
+    /**
+     * Restores the connection's idle timeout, which the check limits so that a paused process cannot hold the row lock
+     * for long. Null until the token has passed its check.
+     */
     private @Nullable Runnable endIdleLimit;
 
     private @Nullable RuntimeException refusal;
 
     /** Checks the token, and locks the database row that stores the resource's highest token. */
     @FunctionalInterface
-    interface Check {
+    interface TokenCheck {
         /**
          * Runs the check, and returns the action that restores the connection after the transaction.
          *
@@ -62,8 +69,11 @@ final class FencedTransaction implements TransactionSynchronization {
         return transaction;
     }
 
-    /** Stores the token so that older leaders are shut out, and arranges for it to be checked again at the commit. */
-    void fence(Runnable registerToken, Check atCommit) {
+    /**
+     * Runs {@code registerToken}, which stores the token so that older leaders can no longer commit. Then arranges for
+     * {@code atCommit} to check the token at the commit, or runs it at once if the commit is already under way.
+     */
+    void registerTokenAndScheduleCheck(Runnable registerToken, TokenCheck atCommit) {
         check = atCommit;
         try {
             registerToken.run();
@@ -71,16 +81,17 @@ final class FencedTransaction implements TransactionSynchronization {
                 endIdleLimit = check.run(true);
             }
         } catch (RuntimeException e) {
-            // If registering the token failed for any other reason, the check at the commit still decides.
+            // Before the commit, only a stale token or a lost leadership dooms the transaction. After any other failure
+            // to register the token, the check at the commit still decides.
             if (commitStep != null || e instanceof StaleTokenException || e instanceof NotLeaderException) {
-                refuse(e);
+                preventCommit(e);
             }
             throw e;
         }
     }
 
     /** Makes sure that the transaction does not commit. */
-    void refuse(RuntimeException reason) {
+    void preventCommit(RuntimeException reason) {
         refusal = reason;
         boolean isUndoneByCallback = commitStep == null
                 || commitStep.equals("afterCommit")
@@ -104,8 +115,9 @@ final class FencedTransaction implements TransactionSynchronization {
     }
 
     /**
-     * Rolls back after a refusal during the commit. Spring's JDBC manager ignores a rollback-only mark at that stage,
-     * so the transaction must be empty. If later callbacks could still write, the connection is closed too.
+     * Rolls back if the token was refused while the commit was already under way. At that stage Spring's JDBC
+     * transaction manager ignores a rollback-only mark and commits anyway, so the writes must be undone first. If later
+     * callbacks could still write, the connection is closed too.
      */
     @Override
     public void beforeCompletion() {
@@ -131,8 +143,9 @@ final class FencedTransaction implements TransactionSynchronization {
 
     @Override
     public void afterCompletion(int status) {
-        // Spring rolls back only a transaction that it has begun. A method that is called after a commit merely joins
-        // the connection, and its writes would be committed when auto-commit is restored.
+        // If the token has not passed its check, roll back here, because Spring rolls back only a transaction that it
+        // has begun. A method that is called after a commit merely joins the connection of the finished transaction,
+        // and its writes would be committed when auto-commit is restored.
         if (endIdleLimit == null) {
             rollBack();
         } else {
@@ -152,14 +165,15 @@ final class FencedTransaction implements TransactionSynchronization {
     }
 
     /**
-     * Returns the name of the callback in which the current transaction's commit is running, or null if the commit has
-     * not begun. Once the commit has begun, Spring does not call {@link #beforeCommit} of a newly registered callback,
-     * so the token would never be checked.
+     * Finds out whether the current transaction is already committing. Returns the name of the callback that the commit
+     * is running, or null if the commit has not begun. This matters because, once the commit has begun, Spring does not
+     * call {@link #beforeCommit} of a newly registered callback, so the token would never be checked.
      *
-     * <p>This walks the stack, because nothing else is as safe. Spring has no query for the stage of a commit. Its
-     * {@code TransactionExecutionListener} exists only since 6.1, and is called only after the {@code beforeCommit}
-     * callbacks. A callback of our own would have to be registered in advance, in every transaction of every manager.
-     * The stack is reliable, because application code runs below a transaction manager only as a callback.
+     * <p>The method walks the stack, because the alternatives are less safe. Spring has no query for the stage of a
+     * commit. Its {@code TransactionExecutionListener} exists only since 6.1, and is called only after the {@code
+     * beforeCommit} callbacks. A callback of our own would have to be registered in advance, in every transaction of
+     * every manager. The stack is reliable, because a transaction manager calls application code only through
+     * callbacks.
      */
     private static @Nullable String findCommitStep() {
         List<TransactionSynchronization> registered = TransactionSynchronizationManager.getSynchronizations();
@@ -168,21 +182,21 @@ final class FencedTransaction implements TransactionSynchronization {
                     Iterator<StackWalker.StackFrame> frames = stream.iterator();
                     for (StackWalker.StackFrame callee = frames.next(), caller; frames.hasNext(); callee = caller) {
                         caller = frames.next();
-                        if (isManager(caller)
-                                && !isManager(callee)
+                        if (isManagerOrHelperFrame(caller)
+                                && !isManagerOrHelperFrame(callee)
                                 && !isInNewTransaction(caller, callee, registered)) {
-                            return isManagerItself(caller) ? "commit" : callee.getMethodName();
+                            return isManagerFrame(caller) ? "commit" : callee.getMethodName();
                         }
                     }
                     return null;
                 });
     }
 
-    private static boolean isManager(StackWalker.StackFrame frame) {
-        return isManagerItself(frame) || frame.getDeclaringClass() == TransactionSynchronizationUtils.class;
+    private static boolean isManagerOrHelperFrame(StackWalker.StackFrame frame) {
+        return isManagerFrame(frame) || frame.getDeclaringClass() == TransactionSynchronizationUtils.class;
     }
 
-    private static boolean isManagerItself(StackWalker.StackFrame frame) {
+    private static boolean isManagerFrame(StackWalker.StackFrame frame) {
         return frame.getDeclaringClass() == AbstractPlatformTransactionManager.class;
     }
 
@@ -194,7 +208,7 @@ final class FencedTransaction implements TransactionSynchronization {
             StackWalker.StackFrame caller,
             StackWalker.StackFrame callback,
             List<TransactionSynchronization> registered) {
-        return !isManagerItself(caller)
+        return !isManagerFrame(caller)
                 && (callback.getMethodName().equals("afterCompletion")
                         || registered.stream().noneMatch(callback.getDeclaringClass()::isInstance));
     }

@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
  * <em>load</em> of an instance is the number of groups that it leads, counting the leadership of the application's own
  * election as one group.
  *
- * <p>Each group has a row in the slot store (the store for scheduled runs), which its candidates read once per lease.
- * The leader <em>offers</em> the group by writing its load there. A candidate whose load is lower by two or more
- * replaces the offer with a
- * <em>claim</em>. The others then withdraw their candidacy, and the leader steps down between two runs. Each such move
- * makes the loads more equal, so groups eventually stop moving. The guarantee of a single leader does not depend on
- * balancing.
+ * <p>The instances negotiate through one row for each group in the slot store (the store for scheduled runs). The
+ * group's candidates read that row once per lease duration. The leader <em>offers</em> the group by writing its own
+ * load there. A candidate whose load is lower by two or more replaces the offer with a <em>claim</em>. All other
+ * instances then withdraw their candidacy, and the leader steps down as soon as none of the group's jobs is running.
+ * Each such move makes the loads more equal, so groups eventually stop moving. The guarantee of a single leader does
+ * not depend on balancing.
  */
 final class GroupBalancer {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
@@ -88,23 +88,25 @@ final class GroupBalancer {
         }
     }
 
-    private long currentLoad() {
+    private long computeLoad() {
         return groups.stream().filter(BalancedGroup::countsTowardsLoad).count()
                 + (main.isUsed() && main.isLeader() ? 1 : 0);
     }
 
     /**
-     * The content of a group's row: an offer or a claim. In a claim, {@code claimant} is a random number by which the
-     * claiming instance recognises its own claim. The row reuses a slot's columns, because the published table format
-     * cannot change.
+     * The content of a group's row: an offer or a claim. It is encoded in the columns of a scheduled run (a slot),
+     * because the published table format cannot change.
+     *
+     * @param load the load of the instance that wrote the row
+     * @param claimant in a claim, a random number by which the claiming instance recognises its own claim
      */
-    private record Bid(long load, boolean isClaim, long claimant) {
-        static Bid offer(long load) {
-            return new Bid(load, false, 0);
+    private record OfferOrClaim(long load, boolean isClaim, long claimant) {
+        static OfferOrClaim offer(long load) {
+            return new OfferOrClaim(load, false, 0);
         }
 
-        static Bid decode(Slot row) {
-            return new Bid(row.time().toEpochMilli(), !row.done(), row.token());
+        static OfferOrClaim decode(Slot row) {
+            return new OfferOrClaim(row.time().toEpochMilli(), !row.done(), row.token());
         }
 
         Slot encode() {
@@ -117,9 +119,9 @@ final class GroupBalancer {
         private final Election election;
         private final JobGroup group;
         private final String name;
-        private @Nullable Bid seen;
+        private @Nullable OfferOrClaim seen;
         private int reads;
-        private @Nullable Bid ownClaim;
+        private @Nullable OfferOrClaim ownClaim;
         private boolean isCandidate = true;
         private boolean hasFailed;
 
@@ -135,7 +137,7 @@ final class GroupBalancer {
 
         void balance() {
             try {
-                negotiate();
+                offerClaimOrStepDown();
                 hasFailed = false;
             } catch (IOException | SQLException | RuntimeException | OutOfMemoryError e) {
                 setCandidate(true);
@@ -150,8 +152,8 @@ final class GroupBalancer {
             }
         }
 
-        private void negotiate() throws IOException, SQLException {
-            Bid row = store.read(name).map(Bid::decode).orElse(null);
+        private void offerClaimOrStepDown() throws IOException, SQLException {
+            OfferOrClaim row = store.read(name).map(OfferOrClaim::decode).orElse(null);
             reads = row != null && row.equals(seen) ? Math.min(reads, MAX_READS_OF_CLAIM) + 1 : 1;
             seen = row;
             boolean isClaimed = row != null && row.isClaim() && reads <= MAX_READS_OF_CLAIM;
@@ -160,20 +162,22 @@ final class GroupBalancer {
             setCandidate(!isForOther);
             Lead lead = election.lead().orElse(null);
             if (lead != null) {
-                // Step down only from the second read of the claim on, by when all other candidates have seen it too.
-                boolean moves = isForOther && currentLoad() >= row.load() + 2 && (reads == 1 || tryStepDown(lead));
-                Bid offer = Bid.offer(currentLoad());
-                if (!moves && !offer.equals(row) && replace(row, offer)) {
+                // The leader steps down only when it reads the claim for the second time. By then all other candidates
+                // have seen the claim too, and have withdrawn.
+                boolean moves = isForOther && computeLoad() >= row.load() + 2 && (reads == 1 || tryStepDown(lead));
+                OfferOrClaim offer = OfferOrClaim.offer(computeLoad());
+                if (!moves && !offer.equals(row) && compareAndSetRow(row, offer)) {
                     setCandidate(true);
                 }
-            } else if (row != null && !row.isClaim() && row.load() >= currentLoad() + 2 && isEligible.getAsBoolean()) {
-                Bid claim =
-                        new Bid(currentLoad(), true, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE));
-                ownClaim = replace(row, claim) ? claim : null;
+            } else if (row != null && !row.isClaim() && row.load() >= computeLoad() + 2 && isEligible.getAsBoolean()) {
+                OfferOrClaim claim = new OfferOrClaim(
+                        computeLoad(), true, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE));
+                ownClaim = compareAndSetRow(row, claim) ? claim : null;
             }
         }
 
-        private boolean replace(@Nullable Bid expected, Bid next) throws IOException, SQLException {
+        private boolean compareAndSetRow(@Nullable OfferOrClaim expected, OfferOrClaim next)
+                throws IOException, SQLException {
             return store.replace(name, expected == null ? null : expected.encode(), next.encode());
         }
 
@@ -209,7 +213,7 @@ final class GroupBalancer {
         void withdrawClaim() {
             try {
                 if (ownClaim != null) {
-                    replace(ownClaim, Bid.offer(0));
+                    compareAndSetRow(ownClaim, OfferOrClaim.offer(0));
                 }
             } catch (IOException | SQLException e) {
                 LOG.debug(

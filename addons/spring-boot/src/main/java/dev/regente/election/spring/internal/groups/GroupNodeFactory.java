@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * Builds the node that takes part in the elections of job groups (sets of scheduled methods that each have their own
- * leader). These elections form a separate cluster, because the application's node supports only a single election. The
- * node opens no port, so groups need no firewall change, and work beside instances that have no groups.
+ * Builds the node that takes part in the elections of job groups. A job group is a set of scheduled methods that has
+ * its own leader. These elections form a separate cluster, because the application's own node supports only a single
+ * election. The node opens no port to other instances. Job groups therefore need no firewall change, and also work if
+ * some instances have no groups.
  */
 public record GroupNodeFactory(
         LeaderElection election,
@@ -38,7 +39,8 @@ public record GroupNodeFactory(
      */
     private static final Duration MIN_DATABASE_LEASE = Duration.ofSeconds(3);
 
-    private record WithoutPort(LeaseStore store) implements LeaseStore {
+    /** Wraps a lease store, and changes its settings so that the node opens no port. */
+    private record PortlessLeaseStore(LeaseStore store) implements LeaseStore {
         @Override
         public Session open(String cluster) throws IOException {
             return store.open(cluster);
@@ -75,7 +77,7 @@ public record GroupNodeFactory(
         LeaseStore store = config.leaseStore();
         Duration lease = config.lease();
         if (store == null) {
-            if (database.find("job groups need", "mark one as @Primary") == null) {
+            if (database.findDataSource("job groups need", "mark one as @Primary") == null) {
                 LOG.warn("all job groups run on the application's leader, because there is no database for their"
                         + " elections. To give each group its own leader, add a DataSource");
                 return null;
@@ -90,7 +92,7 @@ public record GroupNodeFactory(
         }
         try {
             return Election.builder(cluster + "-job-groups")
-                    .register(new WithoutPort(store))
+                    .register(new PortlessLeaseStore(store))
                     .bind("127.0.0.1:0")
                     .heartbeat(config.heartbeat())
                     .timeout(config.timeout())
@@ -105,6 +107,7 @@ public record GroupNodeFactory(
         }
     }
 
+    /** Returns whether the most recent eligibility check found this instance fit to be a leader. */
     boolean wasEligible() {
         return eligibility.wasEligible();
     }

@@ -61,11 +61,11 @@ public final class JobGroup {
      */
     public void drainBeforeStepDown(Lead lead) {
         work.pauseForRestOf(lead);
-        awaitEndOrWarn(stopTimeout);
+        awaitRunningWorkOrWarn(stopTimeout);
     }
 
-    public void awaitEndOrWarn(Duration atMost) {
-        List<String> names = awaitEnd(atMost);
+    public void awaitRunningWorkOrWarn(Duration atMost) {
+        List<String> names = awaitRunningWork(atMost);
         if (!names.isEmpty()) {
             LOG.error(
                     "giving up leadership after {} s although this work is still running: {}. Another node"
@@ -76,7 +76,7 @@ public final class JobGroup {
     }
 
     /** Waits until running work has ended. Returns the names of the work that is still running after {@code atMost}. */
-    private List<String> awaitEnd(Duration atMost) {
+    private List<String> awaitRunningWork(Duration atMost) {
         // Usually the running work is only a brief periodic check that finds no job due.
         work.awaitEnd(atMost.compareTo(QUIET_WAIT) < 0 ? atMost : QUIET_WAIT);
         List<String> names = work.runningWorkNames();
@@ -92,8 +92,10 @@ public final class JobGroup {
     }
 
     /**
-     * Transfers leadership gracefully. A leader without a port cannot reach a successor, so it refuses before stopping
-     * any work.
+     * Transfers leadership gracefully, after the running work has ended. If the leader has opened no port, it cannot
+     * contact a successor, so the transfer is refused before any work is stopped.
+     *
+     * @param target the node number of the next leader, or 0 to let the election choose
      */
     public CompletableFuture<HandOffResult> transferLeadership(Election real, int target) {
         if (real.isLeader() && real.port() == 0) {
@@ -117,7 +119,7 @@ public final class JobGroup {
         work.beginTransfer();
         CompletableFuture<HandOffResult> answer;
         try {
-            List<String> names = awaitEnd(stopTimeout);
+            List<String> names = awaitRunningWork(stopTimeout);
             answer = names.isEmpty()
                     ? handOff.get()
                     : CompletableFuture.completedFuture(new HandOffResult(

@@ -47,7 +47,10 @@ public final class JobGroups {
         this.stopTimeout = stopTimeout;
     }
 
-    /** Returns the group of the application's own election, which has all work without a named group. */
+    /**
+     * Returns the main group. It follows the application's own election, and contains all leader-only work that is not
+     * in a named group.
+     */
     public JobGroup mainGroup() {
         return main;
     }
@@ -58,10 +61,11 @@ public final class JobGroups {
     }
 
     /**
-     * Returns the named group, and creates it if necessary. Returns the {@linkplain #main main group} if the name is
-     * empty, or if groups cannot have elections, as with a fake election.
+     * Returns the named group, and creates it if necessary. Returns the {@linkplain #mainGroup main group} if the name
+     * is empty, or if groups cannot have elections of their own, for example because a test uses a fake election.
      *
-     * @param isScheduled whether this instance schedules the job for which the group is requested
+     * @param isScheduled whether this instance schedules the job for which the group is requested; if so, the instance
+     *     becomes a candidate for the group
      */
     public synchronized JobGroup getOrCreate(String name, boolean isScheduled) {
         if (!name.isEmpty() && !name.matches(NAME)) {
@@ -114,7 +118,10 @@ public final class JobGroups {
         balancer.add(election, group);
     }
 
-    /** Stops new jobs from starting, and leaves the elections of the groups that have no running job. */
+    /**
+     * Begins a shutdown: stops new jobs from starting, and leaves the elections of the groups that have no running job.
+     * Call {@link #endStop} afterwards.
+     */
     public synchronized void beginStop() {
         running = false;
         groups.values().forEach(group -> group.runningWork().pause());
@@ -129,10 +136,15 @@ public final class JobGroups {
         });
     }
 
-    /** Leaves the remaining elections, each when its jobs have ended or the stop timeout has passed. */
+    /**
+     * Completes a shutdown: leaves each remaining election once the jobs of its group have ended, or the stop timeout
+     * has passed.
+     *
+     * @param beganNanos the {@link System#nanoTime} at which the shutdown began, from which the stop timeout counts
+     */
     public void endStop(long beganNanos) {
         elections.forEach((name, election) -> {
-            groups.get(name).awaitEndOrWarn(stopTimeout.minusNanos(System.nanoTime() - beganNanos));
+            groups.get(name).awaitRunningWorkOrWarn(stopTimeout.minusNanos(System.nanoTime() - beganNanos));
             elections.remove(name);
             election.close();
         });

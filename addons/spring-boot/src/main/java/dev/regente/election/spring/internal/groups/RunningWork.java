@@ -27,11 +27,12 @@ public final class RunningWork {
     private record Work(String name, Thread thread) {}
 
     /**
-     * Registers work on this thread. Returns false if new work is paused; work that is nested in other work is always
-     * allowed.
+     * Records that the current thread begins the named work, and returns true. Returns false and records nothing if new
+     * work is paused. A thread that is already inside other work may always begin more, so that the outer work can
+     * finish.
      */
-    public synchronized boolean begin(String name) {
-        if (isPaused() && !isOnThisThread()) {
+    public synchronized boolean tryBeginWork(String name) {
+        if (isPaused() && !hasWorkOnCurrentThread()) {
             return false;
         }
         works.add(new Work(name, Thread.currentThread()));
@@ -39,7 +40,7 @@ public final class RunningWork {
     }
 
     /** Unregisters the innermost work of this thread. */
-    public synchronized void end() {
+    public synchronized void endWork() {
         for (int i = works.size() - 1; i >= 0; i--) {
             if (works.get(i).thread() == Thread.currentThread()) {
                 works.remove(i);
@@ -50,7 +51,7 @@ public final class RunningWork {
     }
 
     /** Returns whether the current thread has registered work. */
-    public synchronized boolean isOnThisThread() {
+    public synchronized boolean hasWorkOnCurrentThread() {
         return works.stream().anyMatch(work -> work.thread() == Thread.currentThread());
     }
 
@@ -78,14 +79,15 @@ public final class RunningWork {
         stopping = true;
     }
 
-    /** Lets work begin again after a stop. */
+    /** Lets new work begin again after {@link #pause}. */
     public synchronized void resume() {
         stopping = false;
     }
 
     /**
-     * Returns the names of the running work, excluding the job that triggered the shutdown: waiting for it would
-     * deadlock.
+     * Returns the names of the running work for which the caller can wait. That excludes work on the calling thread,
+     * and work that has called {@link System#exit}. Such work has itself triggered the shutdown or transfer, so waiting
+     * for it would deadlock.
      */
     synchronized List<String> runningWorkNames() {
         return works.stream()

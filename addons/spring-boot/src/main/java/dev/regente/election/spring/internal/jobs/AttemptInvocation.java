@@ -13,17 +13,23 @@ import org.springframework.aop.framework.ReflectiveMethodInvocation;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 /**
- * Runs the remaining advice of a {@link LeaderOnly#exactlyOnce} method, with one more interceptor that wraps each
- * attempt (each call of the method, including retries). Most advice, such as {@code @Retryable}, runs outside that
- * interceptor, so that each retry gets a new transaction. Only {@code @Transactional} runs inside it, because it must
- * join the attempt's transaction.
+ * Calls a {@link LeaderOnly#exactlyOnce} method through its remaining Spring AOP interceptors, and adds one interceptor
+ * that wraps each <em>attempt</em>. An attempt is one call of the method; advice such as {@code @Retryable} may make
+ * several.
+ *
+ * <p>The application's interceptors run outside the added interceptor, so that each retry gets a new transaction. The
+ * only exception is the interceptor of {@code @Transactional}, which runs inside, because it must join the attempt's
+ * transaction.
  */
 final class AttemptInvocation extends ReflectiveMethodInvocation {
     private AttemptInvocation(ProxyMethodInvocation call, Object target, List<Object> interceptors) {
         super(call.getProxy(), target, call.getMethod(), call.getArguments(), target.getClass(), interceptors);
     }
 
-    /** Continues a call that has reached the advice of {@link LeaderOnly}. */
+    /**
+     * Continues a call that has reached the interceptor of {@link LeaderOnly}. Runs the interceptors that follow it,
+     * with {@code eachAttempt} inserted, and then the method.
+     */
     static @Nullable Object proceed(ProxyMethodInvocation call, MethodInterceptor eachAttempt) throws Throwable {
         Class<?> type = AopProxyUtils.ultimateTargetClass(call.getThis());
         List<Object> all = new ArrayList<>(findInterceptors(call.getProxy(), call, type));
@@ -32,7 +38,7 @@ final class AttemptInvocation extends ReflectiveMethodInvocation {
             all.addAll(findInterceptors(target, call, type));
         }
         List<Object> remaining = all.stream()
-                .dropWhile(each -> !(each instanceof LeaderOnlyPostProcessor.Redirection))
+                .dropWhile(each -> !(each instanceof LeaderOnlyPostProcessor.LeaderOnlyInterceptor))
                 .skip(1)
                 .toList();
         List<Object> ordered = new ArrayList<>(remaining);

@@ -12,8 +12,9 @@ import org.springframework.scheduling.config.TriggerTask;
 import org.springframework.scheduling.support.PeriodicTrigger;
 
 /**
- * A periodic task that catches up a job's missed or failed scheduled runs (slots), and retries
- * calls that found another run in progress. It runs on the same scheduler as the job's method.
+ * A periodic task that belongs to one scheduled leader-only method. It catches up scheduled runs that were missed or
+ * have failed, and repeats calls that could not start because another run was in progress. It runs on the same
+ * scheduler as the method.
  *
  * <p>It is scheduled with a trigger instead of a fixed delay. A scheduler with virtual threads runs all fixed-delay
  * tasks on one thread, so a long run would block the others.

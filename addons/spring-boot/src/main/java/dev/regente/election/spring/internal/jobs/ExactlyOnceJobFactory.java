@@ -11,13 +11,14 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * Creates {@link LeaderOnly#exactlyOnce} jobs, and fails startup where the guarantee cannot be given. This class uses
- * none of Spring's transaction classes, because they may be missing.
+ * Creates the jobs of {@link LeaderOnly#exactlyOnce} methods, whose database writes are committed exactly once for each
+ * scheduled run. Fails startup if that guarantee cannot be given. This class uses none of Spring's transaction classes,
+ * because they may be missing from the class path.
  */
 final class ExactlyOnceJobFactory {
     private ExactlyOnceJobFactory() {}
 
-    static SettingException noFixedScheduleException(String job) {
+    static SettingException createNoFixedScheduleException(String job) {
         return SettingException.exactlyOnceImpossible(
                 job,
                 "it does not run only at fixed times",
@@ -43,6 +44,6 @@ final class ExactlyOnceJobFactory {
             throw SettingException.exactlyOnceImpossible(
                     name, "the application lacks Spring's JDBC transactions", "add spring-boot-starter-jdbc");
         }
-        return ScheduledJob.exactlyOnce(name, schedule, slots, new SlotTransaction(method, slots, beans));
+        return ScheduledJob.exactlyOnce(name, schedule, slots, new ExactlyOnceTransactionRunner(method, slots, beans));
     }
 }

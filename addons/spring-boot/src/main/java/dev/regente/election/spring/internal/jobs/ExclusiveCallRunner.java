@@ -21,9 +21,9 @@ public final class ExclusiveCallRunner {
     private final JobLock lock;
     private final SlotStore store;
     /**
-     * Whether the store has ever answered this process. Until the first answer, a missing table or privilege lets a
-     * call run without the lock, with a warning. Such methods needed no table before release 0.4, and must keep working
-     * where the application cannot have one. Each call tries the lock again.
+     * Whether the lock's table is known to exist, because the store has answered this process at least once. Until
+     * then, if the table or the privilege to use it is missing, a call runs without the lock and a warning is logged.
+     * This keeps such methods working in applications that cannot have the table. Each call tries the lock again.
      */
     private volatile boolean hasTable;
 
@@ -40,13 +40,14 @@ public final class ExclusiveCallRunner {
     }
 
     /** Returns whether the last call found another run in progress, and must be retried. */
-    public boolean isWaiting() {
+    public boolean needsRetry() {
         return isWaiting;
     }
 
     /**
-     * Checks once whether the database table that stores the lock exists. Followers do this, so that an error just
-     * after their election is not mistaken for a missing table.
+     * Checks once whether the database table that stores the lock exists. Followers check too, so that they know the
+     * answer before they are elected. Otherwise a new leader could mistake a database error for a missing table, and
+     * run without the lock.
      */
     public void lookForTableOnce() {
         if (!hasLookedForTable) {
@@ -64,7 +65,7 @@ public final class ExclusiveCallRunner {
      * Runs {@code call} unless another run is in progress or {@code mayRun} returns false. Does not wait for the lock,
      * because the scheduler's thread has other tasks.
      */
-    public void run(BooleanSupplier mayRun, Runnable call) {
+    public void runUnderLock(BooleanSupplier mayRun, Runnable call) {
         boolean isRetry = isWaiting;
         isWaiting = false;
         Runnable checked = () -> {

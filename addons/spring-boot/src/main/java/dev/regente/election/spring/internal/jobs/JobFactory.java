@@ -50,8 +50,8 @@ public final class JobFactory {
     /**
      * Creates the factory.
      *
-     * @param usesDatabase whether the election already depends on a lease store, so that methods without fixed times
-     *     may depend on it for their locks
+     * @param usesDatabase whether the election uses a lease store (a database or Kubernetes). The application then
+     *     depends on that store anyway, so methods without fixed times keep their locks there
      */
     public JobFactory(
             Supplier<@Nullable SlotStore> stores,
@@ -80,7 +80,7 @@ public final class JobFactory {
                     && (schedule.hasOtherSchedules() || !schedule.slots().isEmpty());
             method.setGroup(groups.getOrCreate(group == null ? "" : group, isScheduled));
             if (method.annotation().exactlyOnce() && schedule.hasOtherSchedules()) {
-                throw ExactlyOnceJobFactory.noFixedScheduleException(method.name());
+                throw ExactlyOnceJobFactory.createNoFixedScheduleException(method.name());
             } else if (schedule.slots().isEmpty()) {
                 continue;
             }
@@ -135,8 +135,9 @@ public final class JobFactory {
         SlotStore store = stores.get();
         if (store != null) {
             String given = properties.resolveStringValue(method.annotation().name());
-            JobLock lock =
-                    JobLock.of(given == null || given.isEmpty() ? beanQualifiedName(method) : shorten(given), store);
+            JobLock lock = JobLock.of(
+                    given == null || given.isEmpty() ? createBeanQualifiedName(method) : shortenToNameLimit(given),
+                    store);
             setSilenceLimit(method, lock::silenceLimit);
             method.setExclusiveCalls(new ExclusiveCallRunner(method.name(), lock, store));
         }
@@ -190,7 +191,7 @@ public final class JobFactory {
             // A new release of the application may add or remove another bean with the same method, which changes the
             // job's name. So runs recorded under the other possible name count too.
             boolean hasDefault = method.name().equals(method.defaultName());
-            String former = hasDefault ? beanQualifiedName(method) : method.defaultName();
+            String former = hasDefault ? createBeanQualifiedName(method) : method.defaultName();
             if (!owners.containsKey(former)) {
                 job.renamedFrom(former);
             }
@@ -201,16 +202,16 @@ public final class JobFactory {
     }
 
     /**
-     * Chooses and reserves the name of a job: the name in its annotation, or else {@code Class.method}. It is
-     * {@code bean.method} if several beans would get the same name, and for lazy beans, whose order of creation is
-     * unknown.
+     * Chooses and reserves the name of a job. That is the name in its annotation, or else {@code Class.method}. If
+     * several beans would get the same default name, {@code bean.method} is used instead. Lazy beans always use {@code
+     * bean.method}, because their names must not depend on the order in which they are created.
      */
     private String reserveName(LeaderOnlyMethod method, Collection<LeaderOnlyMethod> all) {
         String name = properties.resolveStringValue(method.annotation().name());
         if (name == null || name.isEmpty()) {
             boolean unique = !hasCreatedStartupJobs
                     && all.stream().noneMatch(other -> !other.isSameAs(method) && hasSameDefaultName(other, method));
-            name = unique ? shorten(method.defaultName()) : beanQualifiedName(method);
+            name = unique ? shortenToNameLimit(method.defaultName()) : createBeanQualifiedName(method);
         }
         String owner = owners.putIfAbsent(name, method.description());
         if (owner != null && !owner.equals(method.description())) {
@@ -221,11 +222,11 @@ public final class JobFactory {
         return name;
     }
 
-    private static String beanQualifiedName(LeaderOnlyMethod method) {
-        return shorten(method.beanName() + "." + method.method().getName());
+    private static String createBeanQualifiedName(LeaderOnlyMethod method) {
+        return shortenToNameLimit(method.beanName() + "." + method.method().getName());
     }
 
-    private static String shorten(String name) {
+    private static String shortenToNameLimit(String name) {
         return name.substring(Math.max(0, name.length() - SlotStore.LONGEST_NAME));
     }
 

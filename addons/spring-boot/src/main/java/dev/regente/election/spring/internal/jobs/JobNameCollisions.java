@@ -29,9 +29,11 @@ final class JobNameCollisions {
     private JobNameCollisions() {}
 
     /**
-     * Renames each added job whose name collides in the database with that of an existing job, or of an added job that
-     * sorts before it. The new name has a hash appended. The database is asked only about names that differ in case or
-     * accents. Returns the former names of the renamed jobs.
+     * Renames each added job whose name the database cannot tell from the name of another job, by appending a hash. An
+     * existing job keeps its name, and among the added jobs the name that sorts first is kept. The database is asked
+     * only about names that differ in nothing but case or accents.
+     *
+     * @return the former names of the renamed jobs
      */
     static Map<LeaderOnlyMethod, String> renameCollisions(
             Collection<LeaderOnlyMethod> added, Collection<LeaderOnlyMethod> all, JdbcSlots slots) {
@@ -69,6 +71,10 @@ final class JobNameCollisions {
         return replaced;
     }
 
+    /**
+     * Returns whether the database treats two names as equal. It writes a test row under the first name, and tries to
+     * read it under the second.
+     */
     private static boolean probeForCollision(JdbcSlots slots, String first, String second) {
         String probe = "/" + Integer.toHexString((first + second).hashCode());
         try {

@@ -9,7 +9,7 @@ import dev.regente.election.schedule.JobListener;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.spring.CurrentSlot;
 import dev.regente.election.spring.LeaderOnly;
-import dev.regente.election.spring.internal.CurrentRun;
+import dev.regente.election.spring.internal.CurrentJobContext;
 import dev.regente.election.spring.internal.config.SettingException;
 import dev.regente.election.spring.internal.groups.JobGroup;
 import dev.regente.election.spring.internal.groups.JobGroups;
@@ -77,7 +77,10 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         this.stopTimeout = stopTimeout;
     }
 
-    /** Returns the group of the application's own election, which has all work without a named group. */
+    /**
+     * Returns the main group. It follows the application's own election, and contains all leader-only work that is not
+     * in a named group.
+     */
     public JobGroup mainGroup() {
         return groups.mainGroup();
     }
@@ -87,7 +90,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         return groups.elections();
     }
 
-    private JobGroup groupOf(@Nullable LeaderOnlyMethod method) {
+    private JobGroup findGroup(@Nullable LeaderOnlyMethod method) {
         return method == null || method.group() == null ? mainGroup() : method.group();
     }
 
@@ -95,7 +98,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
      * Registers the scheduled methods of a bean. The list is empty if the bean has only {@link LeaderOnly} methods
      * without a schedule, which still require an election.
      */
-    void add(List<LeaderOnlyMethod> scheduled) {
+    void addMethods(List<LeaderOnlyMethod> scheduled) {
         methods.addAll(scheduled);
         isUsed = true;
         if (initialized) {
@@ -105,8 +108,8 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     }
 
     /** Forgets the methods of a bean that is destroyed. */
-    void remove(Object bean) {
-        methods.stream().filter(method -> method.target() == bean).forEach(method -> method.cancelPollTask(false));
+    void removeMethodsOf(Object bean) {
+        methods.stream().filter(method -> method.target() == bean).forEach(method -> method.cancelCatchUpTask(false));
         methods.removeIf(method -> method.target() == bean);
     }
 
@@ -120,7 +123,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         if (isUsed) {
             createAndScheduleJobs(List.copyOf(methods));
         }
-        if (!methods.isEmpty() && !isScheduling()) {
+        if (!methods.isEmpty() && !isSchedulingEnabled()) {
             LOG.warn(
                     "{} have a schedule but will never run, because scheduling is not enabled: add"
                             + " @EnableScheduling to the application",
@@ -128,7 +131,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         }
     }
 
-    private boolean isScheduling() {
+    private boolean isSchedulingEnabled() {
         return scheduling.stream().findAny().isPresent();
     }
 
@@ -136,12 +139,12 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         if (mainGroup().election() == null) {
             throw SettingException.noElection("@LeaderOnly methods");
         }
-        factory.createJobs(added, methods, isScheduling());
+        factory.createJobs(added, methods, isSchedulingEnabled());
         for (LeaderOnlyMethod method : added) {
             if (method.job() != null) {
                 method.job().listener(listener);
             }
-            schedule(method);
+            connectToScheduler(method);
         }
     }
 
@@ -149,14 +152,14 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     public void onSchedulingStarted(ScheduledTaskRegistrar registrar) {
         scheduler = registrar;
         if (SpringRunReporter.HAS_OBSERVATIONS) {
-            RunObservations.ignoreCallsOf(registrar, beans, this::isJob);
+            JobRunObserver.suppressSchedulerObservations(registrar, beans, this::isJob);
         }
-        methods.forEach(this::schedule);
+        methods.forEach(this::connectToScheduler);
     }
 
     /**
-     * Returns whether the method has a {@link ScheduledJob}. Its runs are then observed instead of the scheduler's
-     * calls.
+     * Returns whether the method has a {@link ScheduledJob}. For such a method, Spring's observations (metrics and
+     * traces) record the job's actual runs, and not the scheduler's calls.
      */
     private boolean isJob(Class<?> type, Method called) {
         return jobs().stream()
@@ -170,23 +173,23 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
                 .toList();
     }
 
-    private void schedule(LeaderOnlyMethod method) {
+    private void connectToScheduler(LeaderOnlyMethod method) {
         ScheduledTaskRegistrar registrar = scheduler;
         if (registrar == null) {
             return;
         }
         method.setReporter(new SpringRunReporter(method, registrar, this::findSpringTasks));
         if (method.job() != null) {
-            method.setPollTask(new CatchUpTask(method, () -> catchUp(method)).schedule(registrar));
+            method.setCatchUpTask(new CatchUpTask(method, () -> catchUp(method)).schedule(registrar));
         } else if (method.exclusiveCalls() != null) {
-            method.setPollTask(new CatchUpTask(method, () -> callAgainIfWaiting(method)).schedule(registrar));
+            method.setCatchUpTask(new CatchUpTask(method, () -> callAgainIfWaiting(method)).schedule(registrar));
         }
     }
 
     private void callAgainIfWaiting(LeaderOnlyMethod method) {
         method.exclusiveCalls().lookForTableOnce();
-        if (method.exclusiveCalls().isWaiting()
-                && !groupOf(method).runningWork().isPaused()) {
+        if (method.exclusiveCalls().needsRetry()
+                && !findGroup(method).runningWork().isPaused()) {
             method.retrySchedulerCall();
         }
     }
@@ -198,8 +201,9 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     }
 
     /**
-     * Handles a call from the scheduler by performing the slots that are due. If no other advice could catch the last
-     * failure, it is thrown to the scheduler. All other failures are passed to the scheduler's error handler.
+     * Handles a call from the scheduler by performing the runs that are due. Failures are passed to the scheduler's
+     * error handler. The last failure is instead thrown to the scheduler, as with an ordinary scheduled method, unless
+     * an outer AOP advice could catch it.
      */
     private void runForScheduler(LeaderOnlyMethod method) throws Throwable {
         runDueSlots(method);
@@ -219,15 +223,15 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
 
     private int runDueSlots(LeaderOnlyMethod method) {
         ScheduledJob job = method.job();
-        RunningWork work = groupOf(method).runningWork();
-        LeaderElection election = groupOf(method).election();
-        if (job == null || election == null || !work.begin(method.name())) {
+        RunningWork work = findGroup(method).runningWork();
+        LeaderElection election = findGroup(method).election();
+        if (job == null || election == null || !work.tryBeginWork(method.name())) {
             return 0;
         }
         try {
             return job.runDue(election);
         } finally {
-            work.end();
+            work.endWork();
         }
     }
 
@@ -238,13 +242,13 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         if (method != null && method.isCalledByJob()) {
             return method.proceedForJob(invocation);
         }
-        RunningWork work = groupOf(method).runningWork();
-        if (method != null && method.job() != null && !work.isOnThisThread() && method.isCalledByScheduler()) {
+        RunningWork work = findGroup(method).runningWork();
+        if (method != null && method.job() != null && !work.hasWorkOnCurrentThread() && method.isCalledByScheduler()) {
             runForScheduler(method);
             return null;
         }
         String name = method == null ? LeaderOnlyMethod.defaultName(invocation.getMethod()) : method.name();
-        if (!work.begin(name)) {
+        if (!work.tryBeginWork(name)) {
             LOG.info("{} is skipped, because this node is about to give up leadership", name);
             return null;
         }
@@ -254,11 +258,11 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         }
         try {
             if (method != null && method.job() != null) {
-                CurrentRun.setSlot(null);
+                CurrentJobContext.setSlot(null);
             }
             boolean ran = runIfLeader(name, method, invocation);
             if (!ran && (method == null || !SpringSchedule.isRecurring(method.method()))) {
-                warnWithoutLeader(name, groupOf(method).election());
+                warnIfNoLeader(name, findGroup(method).election());
             }
             if (!ran && !skipped.contains(name) && (method == null || !method.isCalledByScheduler())) {
                 skipped.add(name);
@@ -271,14 +275,14 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
             if (method != null) {
                 method.endCall();
             }
-            CurrentRun.setSlot(slot);
-            work.end();
+            CurrentJobContext.setSlot(slot);
+            work.endWork();
         }
         return null;
     }
 
     /** Warns if a call was skipped while there is no leader, because then no node does its work. */
-    private void warnWithoutLeader(String name, @Nullable LeaderElection election) {
+    private void warnIfNoLeader(String name, @Nullable LeaderElection election) {
         Leadership known = election == null ? null : election.leadership();
         // leadership() returns null if the election is a mock.
         if (known != null && known.leader().isEmpty()) {
@@ -291,7 +295,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
 
     private boolean runIfLeader(String name, @Nullable LeaderOnlyMethod method, MethodInvocation invocation)
             throws Throwable {
-        JobGroup group = groupOf(method);
+        JobGroup group = findGroup(method);
         LeaderElection election = group.election();
         if (election == null) {
             return false;
@@ -299,7 +303,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         Throwable[] thrown = new Throwable[1];
         boolean[] ran = new boolean[1];
         Runnable call = () -> ran[0] = election.tryAsLeader(token -> {
-            long outerToken = CurrentRun.swapToken(token);
+            long outerToken = CurrentJobContext.swapToken(token);
             long start = System.nanoTime();
             try {
                 if (method == null) {
@@ -310,13 +314,13 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
             } catch (Throwable e) {
                 thrown[0] = e;
             }
-            CurrentRun.swapToken(outerToken);
+            CurrentJobContext.swapToken(outerToken);
             Duration time = Duration.ofNanos(System.nanoTime() - start);
             listener.ran(name, Instant.now(), time, thrown[0]);
         });
         ExclusiveCallRunner exclusive = method == null ? null : method.exclusiveCalls();
         if (exclusive != null && method.isCalledByScheduler()) {
-            exclusive.run(() -> !group.runningWork().isPaused() && election.isLeader(), call);
+            exclusive.runUnderLock(() -> !group.runningWork().isPaused() && election.isLeader(), call);
         } else {
             call.run();
         }
@@ -359,15 +363,15 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     }
 
     /**
-     * Blocks until running work has ended. The asynchronous {@code stop(Runnable)} would not do: Spring waits for it
-     * only until its own timeout, and then stops the election.
+     * Stops new work from starting, and blocks until running work has ended. The asynchronous {@code stop(Runnable)} is
+     * not used, because Spring waits for it only until its own timeout, and then stops the election.
      */
     @Override
     public void stop() {
         long began = System.nanoTime();
         mainGroup().runningWork().pause();
         groups.beginStop();
-        mainGroup().awaitEndOrWarn(stopTimeout);
+        mainGroup().awaitRunningWorkOrWarn(stopTimeout);
         groups.endStop(began);
         running = false;
     }
@@ -387,14 +391,14 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     /** Returns the names of the scheduled methods without a group that run on this node. */
     public List<String> runningMethodNames() {
         return methods.stream()
-                .filter(method -> method.isRunning() && groupOf(method) == mainGroup())
+                .filter(method -> method.isRunning() && findGroup(method) == mainGroup())
                 .map(LeaderOnlyMethod::name)
                 .toList();
     }
 
     @Override
     public void destroy() {
-        methods.forEach(method -> method.cancelPollTask(true));
+        methods.forEach(method -> method.cancelCatchUpTask(true));
         groups.close();
     }
 

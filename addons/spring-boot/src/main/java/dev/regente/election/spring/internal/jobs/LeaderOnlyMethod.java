@@ -4,7 +4,7 @@ import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.spring.CurrentSlot;
 import dev.regente.election.spring.CurrentToken;
 import dev.regente.election.spring.LeaderOnly;
-import dev.regente.election.spring.internal.CurrentRun;
+import dev.regente.election.spring.internal.CurrentJobContext;
 import dev.regente.election.spring.internal.groups.JobGroup;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -31,11 +31,11 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * One scheduled {@link LeaderOnly} method of one bean. This class calls the method through the bean's proxies, and
- * tracks whether the current call comes from the scheduler, the job or the application.
+ * tracks whether the current call comes from Spring's scheduler, the method's job or the application.
  *
  * <p>A method that is scheduled at fixed times has a <em>job</em>: a {@link ScheduledJob}, which runs it once for each
- * due time (<em>slot</em>). Any other method may have {@link ExclusiveCallRunner} instead, a lock that keeps its runs on two
- * nodes from overlapping.
+ * due time (<em>slot</em>). Any other method may have an {@link ExclusiveCallRunner} instead, whose lock keeps runs on
+ * two nodes from overlapping.
  */
 public final class LeaderOnlyMethod {
     /** The method that {@link #retrySchedulerCall} calls on this thread. */
@@ -61,7 +61,8 @@ public final class LeaderOnlyMethod {
 
     /**
      * While the job is calling the method on this thread, holds the interceptor that runs in place of the {@link
-     * LeaderOnly} advice. It is unset inside the method body, because the method may call itself.
+     * LeaderOnly} advice. It is cleared before the method body runs, so that a nested call of the same method is not
+     * taken for a call by the job.
      */
     @SuppressWarnings("ThreadLocalUsage") // removed after each call
     private final ThreadLocal<MethodInterceptor> jobCall = new ThreadLocal<>();
@@ -153,7 +154,10 @@ public final class LeaderOnlyMethod {
         job = newJob;
     }
 
-    /** Returns the lock around the method's calls, or null if it has a job instead or needs no lock. */
+    /**
+     * Returns the runner that takes a lock around the method's calls, or null if the method has a job instead or needs
+     * no lock.
+     */
     @Nullable
     ExclusiveCallRunner exclusiveCalls() {
         return exclusiveCalls;
@@ -194,16 +198,16 @@ public final class LeaderOnlyMethod {
      */
     boolean isOutermostAdvice() {
         return proxy instanceof Advised advised
-                && advised.getAdvisors()[0].getAdvice() instanceof LeaderOnlyPostProcessor.Redirection;
+                && advised.getAdvisors()[0].getAdvice() instanceof LeaderOnlyPostProcessor.LeaderOnlyInterceptor;
     }
 
     /** Sets the periodic task that catches up missed runs. */
-    void setPollTask(@Nullable ScheduledTask task) {
+    void setCatchUpTask(@Nullable ScheduledTask task) {
         pollTask = task;
     }
 
     /** Cancels the periodic task that catches up missed runs. */
-    void cancelPollTask(boolean interruptsRun) {
+    void cancelCatchUpTask(boolean interruptsRun) {
         ScheduledTask task = pollTask;
         if (task != null) {
             task.cancel(interruptsRun);
@@ -216,13 +220,13 @@ public final class LeaderOnlyMethod {
      */
     public void runSlot(Instant slot, long token, Callable<?> work) throws Exception {
         runPermit.acquire();
-        long outerToken = CurrentRun.swapToken(token);
-        CurrentRun.setSlot(slot);
+        long outerToken = CurrentJobContext.swapToken(token);
+        CurrentJobContext.setSlot(slot);
         try {
             runAndReport(work);
         } finally {
-            CurrentRun.setSlot(null);
-            CurrentRun.swapToken(outerToken);
+            CurrentJobContext.setSlot(null);
+            CurrentJobContext.swapToken(outerToken);
             runPermit.release();
         }
     }
@@ -234,7 +238,7 @@ public final class LeaderOnlyMethod {
             return;
         }
         try {
-            spring.run(work);
+            spring.runAndReport(work);
         } catch (Throwable e) {
             lastReported = e;
             unhandled.add(e);
@@ -271,8 +275,8 @@ public final class LeaderOnlyMethod {
     }
 
     /**
-     * Proceeds with a call that the job did not make. A retry by {@link #retrySchedulerCall} is reported here, because Spring
-     * reports only its own calls.
+     * Proceeds with a call that does not come from the job. If the call is a retry by {@link #retrySchedulerCall}, its
+     * result is also reported to Spring, which records only the calls of its own scheduler.
      */
     void runWithoutSlot(MethodInvocation call) throws Throwable {
         SpringRunReporter spring = reports;
@@ -280,7 +284,7 @@ public final class LeaderOnlyMethod {
             call.proceed();
             return;
         }
-        spring.run(() -> {
+        spring.runAndReport(() -> {
             try {
                 return call.proceed();
             } catch (Throwable e) {
@@ -354,6 +358,6 @@ public final class LeaderOnlyMethod {
 
     /** Returns whether the current call comes from Spring's scheduler, or repeats such a call. */
     boolean isCalledByScheduler() {
-        return CALLED_AGAIN.get() == this || SchedulerCalls.isCalling(method);
+        return CALLED_AGAIN.get() == this || SchedulerCallDetector.isSchedulerCalling(method);
     }
 }

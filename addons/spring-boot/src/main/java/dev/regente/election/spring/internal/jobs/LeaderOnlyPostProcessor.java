@@ -2,7 +2,7 @@ package dev.regente.election.spring.internal.jobs;
 
 import dev.regente.election.spring.LeaderOnly;
 import dev.regente.election.spring.internal.components.ComponentFinder;
-import dev.regente.election.spring.internal.components.ListenerContainer;
+import dev.regente.election.spring.internal.components.ListenerContainerAdapter;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Instant;
@@ -33,7 +33,10 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
-/** Redirects calls of {@link LeaderOnly} methods to {@link LeaderOnlyJobs}. */
+/**
+ * A Spring bean post-processor that puts a proxy around each bean with {@link LeaderOnly} methods. The proxy passes
+ * calls of these methods to {@link LeaderOnlyJobs}, which runs them only on the leader.
+ */
 public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
         implements DestructionAwareBeanPostProcessor {
     private static final long RETRY_SECONDS = 5;
@@ -50,7 +53,7 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
     private final Map<Object, Object> scheduled = Collections.synchronizedMap(new IdentityHashMap<>());
 
     /** The advice that intercepts {@link LeaderOnly} methods. */
-    record Redirection(ObjectProvider<LeaderOnlyJobs> jobs) implements MethodInterceptor {
+    record LeaderOnlyInterceptor(ObjectProvider<LeaderOnlyJobs> jobs) implements MethodInterceptor {
         @Override
         public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
             return jobs.getObject().handleCall(invocation);
@@ -71,10 +74,10 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
 
                     @Override
                     public boolean matches(Method method, Class<?> type) {
-                        return annotated.matches(method, type) && !createsComponent(method);
+                        return annotated.matches(method, type) && !isBeanMethod(method);
                     }
                 },
-                new Redirection(jobs));
+                new LeaderOnlyInterceptor(jobs));
         setBeforeExistingAdvisors(true);
         // Proxy the class itself, because scheduled methods need not be declared in an interface.
         setProxyTargetClass(true);
@@ -89,7 +92,7 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
         }
         Map<Method, LeaderOnly> methods = MethodIntrospector.selectMethods(
                 type,
-                (Method method) -> createsComponent(method)
+                (Method method) -> isBeanMethod(method)
                         ? null
                         : AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class));
         methods.forEach((method, annotation) -> validate(type, method, annotation));
@@ -105,18 +108,21 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
             if (!withSchedule.isEmpty()) {
                 scheduled.put(called, proxy);
             }
-            jobs.getObject().add(withSchedule);
+            jobs.getObject().addMethods(withSchedule);
         }
         return proxy;
     }
 
-    /** Returns whether {@code method} is a {@link Bean} method. The annotation then marks the bean, not the method. */
-    private static boolean createsComponent(Method method) {
+    /**
+     * Returns whether {@code method} is a {@link Bean} method. A {@link LeaderOnly} annotation on such a method applies
+     * to the bean that it creates, so the method itself is not intercepted.
+     */
+    private static boolean isBeanMethod(Method method) {
         return AnnotatedElementUtils.hasAnnotation(method, Bean.class);
     }
 
     private static void validate(Class<?> type, Method method, LeaderOnly annotation) {
-        ListenerContainer.warnIfListener(type, method);
+        ListenerContainerAdapter.warnIfListener(type, method);
         if (!annotation.group().isEmpty()
                 && SpringSchedule.findAnnotations(method).isEmpty()) {
             throw new IllegalStateException(type.getSimpleName() + "." + method.getName()
@@ -124,7 +130,7 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
                     + " @Scheduled, or remove the group");
         }
         if (annotation.exactlyOnce() && SpringSchedule.findAnnotations(method).isEmpty()) {
-            throw ExactlyOnceJobFactory.noFixedScheduleException(type.getSimpleName() + "." + method.getName());
+            throw ExactlyOnceJobFactory.createNoFixedScheduleException(type.getSimpleName() + "." + method.getName());
         }
         if (method.getReturnType() != void.class) {
             throw new IllegalStateException("a @LeaderOnly method must return void, but "
@@ -152,8 +158,8 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
         }
         LeaderOnlyJobs all = jobs.getObject();
         if (all.isRunning() && beans instanceof AbstractBeanFactory factory) {
-            // Spring has registered the tasks under the proxy, so it does not find them when it destroys the bean
-            // itself.
+            // Cancel the bean's scheduled tasks here. Spring has registered them under the proxy, so it does not find
+            // them when it destroys the bean behind the proxy.
             factory.getBeanPostProcessors().stream()
                     .filter(ScheduledAnnotationBeanPostProcessor.class::isInstance)
                     .forEach(it ->
@@ -165,12 +171,13 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
                 scheduleRecreation(beanName, scheduler, Instant.now());
             }
         }
-        all.remove(bean);
+        all.removeMethodsOf(bean);
     }
 
     /**
-     * Recreates a refreshed bean. Spring would wait for the bean's next use, which may never come if it only has jobs.
-     * The scheduler logs each failure.
+     * Schedules the recreation of a bean that Spring Cloud's refresh scope has destroyed. Spring would recreate it only
+     * at its next use, which may never come if the bean has only scheduled methods. A failed attempt is logged by the
+     * scheduler, and repeated later.
      */
     private void scheduleRecreation(String beanName, TaskScheduler scheduler, Instant time) {
         Runnable create = () -> {

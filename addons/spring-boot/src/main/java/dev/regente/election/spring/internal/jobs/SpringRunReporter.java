@@ -14,17 +14,19 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Reports the runs of one method where Spring reports those of any scheduled method: as observations, to the
- * scheduler's {@code ErrorHandler}, and in {@code /actuator/scheduledtasks}. Spring cannot do that itself, because one
- * call by the scheduler may perform no run or several, and a missed run is caught up without such a call. Thread-safe.
+ * Reports the runs of one leader-only method in the same places in which Spring reports any scheduled method: in
+ * observations (metrics and traces), to the scheduler's {@code ErrorHandler}, and in {@code /actuator/scheduledtasks}.
+ * Spring cannot do that itself, because one call by the scheduler may perform no run or several, and a missed run is
+ * caught up without such a call. Thread-safe.
  */
 final class SpringRunReporter {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
     /** Whether Spring has observations of scheduled methods, which version 6.1 added. */
     static final boolean HAS_OBSERVATIONS =
-            isPresent("org.springframework.scheduling.support.ScheduledTaskObservationContext");
+            isClassPresent("org.springframework.scheduling.support.ScheduledTaskObservationContext");
     /** Whether Spring records the outcome of a task's last run, which version 6.2 added. */
-    private static final boolean HAS_OUTCOMES = isPresent("org.springframework.scheduling.config.TaskExecutionOutcome");
+    private static final boolean HAS_OUTCOMES =
+            isClassPresent("org.springframework.scheduling.config.TaskExecutionOutcome");
 
     private final LeaderOnlyMethod method;
     private final ScheduledTaskRegistrar registrar;
@@ -38,13 +40,13 @@ final class SpringRunReporter {
         this.outcome = HAS_OUTCOMES ? new TaskOutcomePublisher(method, tasks) : null;
     }
 
-    private static boolean isPresent(String type) {
+    private static boolean isClassPresent(String type) {
         return ClassUtils.isPresent(type, SpringRunReporter.class.getClassLoader());
     }
 
     /** Runs the work and reports it. Rethrows the work's exception. */
-    void run(Callable<?> work) throws Exception {
-        Callable<?> observed = HAS_OBSERVATIONS ? () -> RunObservations.observe(registrar, method, work) : work;
+    void runAndReport(Callable<?> work) throws Exception {
+        Callable<?> observed = HAS_OBSERVATIONS ? () -> JobRunObserver.runAndObserve(registrar, method, work) : work;
         if (outcome == null) {
             observed.call();
         } else {
@@ -63,8 +65,8 @@ final class SpringRunReporter {
     }
 
     /**
-     * If the last run failed, restores that outcome after the scheduler's current call, which Spring will record as a
-     * success.
+     * Keeps a failed run visible in {@code /actuator/scheduledtasks}. Spring will record the scheduler's current call
+     * as a success, so if the last run failed, this method submits a task that restores the failure afterwards.
      */
     void restoreFailureAfterThisCall() {
         if (outcome != null && outcome.hasFailed()) {

@@ -84,9 +84,10 @@ public record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolea
 
     /** Returns the union of all schedules with fixed times. */
     public Schedule combinedSchedule() {
-        return slots.size() == 1 ? slots.get(0) : new Union(slots);
+        return slots.size() == 1 ? slots.get(0) : new CombinedSchedule(slots);
     }
 
+    /** A cron schedule whose annotation names no time zone, so that the caller may choose the zone. */
     private record CronInDefaultZone(String expression, Schedule slots) implements Schedule {
         @Override
         public @Nullable Instant next(Instant after) {
@@ -99,7 +100,8 @@ public record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolea
         }
     }
 
-    private record Union(List<Schedule> parts) implements Schedule {
+    /** A schedule that is due whenever any of its parts is due. */
+    private record CombinedSchedule(List<Schedule> parts) implements Schedule {
         @Override
         public @Nullable Instant next(Instant after) {
             return parts.stream()
@@ -111,7 +113,7 @@ public record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolea
 
         @Override
         public Schedule inDefaultZone(ZoneId zone) {
-            return new Union(
+            return new CombinedSchedule(
                     parts.stream().map(part -> part.inDefaultZone(zone)).toList());
         }
     }

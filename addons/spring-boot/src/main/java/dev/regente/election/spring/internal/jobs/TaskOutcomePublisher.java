@@ -15,9 +15,10 @@ import org.springframework.scheduling.config.TaskExecutionOutcome.Status;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /**
- * Writes the outcome of a job's last run on this instance into Spring's tasks, where {@code /actuator/scheduledtasks}
- * reads it. It requires Spring 6.2 or later. A task has neither a setter for its outcome nor a getter for its method,
- * so two of its fields are accessed by reflection. Thread-safe.
+ * Makes {@code /actuator/scheduledtasks} show the outcome of a job's last run on this instance. That endpoint reads the
+ * outcome from Spring's {@code Task} objects, so this class writes it there. A {@code Task} has neither a setter for
+ * its outcome nor a getter for its method, so both are accessed by reflection. Requires Spring 6.2 or later.
+ * Thread-safe.
  */
 final class TaskOutcomePublisher {
     private static final String OUTCOME_FIELD = "lastExecutionOutcome";

@@ -8,8 +8,9 @@ import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 
 /**
- * Decides whether this instance may lead the application or a job group (scheduled methods with their own election): it
- * must be ready for traffic, and all its {@link EligibilityCheck} beans must agree.
+ * Decides whether this instance is fit to be a leader. The application must be ready for traffic, and all its {@link
+ * EligibilityCheck} beans must agree. The decision applies to the application's own election, and to those of job
+ * groups (scheduled methods with their own election).
  */
 public final class ApplicationEligibility {
     private final ApplicationAvailability availability;
@@ -23,8 +24,8 @@ public final class ApplicationEligibility {
     }
 
     /**
-     * Runs the checks. An {@link EligibilityCheck} is never called concurrently, so a caller that had to wait for
-     * another caller reuses that caller's result.
+     * Runs the checks, and returns whether this instance may be a leader. An {@link EligibilityCheck} is never called
+     * concurrently: if another thread is already running the checks, this call waits and returns that thread's result.
      */
     public Eligibility check() throws Exception {
         long askedNanos = System.nanoTime();

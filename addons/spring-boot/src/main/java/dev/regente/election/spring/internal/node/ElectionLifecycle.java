@@ -18,11 +18,11 @@ public final class ElectionLifecycle implements SmartLifecycle {
     public static final int PHASE = DEFAULT_PHASE - 4096;
 
     private final LeaderElection election;
-    private final LeadershipEvents events;
+    private final LeadershipEventPublisher events;
     private volatile boolean running;
 
     /** Creates the lifecycle of an election, or of a mock that replaces it in a test. */
-    public ElectionLifecycle(LeaderElection election, LeadershipEvents events) {
+    public ElectionLifecycle(LeaderElection election, LeadershipEventPublisher events) {
         this.events = events;
         this.election = election;
     }

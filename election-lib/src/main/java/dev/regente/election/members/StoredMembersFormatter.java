@@ -1,0 +1,54 @@
+package dev.regente.election.members;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.protocol.Configuration.Member;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Describes the member list that a node has stored on its disk. This list takes precedence over the node's
+ * configuration, so the class also warns where the two differ.
+ */
+public final class StoredMembersFormatter {
+    private StoredMembersFormatter() {}
+
+    /** Returns the members in the form of the setting {@code peers}. */
+    public static String formatAsPeers(List<Member> stored) {
+        List<String> peers = new ArrayList<>();
+        for (Member each : stored) {
+            String role = each.role() == Roster.Role.VOTER ? "" : "/" + MemberCodec.formatRole(each.role());
+            String priority = each.priority() == 0 ? "" : "/priority=" + each.priority();
+            peers.add(each.id().number() + "=" + each.address() + role + priority);
+        }
+        return String.join(",", peers);
+    }
+
+    /**
+     * Compares a node's configured address and role with the stored member list, and returns a warning for each setting
+     * that the list overrides. Each warning includes the command that fixes the mismatch.
+     *
+     * @param settings the node's configured number, role and address
+     */
+    public static List<String> describeOverriddenSettings(Member settings, List<Member> stored) {
+        NodeId self = settings.id();
+        String place = self.number() + "=" + settings.address();
+        Optional<Member> own =
+                stored.stream().filter(each -> each.id().equals(self)).findFirst();
+        List<String> warnings = new ArrayList<>();
+        if (own.isPresent() && !own.get().address().equals(settings.address())) {
+            warnings.add("the other nodes look for this node at " + own.get().address() + ", and its settings say "
+                    + settings.address()
+                    + ": nodes without the new address in their settings cannot connect. To store the new "
+                    + "address, run: regente node move "
+                    + place);
+        }
+        if (settings.votes() && !own.map(Member::votes).orElse(false)) {
+            warnings.add(
+                    "this node is configured as a voter, but the stored list of members gives it no vote. To make it a"
+                            + " voter, run: regente node add " + place);
+        }
+        return warnings;
+    }
+}

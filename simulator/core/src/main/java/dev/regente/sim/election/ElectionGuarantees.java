@@ -1,0 +1,114 @@
+package dev.regente.sim.election;
+
+import dev.regente.election.protocol.SafetyLevel;
+import dev.regente.sim.scenario.Assumption;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Lists the properties that the election library guarantees at each safety level, for the simulator to check. The
+ * guarantees, called claims in the code, are a map from the name of each property to the assumptions under which the
+ * property holds. They are explained in {@code docs/concepts/guarantees.md}.
+ */
+public final class ElectionGuarantees {
+    private ElectionGuarantees() {}
+
+    /**
+     * Returns a copy of the given guarantees for a run that uses an oracle, which is a simulated failure detector that
+     * knows which nodes are down. In the copy, {@code one-leader-at-a-time} needs an accurate oracle, but no longer
+     * needs assumptions about timing. This applies only to the level {@code classic}, at which no majority confirms the
+     * leader.
+     */
+    static Map<String, Set<Assumption>> adaptToOracle(Map<String, Set<Assumption>> claims) {
+        Map<String, Set<Assumption>> known = new TreeMap<>(claims);
+        known.put(
+                "one-leader-at-a-time",
+                EnumSet.of(
+                        Assumption.NO_LOSS,
+                        Assumption.FIFO,
+                        Assumption.NO_RESTART,
+                        Assumption.OWN_IDENTITY,
+                        Assumption.ACCURATE_DETECTOR));
+        return known;
+    }
+
+    /**
+     * Returns a copy of the given guarantees for an election in which a lease store (a database or Kubernetes) confirms
+     * the leader instead of voters. In the copy, the guarantees also assume that no disk is lost, because only the
+     * store remembers the terms. Properties about voters are left out.
+     */
+    static Map<String, Set<Assumption>> adaptToLeaseStore(Map<String, Set<Assumption>> claims) {
+        Map<String, Set<Assumption>> known = new TreeMap<>();
+        claims.forEach((property, assumptions) -> {
+            Set<Assumption> all = EnumSet.of(Assumption.NO_DISK_LOSS, Assumption.OWN_IDENTITY);
+            all.addAll(assumptions);
+            known.put(property, all);
+        });
+        known.put("paired-notices", Set.of());
+        known.remove("acks-only-grow");
+        known.remove("one-leader-once-connected");
+        return known;
+    }
+
+    /**
+     * Returns the properties that the level {@code safety} guarantees, by name, each with the assumptions that it
+     * needs.
+     */
+    public static Map<String, Set<Assumption>> forSafetyLevel(SafetyLevel safety) {
+        Map<String, Set<Assumption>> claims = new TreeMap<>();
+        claims.put("paired-notices", Set.of());
+        if (safety == SafetyLevel.CLASSIC) {
+            Set<Assumption> crashStop = EnumSet.of(
+                    Assumption.NO_LOSS,
+                    Assumption.SYNCHRONY,
+                    Assumption.FIFO,
+                    Assumption.NO_RESTART,
+                    Assumption.OWN_IDENTITY,
+                    Assumption.CLOCK_BOUND);
+            claims.put("agreed-leader", EnumSet.copyOf(crashStop));
+            crashStop.add(Assumption.ACCURATE_DETECTOR);
+            claims.put("one-leader-at-a-time", crashStop);
+
+            return claims;
+        }
+        Set<Assumption> safe = EnumSet.of(Assumption.HONEST_DISK, Assumption.MAJORITY_OF_DISKS, Assumption.ALL_RULES);
+        claims.put("one-leader-per-term", safe);
+        claims.put("tokens-only-grow", safe);
+        claims.put("acks-only-grow", safe);
+        claims.put("ended-lead-stays-ended", safe);
+        claims.put("own-record", EnumSet.of(Assumption.OWN_IDENTITY));
+        if (safety == SafetyLevel.LEASED) {
+            Set<Assumption> leased = EnumSet.of(
+                    Assumption.HONEST_DISK, Assumption.MAJORITY_OF_DISKS, Assumption.ALL_RULES, Assumption.CLOCK_BOUND);
+            claims.put("one-leader-at-a-time", leased);
+            // Fencing tokens grow in the order in which leaders take office only as long as no two nodes lead at once.
+            claims.put("tokens-only-grow", leased);
+        }
+        claims.put(
+                "one-leader-once-connected",
+                EnumSet.of(Assumption.ALL_RULES, Assumption.NO_MESSAGE_FAULTS, Assumption.CLOCK_BOUND));
+        Set<Assumption> live = EnumSet.of(
+                Assumption.HONEST_DISK,
+                Assumption.NO_DISK_LOSS,
+                Assumption.ALL_RULES,
+                Assumption.CLOCK_BOUND,
+                Assumption.ANSWERS_IN_TIME,
+                Assumption.NO_MESSAGE_FAULTS,
+                Assumption.OWN_IDENTITY);
+        for (String property : new String[] {
+            "agreed-leader",
+            "leader-within-bound",
+            "no-votes-when-cut-off",
+            "terms-bounded",
+            "leader-changes-bounded",
+            "followed-within-bound",
+            "undisturbed-lead",
+            "warned-before-loss"
+        }) {
+            claims.put(property, live);
+        }
+        return claims;
+    }
+}

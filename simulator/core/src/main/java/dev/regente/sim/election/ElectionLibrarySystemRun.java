@@ -1,0 +1,316 @@
+package dev.regente.sim.election;
+
+import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.kernel.LeaseRule;
+import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.Rule;
+import dev.regente.election.protocol.SafetyLevel;
+import dev.regente.sim.algorithm.ClassicElectionProgram;
+import dev.regente.sim.algorithm.OracleDetectorKernel;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Conditions;
+import dev.regente.sim.core.Latency;
+import dev.regente.sim.core.Program;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.World;
+import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.ScenarioException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Sets up one simulated run of the election library's own protocol: it chooses the program that the nodes run, the
+ * checkers that verify the run, and the workload. With the workload {@code app: commands}, random nodes are asked at
+ * the workload's rate to transfer leadership, to step down for a while, or to raise their minimum term.
+ *
+ * <p>In this class "register" means a lease store: a database that confirms the leader instead of voters. The workload
+ * named {@code register} has nothing to do with a lease store.
+ */
+final class ElectionLibrarySystemRun implements SystemRun {
+    private static final long MILLI = 1_000_000;
+    private static final String PART = ElectionProgram.PART;
+
+    private final Scenario scenario;
+    private final Scenario.Cluster cluster;
+    private final SafetyLevel safety;
+    private final boolean hasRegister;
+    private final Program program;
+    private final LeaderView view;
+    private final MembershipOperator operator;
+    private boolean hasFixedMembers;
+
+    /**
+     * Sets up the run.
+     *
+     * @param removed the rules of the majority protocol to disable, in addition to those that the scenario disables
+     */
+    ElectionLibrarySystemRun(Scenario scenario, Set<Rule> removed) {
+        this.scenario = scenario;
+        this.cluster = scenario.cluster();
+        this.view = new LeaderView(cluster.initialLeader());
+        this.safety =
+                ElectionSystem.createSettings(scenario, cluster.ids().get(0)).safety();
+        this.hasRegister = ElectionSystem.usesLeaseStore(cluster);
+        Set<Rule> rules = new TreeSet<>(removed);
+        if (!hasRegister) {
+            rules.addAll(ElectionSystem.parseDisabledRules(cluster, Rule.class));
+        }
+        this.operator =
+                new MembershipOperator(scenario, rules.contains(Rule.ONE_VOTER_AT_A_TIME), (leader, next) -> true);
+        this.hasFixedMembers = !scenario.changesMembers();
+        this.program = hasRegister ? createLeaseStoreProgram() : createMajorityProgram(rules);
+    }
+
+    private Program createMajorityProgram(Set<Rule> rules) {
+        ElectionProgram elections = new ElectionProgram(
+                node -> ElectionSystem.createSettings(scenario, node),
+                rules,
+                NominationAlgorithm.fromScenarioName(cluster.algorithm()));
+        if (safety != SafetyLevel.CLASSIC) {
+            return elections;
+        }
+        ClassicElectionProgram.Maker kernels = (node, first) -> createClassicKernel(elections, node, first);
+        return elections.nomination() == NominationAlgorithm.RING
+                ? ClassicElectionProgram.ofRing(scenario, true, kernels)
+                : new ClassicElectionProgram(cluster, true, kernels);
+    }
+
+    private Program createLeaseStoreProgram() {
+        if (safety == SafetyLevel.CLASSIC || cluster.ids().size() < 2) {
+            throw new ScenarioException(
+                    "the algorithm \"database\" needs cluster.safety tokens or leased, and at least two nodes, because the last node simulates the database");
+        }
+        return new LeaseStoreElectionProgram(
+                node -> ElectionSystem.createSettings(scenario, node),
+                cluster.ids().get(cluster.ids().size() - 1),
+                ElectionSystem.parseDisabledRules(cluster, LeaseRule.class),
+                NominationAlgorithm.BULLY);
+    }
+
+    /**
+     * Creates a node's kernel (its protocol state machine) for the safety level {@code classic}, at which no majority
+     * confirms the leader.
+     *
+     * @param first whether the node starts for the first time. Only then is the kernel told the scenario's initial
+     *     leader, and which nodes begin with an election
+     */
+    private Kernel<ElectionMessage> createClassicKernel(ElectionProgram elections, NodeId node, boolean first) {
+        return elections
+                .nomination()
+                .createClassicKernel(
+                        elections.settings().apply(node),
+                        first ? cluster.initialLeader() : null,
+                        first ? cluster.starters() : Scenario.Starters.AS_IT_COMES,
+                        cluster.detector().oracle() ? OracleDetectorKernel.UNLIMITED_NANOS : 0);
+    }
+
+    @Override
+    public Program program() {
+        return program;
+    }
+
+    @Override
+    public List<Checker> checkers() {
+        if (safety == SafetyLevel.CLASSIC) {
+            return List.of();
+        }
+        boolean leased = safety == SafetyLevel.LEASED;
+        DisturbanceTracker disturbances = new DisturbanceTracker();
+        long bound = ElectionSystem.agreementBoundNanos(scenario);
+        if (hasRegister) {
+            return List.of(disturbances, new ElectionChecks(leased), new LeaderWithinBoundCheck(disturbances, bound));
+        }
+        if (!hasFixedMembers) {
+            return List.of(new ElectionChecks(leased), new SplitBrainCheck(bound));
+        }
+        long grace = 4 * cluster.timeoutNanos() + 2 * cluster.leaseNanos();
+        return List.of(
+                disturbances,
+                new ElectionChecks(leased),
+                disableOnMembershipChange(new LeaderWithinBoundCheck(disturbances, bound)),
+                disableOnMembershipChange(new FollowedWithinBoundCheck(disturbances, bound)),
+                disableOnMembershipChange(
+                        new StabilityChecks(disturbances, grace, bound, messagesArriveInTime(), leased)));
+    }
+
+    /**
+     * Wraps a checker so that it stops checking at the first change of the cluster's members. This cannot be decided
+     * before the run, because the user of an interactive run can change the members at any time.
+     */
+    private Checker disableOnMembershipChange(Checker checker) {
+        return (occurrence, world) -> {
+            if (hasFixedMembers) {
+                checker.after(occurrence, world);
+            }
+        };
+    }
+
+    /**
+     * Returns whether the scenario's network delivers messages fast enough for the configured heartbeat interval and
+     * timeout, as the liveness guarantee L1 in {@code docs/concepts/guarantees.md} assumes. The network must not lose
+     * or damage messages, but up to 2 % of them may be late.
+     */
+    private boolean messagesArriveInTime() {
+        Conditions.Network network = scenario.network();
+        return network.lossPpm() == 0
+                && network.corruptPpm() == 0
+                && network.stragglePpm() <= 20_000
+                && network.latencies().stream()
+                        .allMatch(latency -> latency instanceof Latency.Uniform uniform
+                                && uniform.hiNanos() <= (cluster.timeoutNanos() - cluster.heartbeatNanos()) / 3);
+    }
+
+    @Override
+    public Optional<Map<String, Set<Assumption>>> claims() {
+        Map<String, Set<Assumption>> claims = ElectionGuarantees.forSafetyLevel(safety);
+        if (hasRegister) {
+            return Optional.of(ElectionGuarantees.adaptToLeaseStore(claims));
+        }
+        return Optional.of(cluster.detector().oracle() ? ElectionGuarantees.adaptToOracle(claims) : claims);
+    }
+
+    @Override
+    public boolean beginsAgreed() {
+        return true;
+    }
+
+    @Override
+    public boolean takesDetector() {
+        return safety == SafetyLevel.CLASSIC;
+    }
+
+    @Override
+    public long agreedWithinNanos() {
+        // Zero turns off the check that all nodes agree on the leader in time. With a lease store that check does not
+        // apply, because nodes need not reach each other; LeaderWithinBoundCheck is used instead.
+        return hasRegister || !hasFixedMembers ? 0 : ElectionSystem.agreementBoundNanos(scenario);
+    }
+
+    @Override
+    public boolean changesMembers() {
+        return safety != SafetyLevel.CLASSIC && !hasRegister;
+    }
+
+    @Override
+    public boolean wasOnlyVoter(NodeId node) {
+        return operator.wasOnlyVoter(node);
+    }
+
+    @Override
+    public List<NodeId> voters(World world) {
+        return operator.targetVoters(world);
+    }
+
+    @Override
+    public void changeMembers(Simulation simulation, List<NodeId> voters) {
+        hasFixedMembers = false;
+        operator.startChangeTo(simulation, voters);
+    }
+
+    @Override
+    public void deleteRecord(Simulation simulation, NodeId node) {
+        if (program instanceof LeaseStoreElectionProgram store
+                && store.register().equals(node)) {
+            simulation.ask(node, ElectionProgram.PART, new SimulatedLeaseStore.Delete(simulation.now() + 1));
+        } else {
+            SystemRun.super.deleteRecord(simulation, node);
+        }
+    }
+
+    @Override
+    public LeaderView leaderView() {
+        return view;
+    }
+
+    @Override
+    public Purpose purpose(String messageType) {
+        return switch (messageType) {
+            case "COORDINATOR", "ELECTED" -> Purpose.ANNOUNCE;
+            case "HEARTBEAT", "ACK", "NACK", "GREETING", "HOP-ACK" -> Purpose.LIVENESS;
+            default -> Purpose.ELECTION;
+        };
+    }
+
+    @Override
+    public boolean isRoutine(String messageType) {
+        return messageType.startsWith("PRECHECK") || purpose(messageType) == Purpose.LIVENESS;
+    }
+
+    @Override
+    public boolean hasRegainedVote(NodeId node, World world) {
+        return world.kernel(node, PART) instanceof ElectionKernel kernel && kernel.isAdmitted();
+    }
+
+    @Override
+    public Map<String, Object> report(World world) {
+        Map<String, Object> report = view.report(world);
+        if (!hasFixedMembers) {
+            report = new TreeMap<>(report);
+            report.put(
+                    "voters",
+                    operator.currentVoters(world).stream().map(NodeId::number).toList());
+        }
+        return report;
+    }
+
+    @Override
+    public void settle(Simulation simulation) {
+        if (cluster.initialLeader() != null && safety != SafetyLevel.CLASSIC) {
+            new InitialLeaderSetup(cluster).electInitialLeader(simulation);
+        }
+    }
+
+    @Override
+    public void workload(Simulation simulation) {
+        switch (scenario.workload().app()) {
+            case "none", "register" -> {}
+            case "commands" -> scheduleCommand(simulation);
+            default ->
+                throw new ScenarioException(
+                        "workload.app must be none, register or commands for the system \"election\", not "
+                                + scenario.workload().app());
+        }
+    }
+
+    /**
+     * Schedules the next random command, which in turn schedules the command after it. No command is sent after the
+     * scenario's last fault, because commands disturb the cluster as faults do, and the cluster must then be left to
+     * recover.
+     */
+    private void scheduleCommand(Simulation simulation) {
+        long mean = 1_000 * MILLI / Math.max(1, scenario.workload().perSecond());
+        long next =
+                simulation.now() + simulation.choices().stream("workload/when").between(1, 2 * mean);
+        if (next < scenario.lastFaultNanos()) {
+            simulation.at(next, s -> {
+                sendRandomCommand(s);
+                scheduleCommand(s);
+            });
+        }
+    }
+
+    private void sendRandomCommand(Simulation simulation) {
+        Choices.Stream draw = simulation.choices().stream("workload/what");
+        List<NodeId> ids = cluster.ids();
+        NodeId node = ids.get(draw.choose(ids.size()));
+        ElectionAsk ask =
+                switch (draw.choose(4)) {
+                    case 0 -> new ElectionAsk.HandOff(null);
+                    case 1 -> new ElectionAsk.HandOff(ids.get(draw.choose(ids.size())));
+                    case 2 -> new ElectionAsk.StepDown(draw.between(MILLI, 2_000 * MILLI), "asked");
+                    default -> new ElectionAsk.TermFloor(draw.choose(40));
+                };
+        simulation.ask(node, PART, ask);
+    }
+}

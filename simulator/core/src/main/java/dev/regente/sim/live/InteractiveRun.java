@@ -1,0 +1,370 @@
+package dev.regente.sim.live;
+
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.Violation;
+import dev.regente.sim.run.Move;
+import dev.regente.sim.run.RunFile;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.trace.RunTraceWriter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * An interactive simulation in which the user chooses what happens next, for example that a message is lost. Each such
+ * intervention is called a {@link Move}. The user can also go back to any earlier event and continue differently. Going
+ * back replays the run from the start, which reproduces it exactly because the simulation is deterministic. This class
+ * is not thread-safe.
+ */
+public final class InteractiveRun {
+    /** The maximum number of events in an interactive run. For longer runs, use the command {@code sim run}. */
+    private static final long MAX_EVENTS = 20_000;
+
+    private static final long MAX_BRIEF_EVENTS = 200_000;
+    private static final int MAX_HASHED_NODES = 20;
+
+    private final Scenario scenario;
+    private final ScenarioRun runs;
+    private final Supplier<Choices> choices;
+    private final boolean brief;
+    private final long maxEvents;
+    private final Deque<RunPosition> undoStack = new ArrayDeque<>();
+    /** The execution of the scenario that the user currently sees. */
+    private Execution execution;
+    /**
+     * A second execution that is kept at an earlier event, so that going back need not replay from the start; null if
+     * there is none.
+     */
+    private Execution trailingExecution;
+
+    private int restarts;
+    private ScenarioRun.Outcome outcome;
+
+    /** A position in the run, given by the number of events so far and the moves that the user has made up to there. */
+    private record RunPosition(long events, List<Move> moves) {}
+
+    /** One execution of the scenario, with its trace and the user's moves. */
+    private final class Execution {
+        final ScenarioRun.Begun begun = runs.begin(choices.get(), !brief);
+        final Simulation simulation = begun.simulation();
+        final StringBuilder lines = new StringBuilder();
+        final RunTraceWriter trace =
+                new RunTraceWriter(null, line -> lines.append(line).append('\n'), scenario).withTimers();
+        /** The moves so far. */
+        final List<Move> moves = new ArrayList<>();
+
+        Execution() {
+            simulation.watch(brief ? trace.withoutStates() : trace);
+        }
+
+        boolean step() {
+            return simulation.events() < maxEvents && simulation.step(scenario.untilNanos());
+        }
+
+        /**
+         * Returns whether this execution can still reach the point: it has not passed the point, and its moves are a
+         * prefix of the point's moves.
+         */
+        boolean canReach(RunPosition point) {
+            int made = moves.size();
+            List<Move> others = point.moves();
+            return simulation.events() <= point.events()
+                    && made <= others.size()
+                    && moves.equals(others.subList(0, made))
+                    && (made == others.size()
+                            || simulation.events() <= others.get(made).atEvents());
+        }
+
+        void replayTo(RunPosition point) {
+            for (Move move : point.moves().subList(moves.size(), point.moves().size())) {
+                advanceToEventCount(move.atEvents());
+                apply(move);
+            }
+            advanceToEventCount(point.events());
+        }
+
+        void apply(Move move) {
+            move.apply(simulation, begun.system());
+            moves.add(move);
+        }
+
+        void advanceToEventCount(long events) {
+            while (simulation.events() < events && step()) {
+                // each step is one event
+            }
+        }
+    }
+
+    private InteractiveRun(Scenario scenario, Supplier<Choices> choices, List<Move> moves, boolean brief) {
+        if (scenario.cluster().fromZero()) {
+            throw new IllegalArgumentException("an interactive run needs node ids from 1; for ids from 0, use the"
+                    + " playground's textbook mode, or sim run with --steps, --svg or --html");
+        }
+        this.scenario = scenario;
+        this.runs = new ScenarioRun(scenario);
+        this.choices = choices;
+        this.brief = brief;
+        this.maxEvents = brief ? MAX_BRIEF_EVENTS : MAX_EVENTS;
+        rewindTo(new RunPosition(0, moves));
+    }
+
+    /** Runs the scenario with its seed until {@code fromNanos}, and at least until all processes have started. */
+    public InteractiveRun(Scenario scenario, long fromNanos) {
+        this(scenario, List.of(), fromNanos, false);
+    }
+
+    /**
+     * Runs the scenario with the given moves until {@code fromNanos}, and at least until the last move.
+     *
+     * @param brief whether to omit the nodes' states from the trace, which helps in long runs and large clusters
+     */
+    public InteractiveRun(Scenario scenario, List<Move> moves, long fromNanos, boolean brief) {
+        this(scenario, () -> Choices.seeded(scenario.seed()), moves, brief);
+        while (simulation().hasEventUntil(fromNanos) && handleNextEvent()) {
+            // each step is one event
+        }
+    }
+
+    /**
+     * Opens a recorded run at its last event. If the user changes the run, random choices beyond the recording are
+     * drawn from the scenario's seed.
+     */
+    public static InteractiveRun of(RunFile file, boolean brief) {
+        Scenario scenario = file.scenario();
+        InteractiveRun run = new InteractiveRun(
+                scenario,
+                () -> Choices.prefix(file.choices(), file.choices().size(), scenario.seed()),
+                file.moves(),
+                brief);
+        run.execution.advanceToEventCount(run.maxEvents);
+        return run;
+    }
+
+    private boolean handleNextEvent() {
+        outcome = null;
+        return execution.step();
+    }
+
+    private void saveUndoPoint() {
+        undoStack.push(new RunPosition(simulation().events(), moves()));
+    }
+
+    private void rewindTo(RunPosition point) {
+        outcome = null;
+        restarts++;
+        execution =
+                trailingExecution != null && trailingExecution.canReach(point) ? trailingExecution : new Execution();
+        trailingExecution = null;
+        execution.replayTo(point);
+    }
+
+    /**
+     * Prepares for a later {@link #rewindToEvent}, so that it need not replay the whole run at once. It does so by
+     * advancing a second, hidden execution towards {@code event}, by at most {@code most} events. The execution that
+     * the user sees does not change.
+     */
+    public void prepareRewind(long event, long most) {
+        RunPosition point = pointAfterEvent(event);
+        if (trailingExecution == null || !trailingExecution.canReach(point)) {
+            trailingExecution = new Execution();
+        }
+        long events = Math.min(point.events(), trailingExecution.simulation.events() + most);
+        trailingExecution.replayTo(pointAfterEvent(events - 1));
+    }
+
+    private RunPosition pointAfterEvent(long event) {
+        return new RunPosition(
+                event + 1,
+                moves().stream().filter(move -> move.atEvents() <= event).toList());
+    }
+
+    /** Lets the simulation handle the given number of events without the user's intervention. */
+    public void advanceByEvents(long events) {
+        saveUndoPoint();
+        outcome = null;
+        execution.advanceToEventCount(simulation().events() + events);
+    }
+
+    /**
+     * Lets the simulation run for {@code nanos} of virtual time without the user's intervention. The next event is
+     * handled even if it is due later than that.
+     */
+    public void advanceByTime(long nanos) {
+        saveUndoPoint();
+        long until = simulation().now() + nanos;
+        // Always handle at least one event. The clock advances only with events, so repeated calls would otherwise
+        // never get past a gap that is longer than nanos.
+        boolean goesOn = handleNextEvent();
+        while (goesOn && simulation().hasEventUntil(until)) {
+            goesOn = handleNextEvent();
+        }
+    }
+
+    /**
+     * Returns whether the run has no more events before the scenario's end, or has reached the maximum number of
+     * events.
+     */
+    public boolean isOver() {
+        return simulation().events() >= maxEvents || !simulation().hasEventUntil(scenario.untilNanos());
+    }
+
+    /**
+     * Applies a move of the user at the current point of the run.
+     *
+     * @param what the id of the waiting event, or the number of the node, to which the action applies
+     * @param other the node at the other end of a link, or a duration in nanoseconds, or 0 if the action needs neither
+     */
+    public void applyMove(Move.Action action, long what, long other) {
+        if (simulation().events() >= maxEvents) {
+            throw new IllegalArgumentException("this interactive run has reached its limit of " + maxEvents
+                    + " events: undo a step, or save the run");
+        }
+        if (action.isOfEvent() && simulation().waitingList().stream().noneMatch(each -> each.id() == what)) {
+            throw new IllegalArgumentException(
+                    "this event is no longer waiting to be executed; choose one of the" + " pending events");
+        }
+        if ((action == Move.Action.JOIN || action == Move.Action.LEAVE) && !supportsMembershipChanges()) {
+            throw new IllegalArgumentException(runs.whyMembersStay());
+        }
+        Move move = new Move(simulation().events(), action, what, other);
+        saveUndoPoint();
+        outcome = null;
+        execution.apply(move);
+    }
+
+    /** Returns the number of steps and moves that can be undone. */
+    int undoStepCount() {
+        return undoStack.size();
+    }
+
+    /**
+     * Keeps the oldest {@code steps} undo steps, and merges all newer ones into a single step, so that they are undone
+     * together.
+     */
+    void mergeUndoSteps(int steps) {
+        while (undoStack.size() > steps + 1) {
+            undoStack.pop();
+        }
+    }
+
+    /** Undoes the last step or move. Does nothing if there is none. */
+    public void undo() {
+        if (!undoStack.isEmpty()) {
+            rewindTo(undoStack.pop());
+        }
+    }
+
+    /**
+     * Goes back to the moment just after the given event. Moves that the user made before that event are kept, and
+     * later moves are discarded.
+     */
+    public void rewindToEvent(long event) {
+        if (event < 0 || event >= simulation().events()) {
+            throw new IllegalArgumentException("there is no event " + event + "; the run has had "
+                    + simulation().events() + " events, numbered from 0");
+        }
+        saveUndoPoint();
+        rewindTo(pointAfterEvent(event));
+    }
+
+    /**
+     * Runs the scenario to its end with the user's moves, and returns the recording, which the command {@code sim
+     * replay} can replay. The execution that the user sees does not change.
+     */
+    public RunFile finishAndRecord() {
+        if (outcome == null || outcome.fingerprint() == null) {
+            outcome = runs.run(choices.get(), moves(), List.of());
+        }
+        return RunFile.of(outcome).withMoves(moves());
+    }
+
+    /**
+     * Returns the result of the run, which the first call computes by running the scenario again. Returns null if the
+     * run has not ended, or was cut off by the event limit. If the cluster is large and the trace omits the nodes'
+     * states, the result has no fingerprint (the hash of the run); call {@link #finishAndRecord} to compute the
+     * fingerprint.
+     */
+    public ScenarioRun.Outcome getOrComputeOutcome() {
+        if (firstViolation() == null && (!isOver() || simulation().events() >= maxEvents)) {
+            return null;
+        }
+        if (outcome == null) {
+            outcome = brief && simulation().nodes().size() > MAX_HASHED_NODES
+                    ? runs.runUnhashed(choices.get(), moves())
+                    : runs.run(choices.get(), moves(), List.of());
+        }
+        return outcome;
+    }
+
+    /**
+     * Returns the simulation in its current state, for inspection only. {@link #undo} and {@link #rewindToEvent} replace it
+     * with another object.
+     */
+    public Simulation simulation() {
+        return execution.simulation;
+    }
+
+    /** Returns whether nodes can join and leave the voters. */
+    public boolean supportsMembershipChanges() {
+        return execution.begun.system().changesMembers();
+    }
+
+    /** Returns the scenario of the run. */
+    public Scenario scenario() {
+        return scenario;
+    }
+
+    /** Returns the trace so far. */
+    public String trace() {
+        return execution.lines + formatClosingLine();
+    }
+
+    /**
+     * Returns the trace of the events so far, without the closing line. Lines are only ever appended, unless the run
+     * goes back to an earlier event.
+     */
+    StringBuilder traceLines() {
+        return execution.lines;
+    }
+
+    /**
+     * Returns how often the run went back to an earlier event. When this number changes, trace lines that a caller has
+     * already read may be out of date.
+     */
+    int rewindCount() {
+        return restarts;
+    }
+
+    /**
+     * Returns the closing line of the trace for the current state, preceded by any violations that are found only at
+     * the end of the run.
+     */
+    String formatClosingLine() {
+        ScenarioRun.Outcome end = getOrComputeOutcome();
+        if (end == null) {
+            return "{\"end\":" + simulation().now() + ",\"events\":"
+                    + simulation().events() + "}\n";
+        }
+        StringBuilder lines = execution.lines;
+        int length = lines.length();
+        execution.trace.writeSummary(end);
+        String last = lines.substring(length);
+        lines.setLength(length);
+        return last;
+    }
+
+    /** Returns the moves so far. */
+    public List<Move> moves() {
+        return List.copyOf(execution.moves);
+    }
+
+    /** Returns the violation that stopped the run; null if there is none. */
+    public String firstViolation() {
+        List<Violation> violations = simulation().violations();
+        return violations.isEmpty() ? null : violations.get(0).toString();
+    }
+}

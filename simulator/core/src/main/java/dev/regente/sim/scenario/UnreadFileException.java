@@ -1,8 +1,0 @@
-package dev.regente.sim.scenario;
-
-/** Thrown when a scenario refers to a data file but files cannot be read, as in a browser or inside a recorded run. */
-final class UnreadFileException extends ScenarioException {
-    UnreadFileException(ScenarioException withPosition) {
-        super(withPosition.getMessage(), null);
-    }
-}

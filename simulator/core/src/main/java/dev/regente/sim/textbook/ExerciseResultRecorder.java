@@ -1,0 +1,166 @@
+package dev.regente.sim.textbook;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.recording.MessageLabel;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
+import dev.regente.sim.algorithm.SimulatedAlgorithm;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Latency;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.World;
+import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.scenario.NodeLabels;
+import dev.regente.sim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Watches a simulated election and computes the {@link ExerciseResult} to a textbook exercise: the leader, the message counts
+ * and the duration. The recorder stores no events, so the run may have any length.
+ */
+public final class ExerciseResultRecorder implements Checker {
+    private final Optional<SimulatedAlgorithm> algorithm;
+    private final NodeLabels labels;
+    private final LeaderView view;
+    private final long latencyNanos;
+    private final Map<String, Long> sent = new LinkedHashMap<>();
+    private final Set<NodeId> rivals = new TreeSet<>();
+    private final List<Long> turnarounds = new ArrayList<>();
+    private World world;
+    private long delivered;
+    private long routine;
+    private long inTransit;
+    private long electionStartNanos;
+    /** Whether the nodes have agreed on a leader since the last election began. */
+    private boolean decided = true;
+    /**
+     * Whether a fault, restart, request or suspicion has occurred since the last election message was sent or received.
+     * The recorder counts a new election only after such an event. Messages that a timeout alone triggers belong to the
+     * previous election.
+     */
+    private boolean disturbed = true;
+
+    /** Creates a recorder for one run of the given scenario. */
+    public ExerciseResultRecorder(Scenario scenario) {
+        Scenario.Cluster cluster = scenario.cluster();
+        algorithm = AlgorithmCatalog.find(cluster);
+        labels = NodeLabels.of(scenario);
+        view = new LeaderView(cluster.initialLeader());
+        view.startsWith(cluster.ids(), cluster.down());
+        List<Latency> latencies = scenario.network().latencies();
+        boolean constant = latencies.stream().allMatch(each -> each.isConstant() && each.equals(latencies.get(0)));
+        latencyNanos = constant ? latencies.get(0).longestNanos() : 0;
+    }
+
+    /**
+     * Returns whether a scenario runs an algorithm as courses teach it: either without heartbeats, or at the safety
+     * level {@code classic}, at which no majority confirms the leader.
+     */
+    public static boolean isExercise(Scenario scenario) {
+        Scenario.Cluster cluster = scenario.cluster();
+        return scenario.system().equals("election")
+                && (cluster.heartbeatNanos() == 0 || cluster.safety().equals("classic"));
+    }
+
+    /** Returns whether textbooks count the given message; they exclude heartbeats and acknowledgements. */
+    boolean isCounted(Occurrence event, String type, Object message) {
+        return LeaderView.PART.equals(event.part())
+                && !MessageLabel.isRoutine(type)
+                && (algorithm.isEmpty() || algorithm.get().classifyMessage(message) != SystemRun.Purpose.LIVENESS);
+    }
+
+    LeaderView leaderView() {
+        return view;
+    }
+
+    long latencyNanos() {
+        return latencyNanos;
+    }
+
+    @Override
+    public void after(Occurrence event, World now) {
+        world = now;
+        disturbed |= canTriggerElection(event);
+        boolean atRest = decided && inTransit == 0 && disturbed;
+        view.after(event, now);
+        boolean arrives = event.message() != null && isCounted(event, event.messageType(), event.message());
+        boolean received = arrives && event.kind() == Occurrence.Kind.RECEIVED;
+        inTransit -= arrives ? 1 : 0;
+        delivered += received ? 1 : 0;
+        boolean sends = recordSentMessages(event);
+        boolean elected = event.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance);
+        boolean actsSpontaneously = event.message() == null && (sends || (elected && event.atNanos() > 0));
+        if (actsSpontaneously && atRest) {
+            electionStartNanos = event.atNanos();
+            turnarounds.add(0L);
+            decided = false;
+        }
+        disturbed &= !sends && !received;
+        if ((received || elected) && !turnarounds.isEmpty()) {
+            turnarounds.set(turnarounds.size() - 1, event.atNanos() - electionStartNanos);
+            decided |= view.agreedLeader(now) != null && (elected || inTransit == 0);
+        }
+        if (elected && view.leaders(now).size() > 1) {
+            rivals.addAll(view.leaders(now));
+        }
+    }
+
+    private static boolean canTriggerElection(Occurrence event) {
+        return switch (event.kind()) {
+            case STARTED, ASKED, CRASHED, PAUSED, NETWORK, LINK_DOWN -> true;
+            default -> event.notices().stream().anyMatch(ElectionNotice.Suspected.class::isInstance);
+        };
+    }
+
+    /** Adds the event's sent messages to the totals. Returns whether any of them is an election message. */
+    private boolean recordSentMessages(Occurrence event) {
+        boolean sends = false;
+        for (Occurrence.Sent each : event.sent()) {
+            if (isCounted(event, each.type(), each.message())) {
+                sends = true;
+                sent.merge(each.type(), 1L, Long::sum);
+                inTransit += switch (each.fate()) {
+                    case LOST, CUT -> 0;
+                    case DOUBLED -> 2;
+                    default -> 1;
+                };
+            } else {
+                routine++;
+            }
+        }
+        return sends;
+    }
+
+    /** Computes the result of the exercise. Call this method after the run has ended. */
+    public ExerciseResult computeAnswer() {
+        List<NodeId> leaders = world == null ? List.of() : view.leaders(world);
+        List<NodeId> dissenters = leaders.size() != 1
+                ? List.of()
+                : world.nodes().stream()
+                        .filter(node -> world.isUp(node) && !leaders.get(0).equals(view.follows(node)))
+                        .sorted()
+                        .toList();
+        return new ExerciseResult(
+                toLabels(leaders),
+                toLabels(dissenters),
+                toLabels(rivals),
+                sent,
+                delivered,
+                routine,
+                turnarounds,
+                latencyNanos,
+                inTransit > 0);
+    }
+
+    private List<Integer> toLabels(Collection<NodeId> nodes) {
+        return nodes.stream().map(labels::labelOf).toList();
+    }
+}

@@ -1,0 +1,205 @@
+package dev.regente.sim.sales;
+
+import dev.regente.election.ElectionEvent;
+import dev.regente.election.bully.BullyNominator;
+import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.kernel.Value;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.PreemptionPolicy;
+import dev.regente.election.protocol.SafetyLevel;
+import dev.regente.sales.log.ReplicaWiring;
+import dev.regente.sales.replica.Position;
+import dev.regente.sales.replica.ReplicaConfig;
+import dev.regente.sales.replica.ReplicaKernel;
+import dev.regente.sales.replica.ReplicaRequest;
+import dev.regente.sales.replica.ReplicaRule;
+import dev.regente.sales.replica.VotingStatus;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Program;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.World;
+import dev.regente.sim.election.ElectionGuarantees;
+import dev.regente.sim.election.MembershipOperator;
+import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.Scenario;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The base class for simulations of complete sales nodes. Each node runs three components, wired together as in the
+ * real server: a leader election with fencing tokens, a replica of the log, and an application that applies the log.
+ * Subclasses define the application, the clients and the checks.
+ */
+abstract class SalesClusterSimulation implements Program, SystemRun {
+    static final String ELECTION = "election";
+    static final String REPLICA = ReplicaChecker.PART;
+
+    private static final ReplicaConfig.Limits LIMITS = new ReplicaConfig.Limits(8, 2_000, 256, 4, 64, 40, 8, 2_000);
+
+    /** How long the preferred leader must have been running and reachable before it takes leadership back. */
+    private static final long HOLD_DOWN_NANOS = 3_000_000_000L;
+
+    final Scenario scenario;
+    final MembershipOperator operator;
+    private final Set<ReplicaRule> removed;
+    boolean hasFixedMembers;
+    Simulation world;
+
+    /** Creates a run whose replicas have the given safety rules switched off. */
+    SalesClusterSimulation(Scenario scenario, Set<ReplicaRule> removed) {
+        this.scenario = scenario;
+        this.removed = removed;
+        this.hasFixedMembers = !scenario.changesMembers();
+        this.operator = new MembershipOperator(scenario, false, (leader, next) -> findReplica(world, leader)
+                .findMembershipChangeBlocker(next)
+                .isEmpty());
+    }
+
+    abstract Application createApplication();
+
+    /**
+     * Converts a notice (a local event) that the replica or the application has published to requests for the other of
+     * these two components.
+     */
+    abstract List<Routed> routeApplicationNotice(Notice notice);
+
+    @Override
+    public final List<Part<?>> parts(NodeId node) {
+        List<Value> applied = world.disk(node).durable(Application.PART, Application.STORE);
+        ElectionSettings settings = ElectionSettings.of(
+                        node, MembershipOperator.initialRoster(scenario, node), SafetyLevel.TOKENS)
+                .withPreemption(PreemptionPolicy.afterStable(HOLD_DOWN_NANOS))
+                .withTransferConsent(true)
+                .withStagger(scenario.cluster().staggers());
+        return List.of(
+                new Part<>(ELECTION, new ElectionKernel(settings, BullyNominator::new)),
+                new Part<>(REPLICA, createReplica(node, applied)),
+                new Part<>(Application.PART, createApplication()));
+    }
+
+    private ReplicaKernel createReplica(NodeId node, List<Value> applied) {
+        long index = Application.readAppliedPosition(applied).index();
+        Position installed = Application.readInstalledPosition(applied);
+        Roster members = MembershipOperator.initialRoster(scenario, node);
+        return new ReplicaKernel(
+                members,
+                node,
+                new ReplicaConfig(
+                        ReplicaConfig.Timing.DEFAULTS,
+                        LIMITS,
+                        scenario.cluster().fixedResend()),
+                index,
+                installed,
+                removed,
+                members.votes(node) ? VotingStatus.VOTES : VotingStatus.WAITS);
+    }
+
+    @Override
+    public final List<Routed> route(NodeId node, String part, Notice notice) {
+        if (notice instanceof ElectionNotice.MembersChanged change) {
+            return routeToReplica(
+                    new ReplicaRequest.Members(change.configuration().toRoster(node), change.isFirstDisk()));
+        }
+        if (part.equals(ELECTION)) {
+            ElectionEvent event = ElectionEvent.of(notice, node, 0, 0);
+            return event == null
+                    ? List.of()
+                    : ReplicaWiring.toReplicaRequests(event).stream()
+                            .map(ask -> new Routed(REPLICA, ask))
+                            .toList();
+        }
+        List<Routed> requests = ReplicaWiring.toElectionRequests(notice).stream()
+                .map(request -> new Routed(ELECTION, request.toAsk()))
+                .toList();
+        return requests.isEmpty() ? routeApplicationNotice(notice) : requests;
+    }
+
+    static List<Routed> routeToReplica(ReplicaRequest ask) {
+        return List.of(new Routed(REPLICA, ask));
+    }
+
+    @Override
+    public final boolean changesMembers() {
+        return true;
+    }
+
+    @Override
+    public final List<NodeId> voters(World world) {
+        return operator.targetVoters(world);
+    }
+
+    @Override
+    public final void changeMembers(Simulation simulation, List<NodeId> voters) {
+        hasFixedMembers = false;
+        operator.startChangeTo(simulation, voters);
+    }
+
+    @Override
+    public final boolean keepsOnlyLast(String part, String store) {
+        return store.equals(TermRecord.STORE) || store.equals(Application.STORE);
+    }
+
+    @Override
+    public final String messageType(String part, Object message) {
+        return message instanceof ElectionMessage election
+                ? election.body().type()
+                : message.getClass().getSimpleName();
+    }
+
+    @Override
+    public final Program program() {
+        return this;
+    }
+
+    /**
+     * Returns, for each property that the election guarantees, the assumptions under which it holds. The guarantees of
+     * the replica and the application are not listed, because they hold without any assumptions.
+     */
+    @Override
+    public final Optional<Map<String, Set<Assumption>>> claims() {
+        return Optional.of(ElectionGuarantees.forSafetyLevel(SafetyLevel.TOKENS));
+    }
+
+    @Override
+    public final Purpose purpose(String messageType) {
+        return Purpose.OTHER;
+    }
+
+    /**
+     * Returns the nodes that accept proposals. They may include a former leader that has not yet heard of its
+     * successor.
+     */
+    static List<NodeId> findServingNodes(World seen) {
+        return seen.nodes().stream()
+                .filter(node -> seen.isUp(node) && findReplica(seen, node).isServing())
+                .toList();
+    }
+
+    /** Picks the node for a client's request, usually one that accepts proposals. */
+    static NodeId chooseNodeForRequest(World seen, Choices.Stream draw) {
+        List<NodeId> serving = findServingNodes(seen);
+        List<NodeId> among = serving.isEmpty() || draw.choose(8) == 7 ? seen.nodes() : serving;
+        return among.get(draw.choose(among.size()));
+    }
+
+    /** Returns the node with the newest term among those that accept proposals. */
+    @Override
+    public final Optional<NodeId> leader(World seen) {
+        return findServingNodes(seen).stream()
+                .max(Comparator.comparingLong(node -> findReplica(seen, node).term()));
+    }
+
+    private static ReplicaKernel findReplica(World seen, NodeId node) {
+        return seen.kernel(node, REPLICA, ReplicaKernel.class);
+    }
+}
