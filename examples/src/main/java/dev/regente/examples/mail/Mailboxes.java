@@ -122,12 +122,14 @@ record Mailboxes(Sql db) {
 
     private void checkSameMail(Mail mail) {
         long same = db.queryLong(
-                "SELECT COUNT(*) FROM mails WHERE sender = ? AND id = ? AND recipients = ? AND subject = ? AND body = ?",
+                "SELECT COUNT(*) FROM mails WHERE sender = ? AND id = ? AND recipients = ? AND subject = ?"
+                        + " AND body = ? AND attachments = ?",
                 mail.sender(),
                 mail.id(),
                 mail.joinRecipients(),
                 mail.subject(),
-                mail.body());
+                mail.body(),
+                mail.attachments());
         Refusal.unless(same > 0, "409", "mail.id-taken", mail.id());
     }
 

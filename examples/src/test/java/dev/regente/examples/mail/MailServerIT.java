@@ -215,6 +215,11 @@ class MailServerIT {
                     .as("a repeat is one mail")
                     .isEqualTo(second);
             assertThat(mail.call("ENVIAR", "two", owner, "second", "another")).is(refused("409"));
+            assertThat(mail.call("ENVIAR", "two", owner, "another", "b")).is(refused("409"));
+            assertThat(mail.call("ENVIAR", "two", sender, "second", "b")).is(refused("409"));
+            assertThat(mail.call("ENVIAR", "two", owner, "second", "b", Line.of("notes.txt", "bm90ZXM=")))
+                    .as("another attachment makes it another mail")
+                    .is(refused("409"));
         }
         try (LineConnection mail = logIn(owner)) {
             assertThat(mail.call("RECEBER").getNestedLinesFrom(2).stream().map(each -> each.getText(2)))
