@@ -68,7 +68,7 @@ Stray(n, r) ==       \* an answer to an earlier process
   /\ ans' = [ans EXCEPT ![n] = r]
   /\ UNCHANGED <<row, wr, st, over, shown, past, holder, nres, err>>
 
-Learn(n) ==          \* the answer arrives: LeaseKernel.handleAnswer
+Learn(n) ==          \* the answer arrives: LeaseStateMachine.handleStoreAnswer
   /\ ans[n] # None
   /\ st[n].hold > 0 => st[n].lease > 0       \* an expired lease ends first
   /\ LET s == st[n]

@@ -283,9 +283,9 @@ public final class ElectionBuilder {
      * Makes this node store nothing on disk, so after a restart it may vote twice in one term. This is meant for tests
      * and throw-away nodes.
      *
-     * <p>After a restart the node votes only once all other voters have recognised it; until then it only follows the
-     * leader. If a majority restarts at once, a token may be given out twice. Make all nodes of a cluster volatile, or
-     * none.
+     * <p>After a restart the node does not vote until all other voters have accepted it as a node with a new, empty
+     * disk. Until then it only follows the leader. If a majority restarts at once, a token may be given out twice. Make
+     * all nodes of a cluster volatile, or none.
      *
      * <p>At {@link Safety#LEASED} such a voter supports no leader for the duration of one lease after each start,
      * because it may have granted a lease before the start. The first election is therefore delayed by the duration of
@@ -298,9 +298,10 @@ public final class ElectionBuilder {
 
     /**
      * Declares that the data of this node was restored from a backup into an empty directory, and now belongs to a new
-     * cluster. Machines of the old cluster may still be running, and may remember this node's previous data directory.
-     * The node ignores such machines, and never takes their member list as a sign that its own data is outdated. Call
-     * this method at every start with this directory.
+     * cluster. Machines of the old cluster may still be running, and each of them has stored the identity of this
+     * node's previous data directory. A node normally concludes from such a peer, or from its member list, that its own
+     * data is outdated. With this setting, it ignores those machines instead. Call this method at every start with this
+     * directory.
      */
     public ElectionBuilder restored() {
         singleElectionMethods.add("restored");
@@ -363,7 +364,7 @@ public final class ElectionBuilder {
      *
      * <p>The node is no candidate before the first answer, so a slow check makes a slow first election. Requests of the
      * type {@link ElectionRequest.Eligible} also apply: the node is ineligible if either the check or a request says
-     * so. A node of many elections calls the check once for all of them.
+     * so. A node that takes part in several elections ({@link #buildNode}) uses each answer for all of them.
      */
     public ElectionBuilder eligibleWhen(EligibilityCheck check) {
         return eligibleWhen(check, Callbacks.CHECK_INTERVAL, Callbacks.CHECK_TIMEOUT);

@@ -51,7 +51,8 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
 
     /**
      * Returns the access code of a booking. If the user has not presented the current code, issues a new code and
-     * revokes the old code, because a stranger may know the old code.
+     * revokes the old code, because a stranger may know the old code. The booking is then also linked to the CPF's
+     * password, unless the user is a member of staff.
      */
     String getOrIssueCode(Booking booking) {
         return data.findCode(booking.cpf(), booking.id())

@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Writes the lines that an import rejected to a file, below the headings of the imported file. The file is only created
- * when the first line is rejected.
+ * Writes a file with the lines that an import rejected, below the headings of the imported file. The file is only
+ * created when the first line is rejected.
  */
 final class RejectedLinesWriter implements Closeable {
     private final Path path;

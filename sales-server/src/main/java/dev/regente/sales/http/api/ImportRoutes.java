@@ -42,7 +42,8 @@ import java.util.concurrent.Semaphore;
 
 /**
  * Previews a file uploaded on the import page, using the same rules as the {@code import} command. The route stores
- * nothing. To record the sales, the page posts the batches in the response to {@code POST /api/batches}.
+ * nothing. Its response contains the sales in batches. To record them, the page sends each batch to {@code POST
+ * /api/batches}.
  */
 public final class ImportRoutes {
     /** The maximum size of an uploaded file. */

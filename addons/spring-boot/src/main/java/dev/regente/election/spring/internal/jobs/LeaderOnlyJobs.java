@@ -148,7 +148,10 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         }
     }
 
-    /** Schedules the jobs' catch-up tasks. Spring calls this method when it starts scheduling. */
+    /**
+     * Schedules each job's catch-up task, which regularly performs the runs that were missed or had to wait, for
+     * example during a failover. Spring calls this method when it starts scheduling.
+     */
     public void onSchedulingStarted(ScheduledTaskRegistrar registrar) {
         scheduler = registrar;
         if (SpringRunReporter.HAS_OBSERVATIONS) {
@@ -182,11 +185,11 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         if (method.job() != null) {
             method.setCatchUpTask(new CatchUpTask(method, () -> catchUp(method)).schedule(registrar));
         } else if (method.exclusiveCalls() != null) {
-            method.setCatchUpTask(new CatchUpTask(method, () -> callAgainIfWaiting(method)).schedule(registrar));
+            method.setCatchUpTask(new CatchUpTask(method, () -> retrySkippedCall(method)).schedule(registrar));
         }
     }
 
-    private void callAgainIfWaiting(LeaderOnlyMethod method) {
+    private void retrySkippedCall(LeaderOnlyMethod method) {
         method.exclusiveCalls().lookForTableOnce();
         if (method.exclusiveCalls().needsRetry()
                 && !findGroup(method).runningWork().isPaused()) {
@@ -201,9 +204,10 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     }
 
     /**
-     * Handles a call from the scheduler by performing the runs that are due. Failures are passed to the scheduler's
-     * error handler. The last failure is instead thrown to the scheduler, as with an ordinary scheduled method, unless
-     * an outer AOP advice could catch it.
+     * Handles a call from the scheduler by performing the runs that are due. Every failure must reach the scheduler's
+     * error handler. This method throws the last one, as an ordinary scheduled method would, and passes earlier ones to
+     * the handler directly. If an outer AOP advice could catch the exception, it throws nothing and passes them all
+     * directly.
      */
     private void runForScheduler(LeaderOnlyMethod method) throws Throwable {
         runDueSlots(method);
@@ -388,7 +392,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         }
     }
 
-    /** Returns the names of the scheduled methods without a group that run on this node. */
+    /** Returns the names of the main group's scheduled methods that are running on this node now. */
     public List<String> runningMethodNames() {
         return methods.stream()
                 .filter(method -> method.isRunning() && findGroup(method) == mainGroup())
