@@ -64,7 +64,7 @@ public final class Follower {
      * Returns whether this node has no leader that it trusts, as after its start or when the leader seems to have
      * failed.
      */
-    public boolean isSuspected() {
+    public boolean hasNoTrustedLeader() {
         return suspected;
     }
 

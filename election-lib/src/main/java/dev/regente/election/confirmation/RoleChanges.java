@@ -120,7 +120,7 @@ final class RoleChanges implements Nominator.Confirmation {
 
     @Override
     public boolean maySeekLeader() {
-        return !follower.isInStartGrace() && !leader.isSendingHeartbeats() && follower.isSuspected();
+        return !follower.isInStartGrace() && !leader.isSendingHeartbeats() && follower.hasNoTrustedLeader();
     }
 
     /**
@@ -297,7 +297,9 @@ final class RoleChanges implements Nominator.Confirmation {
         if ((promised > before || losesTie) && isRival) {
             node.deadlines().recordOvertaken(vote.term());
         }
-        if ((promised > before || losesTie) && node.deadlines().isSlow() && (isRival || follower.isSuspected())) {
+        if ((promised > before || losesTie)
+                && node.deadlines().isSlow()
+                && (isRival || follower.hasNoTrustedLeader())) {
             giveWayTo(from);
             return;
         }

@@ -84,8 +84,9 @@ public final class JobLock {
      * Does the work on this thread if no other run is in progress. Otherwise returns false without waiting.
      *
      * <p>Call this method about once a second, so that it notices in time when the lock's holder has stopped sending
-     * heartbeats. With rare calls, taking over the lock takes longer, because the time between two calls counts for at
-     * most a third of the {@linkplain #silenceLimit heartbeat timeout}.
+     * heartbeats. The calls add up how long they have seen no heartbeat, and take over the lock when that sum reaches
+     * the {@linkplain #silenceLimit heartbeat timeout}. One call adds at most a third of the timeout, so rare calls
+     * delay the takeover.
      *
      * @return false if another run is in progress; the work has not begun
      * @throws SQLException if a database store fails; the work has not begun

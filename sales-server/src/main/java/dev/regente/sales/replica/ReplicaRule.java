@@ -3,8 +3,8 @@ package dev.regente.sales.replica;
 /**
  * The safety rules that protect the acknowledged entries of the replicated log. Tests and course exercises switch off
  * one rule at a time, to show that the simulator detects the resulting loss of entries. A server always enforces all
- * rules. Below, the coordinator is the elected leader, and a node that promises a term commits durably to following no
- * older term.
+ * rules. Below, the coordinator is the elected leader. A node <em>promises</em> a term by recording on disk that it
+ * will follow no older term.
  */
 public enum ReplicaRule {
     /** An entry is committed only when a majority has it. */
@@ -22,8 +22,8 @@ public enum ReplicaRule {
      */
     COMPARE_LAST_TERM_FIRST,
     /**
-     * A coordinator commits an entry because a majority has it only if the entry is from the coordinator's own term.
-     * Entries of older terms are committed together with such an entry.
+     * For a coordinator to commit an entry, it is not enough that a majority has it: the entry must also be from the
+     * coordinator's own term. Entries of older terms are committed together with such an entry.
      */
     COMMIT_ONLY_OWN_TERM,
     /** A follower refuses messages from a term below the one it has promised. */

@@ -415,7 +415,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
 
     @Override
     public boolean maySeekLeader() {
-        return !lead.holdsToken() && !awaitsSuccessor && follower.isSuspected();
+        return !lead.holdsToken() && !awaitsSuccessor && follower.hasNoTrustedLeader();
     }
 
     /**

@@ -216,8 +216,7 @@ public final class AlgorithmCatalog {
 
     private static SimulatedAlgorithm loadUserAlgorithm(String algorithm) {
         // This code also runs in the browser, where ServiceLoader has no findFirst(), so it uses the iterator.
-        Iterator<KernelClasses> providers = ServiceLoader.load(
-                        KernelClasses.class, KernelClasses.class.getClassLoader())
+        Iterator<KernelLoader> providers = ServiceLoader.load(KernelLoader.class, KernelLoader.class.getClassLoader())
                 .iterator();
         if (!providers.hasNext()) {
             throw new ScenarioException(
@@ -225,7 +224,7 @@ public final class AlgorithmCatalog {
                             + ", which cannot be run here; run the scenario on the command line with regente sim run");
         }
         String name = algorithm.substring(algorithm.indexOf(':') + 1).strip();
-        KernelClasses kernels = providers.next();
+        KernelLoader kernels = providers.next();
         return algorithm.startsWith(PROCESS_PREFIX)
                 ? defineFullyConnected(algorithm, "a program of your own", Map.of(), kernels.findProgram(name))
                 : defineFullyConnected(algorithm, "a class of your own", Map.of(), kernels.findKernelClass(name));

@@ -1,7 +1,7 @@
 package dev.regente.sim.jvm;
 
 import dev.regente.election.kernel.Kernel;
-import dev.regente.sim.algorithm.KernelClasses;
+import dev.regente.sim.algorithm.KernelLoader;
 import dev.regente.sim.algorithm.paper.Setting;
 import dev.regente.sim.process.KernelProgramRegistry;
 import dev.regente.sim.scenario.ScenarioException;
@@ -14,7 +14,7 @@ import java.util.function.Function;
  * Finds user-written kernels (the state machines of simulated nodes) by name. A kernel is either a Java class on the
  * class path, or an external program that was given with the option {@code --kernel}.
  */
-public final class ClassPathKernels implements KernelClasses {
+public final class ClassPathKernels implements KernelLoader {
 
     @Override
     public Function<Setting, Kernel<?>> findKernelClass(String name) {

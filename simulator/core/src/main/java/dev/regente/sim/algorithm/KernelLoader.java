@@ -9,7 +9,7 @@ import java.util.function.Function;
  * class or of an external program. The implementation is found with {@link java.util.ServiceLoader}; the browser build
  * has no implementation.
  */
-public interface KernelClasses {
+public interface KernelLoader {
 
     /**
      * Returns a factory that creates instances of the kernel class {@code className}.
