@@ -154,6 +154,12 @@
                 <ant antfile="../earlier-versions.xml">
                   <property name="repository" location="${project.build.directory}/repository"/>
                 </ant>
+                <copy file="../../pom.xml" overwrite="true" tofile="${project.build.directory}/repository/dev/regente/regente/${project.version}/regente-${project.version}.pom"/>
+                <copy file="../bom/pom.xml" overwrite="true" tofile="${project.build.directory}/repository/dev/regente/regente-bom/${project.version}/regente-bom-${project.version}.pom"/>
+                <!-- Maven prints a stack trace for each file that it fetches without a checksum -->
+                <checksum algorithm="SHA-1" fileext=".sha1" forceoverwrite="true">
+                  <fileset dir="${project.build.directory}/repository" includes="**/*.jar,**/*.pom"/>
+                </checksum>
                 <java classname="dev.regente.cli.Main" classpathref="maven.compile.classpath" failonerror="true" fork="true" output="${project.build.directory}/regente.bash">
                   <arg value="completion"/>
                 </java>

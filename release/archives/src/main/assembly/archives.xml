@@ -103,24 +103,15 @@
       <outputDirectory>examples/worker/repository</outputDirectory>
       <includes>
         <include>dev/regente/election-lib/${project.version}/election-lib-*</include>
+        <include>dev/regente/regente/${project.version}/regente-*</include>
       </includes>
     </fileSet>
   </fileSets>
   <files>
     <file>
-      <source>../../pom.xml</source>
-      <outputDirectory>examples/worker/repository/dev/regente/regente/${project.version}</outputDirectory>
-      <destName>regente-${project.version}.pom</destName>
-    </file>
-    <file>
-      <source>../bom/pom.xml</source>
-      <outputDirectory>repository/dev/regente/regente-bom/${project.version}</outputDirectory>
-      <destName>regente-bom-${project.version}.pom</destName>
-    </file>
-    <file>
-      <source>../../pom.xml</source>
-      <outputDirectory>repository/dev/regente/regente/${project.version}</outputDirectory>
-      <destName>regente-${project.version}.pom</destName>
+      <source>src/main/archive/regente</source>
+      <outputDirectory/>
+      <fileMode>0755</fileMode>
     </file>
     <file>
       <source>../../simulator/playground/target/simulator-playground-${project.version}.jar</source>

@@ -1,0 +1,90 @@
+package dev.regente.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks what a reader of the README needs from the unpacked archive, without a clone. */
+@DisabledOnOs(OS.WINDOWS)
+class ArchiveIT {
+    @TempDir
+    static Path temporary;
+
+    private static Path archive;
+
+    @BeforeAll
+    static void unpack() throws Exception {
+        String name = "regente-" + Site.VERSION;
+        Path packed = Site.ARCHIVES.resolve("target").resolve(name + ".tar.gz");
+        Site.outside("tar", "xzf", packed.toString(), "-C", temporary.toString());
+        archive = temporary.resolve(name);
+    }
+
+    /** Returns the text from the first occurrence of {@code start} to the end of that code block. */
+    private static String findBlock(String page, String start) {
+        assertThat(page).contains(start);
+        int begin = page.indexOf(start);
+        return page.substring(begin, page.indexOf("```", begin));
+    }
+
+    @Test
+    void scenarioOfTheReadmeRunsAsPrinted() throws Exception {
+        String readme = Files.readString(archive.resolve("README.md"));
+        Files.writeString(archive.resolve("split.yaml"), findBlock(readme, "name: the leader is cut off"));
+        List<String> session =
+                findBlock(readme, "./regente sim run split.yaml").lines().toList();
+
+        Path output = temporary.resolve("output");
+        ProcessBuilder command = new ProcessBuilder("sh", "-c", session.get(0))
+                .directory(archive.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        command.environment().put("LC_ALL", "C");
+        command.environment().put("XDG_CACHE_HOME", temporary.resolve("cache").toString());
+        // Otherwise the launcher would still be writing its cache while the test deletes the directory.
+        command.environment().put("REGENTE_WAIT", "1");
+        Process process = command.start();
+        try {
+            assertThat(process.waitFor(Site.LIMIT.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+
+        assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+        assertThat(Files.readAllLines(output))
+                .containsSubsequence(session.stream()
+                        .skip(1)
+                        .filter(line -> !line.equals("..."))
+                        .toList());
+    }
+
+    /** Maven prints a stack trace for each file that it fetches without a checksum. */
+    @Test
+    void everyArtifactInTheRepositoriesHasItsChecksum() throws Exception {
+        for (String repository : List.of("repository", "examples/worker/repository")) {
+            List<Path> artifacts;
+            try (Stream<Path> files = Files.walk(archive.resolve(repository))) {
+                artifacts = files.filter(file -> file.toString().matches(".*[.](jar|pom)"))
+                        .toList();
+            }
+            assertThat(artifacts).anyMatch(file -> file.endsWith("regente-" + Site.VERSION + ".pom"));
+            for (Path artifact : artifacts) {
+                byte[] digest = MessageDigest.getInstance("SHA-1").digest(Files.readAllBytes(artifact));
+                assertThat(Path.of(artifact + ".sha1"))
+                        .hasContent(HexFormat.of().formatHex(digest));
+            }
+        }
+    }
+}
