@@ -12,11 +12,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Tests that the normal operation of an application logs no warning, because nobody has to act on it. */
+@Isolated("it listens to the root logger, which would also get the warnings of other tests' applications")
 class QuietLogIT {
     private static final List<Class<?>> BEANS = List.of(WholeApplicationIT.Jobs.class, PriceFeed.class);
     private static final String NO_LISTENERS = "regente.listeners=";
