@@ -48,7 +48,7 @@ public final class KernelRuns {
             settings.add(ScenarioSetting.parse(text));
         }
         this.kernel = annotation.kernel();
-        this.scenario = ScenarioSource.find(annotation.scenario()).parseScenario(settings);
+        this.scenario = ScenarioSource.find(annotation.scenario()).scenario(settings);
         this.firstSeed = annotation.firstSeed();
         this.runs = annotation.runs();
         this.test = test;

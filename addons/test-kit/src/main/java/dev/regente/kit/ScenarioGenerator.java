@@ -104,8 +104,7 @@ final class ScenarioGenerator {
                 .with(generateCluster(nodes, algorithm, safety))
                 .with(generateNetwork(), generateClocks(), generateStorage());
         if (!settings.isEmpty()) {
-            scenario =
-                    new ScenarioSource("the generated scenario", ScenarioYaml.write(scenario)).parseScenario(settings);
+            scenario = new ScenarioSource("the generated scenario", ScenarioYaml.write(scenario)).scenario(settings);
         }
         Scenario.Cluster cluster = scenario.cluster();
         boolean isLibrary = !cluster.safety().equals("classic")

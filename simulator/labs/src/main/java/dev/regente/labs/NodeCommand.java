@@ -195,7 +195,7 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
         Scenario.Cluster times = lab.tests()
                 .get(0)
                 .scenarioForSeed(1)
-                .parseScenario(List.of(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel())))
+                .scenario(List.of(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel())))
                 .cluster();
         NodeId self = NodeId.of(id);
         return new Setting(

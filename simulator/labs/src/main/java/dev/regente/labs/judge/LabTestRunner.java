@@ -159,12 +159,12 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
         List<ScenarioSetting> settings = new ArrayList<>();
         test.settings().forEach(each -> settings.add(pickAlternative(each, seed)));
         settings.add(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel()));
-        Scenario scenario = test.scenarioForSeed(seed).parseScenario(settings);
+        Scenario scenario = test.scenarioForSeed(seed).scenario(settings);
         if (test.randomIds()) {
             settings.add(new ScenarioSetting(
                     "cluster.ids",
                     generateRandomIds(scenario.cluster().ids().size(), seed).toString()));
-            scenario = test.scenarioForSeed(seed).parseScenario(settings);
+            scenario = test.scenarioForSeed(seed).scenario(settings);
         }
         return scenario.withSeed(seed);
     }

@@ -418,7 +418,7 @@ class PlaygroundIT extends PlaygroundFixture {
     @Test
     void serverRejectsMovesOfAnOutdatedWindow() throws IOException {
         try (LiveServer server = new LiveServer(
-                ScenarioSource.find("a-partition-makes-two-leaders").parseScenario(List.of()),
+                ScenarioSource.find("a-partition-makes-two-leaders").scenario(List.of()),
                 3_000_000_000L,
                 0,
                 folder.resolve("runs"))) {

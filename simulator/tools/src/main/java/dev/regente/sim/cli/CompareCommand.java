@@ -64,7 +64,7 @@ final class CompareCommand extends SimSubcommand {
         List<ScenarioSetting> given = Stream.concat(settings.stream(), more.stream())
                 .map(ScenarioSetting::parse)
                 .toList();
-        Scenario scenario = source.parseScenario(given);
+        Scenario scenario = source.scenario(given);
         printWarnings(source.findIgnoredSettings(scenario, given));
         return scenario;
     }

@@ -58,7 +58,7 @@ final class FingerprintsCommand extends SimSubcommand {
      * @param hashedFields one string per fingerprint, whose letters select the fields of each event that are hashed
      */
     static String formatLine(String name, List<String> hashedFields) throws IOException {
-        Scenario scenario = ScenarioSource.find(name).parseScenario();
+        Scenario scenario = ScenarioSource.find(name).scenario();
         StringBuilder line = new StringBuilder(name).append(' ').append(scenario.digest(), 0, 16);
         for (String letters : hashedFields) {
             line.append(' ').append(letters).append('=').append(computeFingerprint(scenario, letters));

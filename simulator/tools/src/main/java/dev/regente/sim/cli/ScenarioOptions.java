@@ -37,7 +37,7 @@ final class ScenarioOptions {
         ScenarioSource source = ScenarioSource.find(name);
         List<ScenarioSetting> given =
                 settings.stream().map(ScenarioSetting::parse).toList();
-        Scenario scenario = source.parseScenario(given);
+        Scenario scenario = source.scenario(given);
         source.files().notes().forEach(err::println);
         source.findIgnoredSettings(scenario, given).forEach(each -> err.println("warning: " + each));
         warnOfUnusedKeys(

@@ -80,7 +80,7 @@ final class SweepCommand extends SimSubcommand {
         source.files().notes().forEach(err()::println);
         printWarnings(plan.warnings());
         warnIfOrderingAddsLatency(plan.createScenario(0));
-        ScenarioOptions.warnOfUnusedKeys(source.parseScenario(forAll), err(), List.of("seed"));
+        ScenarioOptions.warnOfUnusedKeys(source.scenario(forAll), err(), List.of("seed"));
         Shard part = Shard.parse(shard);
         String stem = PlainText.toFileName(plan.name()) + "-" + plan.digest();
         Path file = out.resolve(stem + "." + part.number() + "-of-" + part.of() + ".shard");
@@ -117,7 +117,7 @@ final class SweepCommand extends SimSubcommand {
         try {
             // Test whether the scenario is valid as it is. A valid sweep section must stay unchanged, because the names
             // of the result files contain a hash that includes this section.
-            source.parseScenario(all);
+            source.scenario(all);
         } catch (ScenarioException e) {
             YamlTree own = YamlTree.parse(source.name(), source.text()).get("sweep");
             if (axes.isEmpty() || own == null) {
@@ -161,7 +161,7 @@ final class SweepCommand extends SimSubcommand {
         if (axes.isEmpty() && seeds == null) {
             return null;
         }
-        Sweep own = source.parseScenario(forAll).sweep();
+        Sweep own = source.scenario(forAll).sweep();
         List<Sweep.Axis> varied = axes.isEmpty() ? own.axes() : new ArrayList<>();
         for (String axis : axes) {
             ScenarioSetting setting = ScenarioSetting.parse(axis);

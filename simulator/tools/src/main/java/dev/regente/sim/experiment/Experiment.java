@@ -59,7 +59,7 @@ public interface Experiment {
     static ScenarioRun.Outcome simulate(String yaml, long seed, String... settings) {
         List<ScenarioSetting> changes =
                 Stream.of(settings).map(ScenarioSetting::parse).toList();
-        ScenarioRun run = new ScenarioRun(new ScenarioSource("the experiment", yaml).parseScenario(changes));
+        ScenarioRun run = new ScenarioRun(new ScenarioSource("the experiment", yaml).scenario(changes));
         ScenarioRun.Outcome outcome = run.run(Choices.unrecorded(seed));
         if (!outcome.held()) {
             throw new IllegalStateException(changes + ", seed " + seed + ": " + outcome.firstFailure());

@@ -102,12 +102,12 @@ public record ScenarioSource(String name, String text, ScenarioDataFolder files)
     }
 
     /** Parses the scenario. */
-    public Scenario parseScenario() {
-        return parseScenario(List.of());
+    public Scenario scenario() {
+        return scenario(List.of());
     }
 
     /** Parses the scenario and applies {@code settings}, which override the values in the YAML text. */
-    public Scenario parseScenario(List<ScenarioSetting> settings) {
+    public Scenario scenario(List<ScenarioSetting> settings) {
         Scenario scenario = ScenarioYaml.read(name, text, settings, files);
         if (files != null && !files.texts().isEmpty()) {
             int length = ScenarioYaml.write(scenario).length();
@@ -124,7 +124,7 @@ public record ScenarioSource(String name, String text, ScenarioDataFolder files)
      * Returns warnings about cluster settings that the scenario's algorithm ignores. They are not errors, because
      * earlier releases accepted such scenarios.
      *
-     * @param scenario the result of {@link #parseScenario(List)} for {@code settings}
+     * @param scenario the result of {@link #scenario(List)} for {@code settings}
      */
     public List<String> findIgnoredSettings(Scenario scenario, List<ScenarioSetting> settings) {
         Scenario.Cluster cluster = scenario.cluster();

@@ -40,7 +40,7 @@ public final class ScenarioSimplifier {
     /** Returns the scenario after applying {@code settings}, such as {@code network.loss=0%}. */
     public static Scenario withSettings(Scenario scenario, List<String> settings) {
         return new ScenarioSource("the shrunk scenario", ScenarioYaml.write(scenario))
-                .parseScenario(settings.stream().map(ScenarioSetting::parse).toList());
+                .scenario(settings.stream().map(ScenarioSetting::parse).toList());
     }
 
     /** Returns the number of settings that do not have their simplest value. */

@@ -54,7 +54,7 @@ public final class SweepPlan {
     public SweepPlan(ScenarioSource source, List<ScenarioSetting> settings, Sweep sweep) {
         this.source = source;
         this.settings = List.copyOf(settings);
-        this.base = source.parseScenario(settings);
+        this.base = source.scenario(settings);
         this.sweep = sweep == null ? base.sweep() : sweep;
         long count;
         try {
@@ -101,7 +101,7 @@ public final class SweepPlan {
         for (int point = 0; point < sweep.points(); point++) {
             try {
                 List<ScenarioSetting> here = collectSettings(point);
-                Scenario scenario = source.parseScenario(here);
+                Scenario scenario = source.scenario(here);
                 warnings.addAll(source.findIgnoredSettings(scenario, here));
                 String algorithm = scenario.cluster().algorithm();
                 if (advantaged == null && ComparisonFairness.benefitsFromClosedConnections(scenario)) {
@@ -164,7 +164,7 @@ public final class SweepPlan {
             all.add(new ScenarioSetting(axis.key(), value));
             values.add(
                     files.stream().anyMatch(value::contains)
-                            ? ScenarioFormat.formatValue(source.parseScenario(all), axis.key())
+                            ? ScenarioFormat.formatValue(source.scenario(all), axis.key())
                             : value);
         }
         return new Sweep.Axis(axis.key(), values, axis.names());
@@ -247,7 +247,7 @@ public final class SweepPlan {
      * each run.
      */
     public Scenario createScenario(int point) {
-        return source.parseScenario(collectSettings(point));
+        return source.scenario(collectSettings(point));
     }
 
     private List<ScenarioSetting> collectSettings(int point) {

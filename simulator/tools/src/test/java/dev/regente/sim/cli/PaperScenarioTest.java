@@ -194,7 +194,7 @@ class PaperScenarioTest extends CommandTest {
                                 + "cluster: { safety: classic, heartbeat: off, algorithm: chang-roberts, starters: all,"
                                 + " shuffle: true, nodes: "
                                 + n + " }\n")
-                .parseScenario(List.of());
+                .scenario(List.of());
         double sum = 0;
         for (int seed = 0; seed < seeds; seed++) {
             ScenarioRun.Outcome outcome = new ScenarioRun(shuffled.withSeed(seed)).run();

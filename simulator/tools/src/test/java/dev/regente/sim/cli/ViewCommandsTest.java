@@ -69,7 +69,7 @@ class ViewCommandsTest extends CommandTest {
 
     @Test
     void runWithManualStepsCanOnlyBeReplayedWhole() throws IOException {
-        Scenario scenario = ScenarioSource.find("heartbeats").parseScenario(List.of());
+        Scenario scenario = ScenarioSource.find("heartbeats").scenario(List.of());
         List<Move> moves = List.of(new Move(20, Move.Action.CRASH, 2, 0));
         RunFile file = RunFile.of(new ScenarioRun(scenario).run(Choices.seeded(scenario.seed()), moves, List.of()))
                 .withMoves(moves);

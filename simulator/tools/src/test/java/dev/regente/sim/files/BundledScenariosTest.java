@@ -36,7 +36,7 @@ class BundledScenariosTest {
     private static ScenarioRun.Outcome run(String name, String... settings) {
         List<ScenarioSetting> given =
                 Stream.of(settings).map(ScenarioSetting::parse).toList();
-        return new ScenarioRun(source(name).parseScenario(given)).run();
+        return new ScenarioRun(source(name).scenario(given)).run();
     }
 
     private static void assertMeetsExpectations(ScenarioRun.Outcome outcome) {
@@ -73,14 +73,14 @@ class BundledScenariosTest {
     @TestFactory
     Stream<DynamicTest> scenariosThatBreakLevelClassicAreSafeAtOtherLevels() {
         return BundledScenarios.names().stream()
-                .filter(name -> !source(name).parseScenario().expect().byLevel().isEmpty())
+                .filter(name -> !source(name).scenario().expect().byLevel().isEmpty())
                 .flatMap(name -> Stream.of("tokens", "leased")
                         .map(level -> DynamicTest.dynamicTest(name + " at " + level, () -> assertSafe(name, level))));
     }
 
     /** Runs with all rules, also those that the scenario removes to show what they are for. */
     private static void assertSafe(String name, String level) {
-        Scenario scenario = source(name).parseScenario();
+        Scenario scenario = source(name).scenario();
         ScenarioRun.Outcome outcome = run(name, atLevel(scenario, level));
         assertThat(outcome.violations()).isEmpty();
         assertThat(outcome.findings())

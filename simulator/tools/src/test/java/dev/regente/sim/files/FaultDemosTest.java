@@ -73,7 +73,7 @@ class FaultDemosTest {
         return DEMOS.entrySet().stream()
                 .map(each -> DynamicTest.dynamicTest(each.getKey(), () -> {
                     Demo demo = each.getValue();
-                    Scenario scenario = ScenarioSource.find(demo.scenario()).parseScenario(List.of());
+                    Scenario scenario = ScenarioSource.find(demo.scenario()).scenario(List.of());
                     ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run();
                     assertThat(outcome.held()).as(outcome.firstFailure()).isTrue();
                     List<String> found =

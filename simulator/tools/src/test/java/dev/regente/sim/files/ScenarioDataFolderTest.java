@@ -194,7 +194,7 @@ class ScenarioDataFolderTest {
                         cluster: { algorithm: echo-extinction, heartbeat: off }
                         network: { latency: { measured: rtt.csv }, topology: { links: net.txt } }
                         sweep: { network.latency: [{ measured: rtt.csv }, 1ms] }
-                        """).parseScenario();
+                        """).scenario();
         assertThat(scenario.network().latency())
                 .isEqualTo(new Latency.Measured(List.of(1_000_000L, 2_000_000L, 4_000_000L)));
         assertThat(((Topology.Links) scenario.network().topology()).links()).hasSize(2);
@@ -223,7 +223,7 @@ class ScenarioDataFolderTest {
     void artifactOfASweepOverFilesRepeatsWithoutThem() throws IOException {
         String yaml = "cluster: { nodes: 4 }\nsweep: { topology: [torus, { links: b.txt }], seeds: 0..1 }\n";
         Files.writeString(folder.resolve("b.txt"), "1 2\n2 3\n3 4\n");
-        assertThatThrownBy(() -> source(yaml).parseScenario())
+        assertThatThrownBy(() -> source(yaml).scenario())
                 .hasMessageContaining("cannot form a torus, which needs at least 3");
         SweepPlan plan = new SweepPlan(source(yaml.replace("torus", "complete")), List.of(), null);
         Path results = folder.resolve("x.shard");
@@ -238,13 +238,13 @@ class ScenarioDataFolderTest {
     @Test
     void missingAndTooLargeFilesAreRefused() throws IOException {
         ScenarioSource source = source("name: x\n");
-        assertThatThrownBy(() ->
-                        source.parseScenario(List.of(ScenarioSetting.parse("network.latency={ measured: none.csv }"))))
+        assertThatThrownBy(
+                        () -> source.scenario(List.of(ScenarioSetting.parse("network.latency={ measured: none.csv }"))))
                 .hasMessageContaining("there is no file \"none.csv\" in " + folder);
         byte[] many = "1.2345 ms\n".repeat(400_000).getBytes(StandardCharsets.UTF_8);
         Files.write(folder.resolve("many.csv"), many);
-        assertThatThrownBy(() ->
-                        source.parseScenario(List.of(ScenarioSetting.parse("network.latency={ measured: many.csv }"))))
+        assertThatThrownBy(
+                        () -> source.scenario(List.of(ScenarioSetting.parse("network.latency={ measured: many.csv }"))))
                 .hasMessageContaining("characters with the content of many.csv, and at most 4000000 are possible");
     }
 }

@@ -193,7 +193,7 @@ class SettingsTest {
         ScenarioSource source = new ScenarioSource("test", "cluster: { " + cluster + " }\n");
         List<ScenarioSetting> given =
                 Stream.of(settings).map(ScenarioSetting::parse).toList();
-        return source.findIgnoredSettings(source.parseScenario(given), given);
+        return source.findIgnoredSettings(source.scenario(given), given);
     }
 
     /** A researcher who sets a lease must not believe that an algorithm without leases has one. */

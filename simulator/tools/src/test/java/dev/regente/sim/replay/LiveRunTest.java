@@ -20,14 +20,13 @@ import org.junit.jupiter.api.Test;
 class LiveRunTest {
     private static InteractiveRun live(long fromNanos) throws IOException {
         return new InteractiveRun(
-                ScenarioSource.find("principal-returns").parseScenario(List.of(ScenarioSetting.parse("until=12s"))),
+                ScenarioSource.find("principal-returns").scenario(List.of(ScenarioSetting.parse("until=12s"))),
                 fromNanos);
     }
 
     private static InteractiveRun live() throws IOException {
         return new InteractiveRun(
-                ScenarioSource.find("heartbeats").parseScenario(List.of(ScenarioSetting.parse("until=2s"))),
-                50_000_000);
+                ScenarioSource.find("heartbeats").scenario(List.of(ScenarioSetting.parse("until=2s"))), 50_000_000);
     }
 
     private static Waiting nextMessage(InteractiveRun run) {

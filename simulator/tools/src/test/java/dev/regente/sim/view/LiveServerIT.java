@@ -35,7 +35,7 @@ class LiveServerIT {
     @BeforeEach
     void open() throws IOException {
         server = new LiveServer(
-                ScenarioSource.find("heartbeats").parseScenario(List.of()), 30_000_000, 0, folder.resolve("saved"));
+                ScenarioSource.find("heartbeats").scenario(List.of()), 30_000_000, 0, folder.resolve("saved"));
         url = URI.create(server.url());
         token = url.getQuery().substring("token=".length());
     }

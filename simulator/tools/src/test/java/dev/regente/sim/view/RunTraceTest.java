@@ -46,7 +46,7 @@ class RunTraceTest {
     }
 
     private static Written write(String scenarioName) throws IOException {
-        Scenario scenario = ScenarioSource.find(scenarioName).parseScenario(List.of());
+        Scenario scenario = ScenarioSource.find(scenarioName).scenario(List.of());
         StringBuilder out = new StringBuilder();
         StringBuilder brief = new StringBuilder();
         RunTraceWriter trace = new RunTraceWriter(

@@ -104,7 +104,7 @@ public record ExploreTarget(
             Bounds bounds,
             Predicate<Proposition> wanted,
             UnaryOperator<Scenario> asExplored) {
-        Scenario scenario = asExplored.apply(source.parseScenario());
+        Scenario scenario = asExplored.apply(source.scenario());
         Bounds all = bounds.or(ScenarioModelFactory.defaultBounds(scenario));
         ExplorationCoverage coverage = ExplorationCoverage.of(scenario, all, wanted);
         boolean hasFiles = source.files() != null && !source.files().texts().isEmpty();
