@@ -157,7 +157,11 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
     /** Returns why this voter is non-voting (R13), or null if it may vote or is not a voter. */
     public String findNonVotingReason() {
-        return node.isStarted() ? admission.findNonVotingReason() : null;
+        // While the first write is under way, the record has already been read, and tells whether this disk must wait
+        // for other voters. The only voter waits for nobody: it is admitted as soon as that write is durable.
+        boolean isKnown =
+                node.isStarted() || (node.boot() > 0 && !node.otherVoters().isEmpty());
+        return isKnown ? admission.findNonVotingReason() : null;
     }
 
     /** Returns why this node may not be a candidate, or null if it may. */
