@@ -4,6 +4,7 @@ import dev.regente.examples.kit.Refusal;
 import dev.regente.examples.kit.UserTextSanitizer;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.MonthDay;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -50,8 +51,10 @@ final class DateInputParser {
                     .orElseThrow(() -> new DateTimeException("not a date or a weekday: " + typed))));
         }
         if (dayFirst.group(3) == null) {
-            LocalDate thisYear = LocalDate.of(today.getYear(), parseGroup(dayFirst, 2), parseGroup(dayFirst, 1));
-            return thisYear.isBefore(today) ? thisYear.plusYears(1) : thisYear;
+            MonthDay day = MonthDay.of(parseGroup(dayFirst, 2), parseGroup(dayFirst, 1));
+            int yearOfDay = day.isBefore(MonthDay.from(today)) ? today.getYear() + 1 : today.getYear();
+            // MonthDay.atYear() is not used, because it would turn 29 February into the 28th in a common year.
+            return LocalDate.of(yearOfDay, day.getMonth(), day.getDayOfMonth());
         }
         int year = parseGroup(dayFirst, 3);
         return LocalDate.of(year < 100 ? 2000 + year : year, parseGroup(dayFirst, 2), parseGroup(dayFirst, 1));

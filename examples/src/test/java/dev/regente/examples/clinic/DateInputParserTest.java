@@ -41,4 +41,16 @@ class DateInputParserTest {
     void invalidDateIsRejected(String typed) {
         assertThatThrownBy(() -> DateInputParser.parse(typed, TODAY)).isInstanceOf(Refusal.class);
     }
+
+    @ParameterizedTest
+    @CsvSource({"2027-03-01,2028-02-29", "2027-12-20,2028-02-29", "2028-02-29,2028-02-29"})
+    void leapDayWithoutYearIsFoundWithinTheNextYear(LocalDate today, LocalDate date) {
+        assertThat(DateInputParser.parse("29/2", today)).isEqualTo(date);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2028-03-01", "2028-12-31"})
+    void leapDayThatHasPassedDoesNotBecomeAnotherDay(LocalDate today) {
+        assertThatThrownBy(() -> DateInputParser.parse("29/2", today)).isInstanceOf(Refusal.class);
+    }
 }
