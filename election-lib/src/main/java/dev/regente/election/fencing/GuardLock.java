@@ -70,7 +70,7 @@ final class GuardLock {
     boolean tryLockAndAcceptToken(Path file, long token) throws IOException {
         synchronized (jvm.monitor()) {
             tokenFile = ProcessLock.tryOpen(
-                    file, ProcessLock.Range.BEHIND_DATA, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                    file, ProcessLock.Range.BEYOND_DATA, StandardOpenOption.READ, StandardOpenOption.WRITE);
             if (tokenFile == null) {
                 return false;
             }

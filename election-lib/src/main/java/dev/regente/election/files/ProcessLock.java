@@ -19,7 +19,7 @@ public final class ProcessLock {
         /** All bytes, for files that serve only as locks. Older releases lock this range too. */
         ALL(0, Long.MAX_VALUE),
         /** One byte beyond the end of any file, for files with data. */
-        BEHIND_DATA(1L << 62, 1);
+        BEYOND_DATA(1L << 62, 1);
 
         private final long position;
         private final long size;

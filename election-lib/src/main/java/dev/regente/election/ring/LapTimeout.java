@@ -133,8 +133,8 @@ final class LapTimeout {
     }
 
     /**
-     * Saves or restores the state of this object. Nothing is saved while unused, so the hashes of recorded simulations
-     * do not change.
+     * Saves or restores the state of this object. Nothing is saved while the fields have their initial values, so the
+     * hashes of recorded simulations do not change.
      */
     void saveOrRestoreFields(StateFields state) {
         if (state.optional(FIELD, turn > 0 || hadTurn || !rivals.isEmpty())) {

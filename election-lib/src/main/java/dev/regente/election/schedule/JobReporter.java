@@ -7,7 +7,7 @@ import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.kernel.DueSlots;
 import dev.regente.election.schedule.kernel.JobEventListener;
 import dev.regente.election.schedule.kernel.JobSettings.Mode;
-import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -1,12 +1,12 @@
 package dev.regente.election.schedule;
 
 import dev.regente.election.schedule.SlotStore.Slot;
-import dev.regente.election.schedule.kernel.Row;
-import dev.regente.election.schedule.kernel.Row.GapEnd;
-import dev.regente.election.schedule.kernel.Row.Lock;
-import dev.regente.election.schedule.kernel.Row.RowKey;
-import dev.regente.election.schedule.kernel.Row.Run;
-import dev.regente.election.schedule.kernel.Row.ScheduleVersion;
+import dev.regente.election.schedule.kernel.JobStateRow;
+import dev.regente.election.schedule.kernel.JobStateRow.GapEnd;
+import dev.regente.election.schedule.kernel.JobStateRow.Lock;
+import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.Run;
+import dev.regente.election.schedule.kernel.JobStateRow.ScheduleVersion;
 import dev.regente.election.schedule.kernel.Step;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -88,7 +88,7 @@ final class JobRows {
         return job.substring(0, SlotStore.LONGEST_NAME - end.length()) + end;
     }
 
-    static Slot encode(Row row) {
+    static Slot encode(JobStateRow row) {
         if (row instanceof Run run) {
             return new Slot(run.slot(), run.token(), run.done());
         } else if (row instanceof GapEnd end) {
@@ -101,7 +101,7 @@ final class JobRows {
         return new Slot(Instant.ofEpochMilli(lock.limitMillis()), token, lock.released());
     }
 
-    static Row decode(RowKey key, Slot slot) {
+    static JobStateRow decode(RowKey key, Slot slot) {
         return switch (key.kind()) {
             case LAST, LAST_UNDER_FORMER_NAME, LAST_IN_GAP -> new Run(slot.time(), slot.token(), slot.done());
             case GAP_END -> new GapEnd(slot.time(), slot.token());
@@ -116,11 +116,11 @@ final class JobRows {
     }
 
     @Nullable
-    Row read(RowKey key) throws IOException, SQLException {
+    JobStateRow read(RowKey key) throws IOException, SQLException {
         return store.read(toRowName(key)).map(slot -> decode(key, slot)).orElse(null);
     }
 
-    boolean replace(RowKey key, @Nullable Row expected, Row next) throws IOException, SQLException {
+    boolean replace(RowKey key, @Nullable JobStateRow expected, JobStateRow next) throws IOException, SQLException {
         return store.replace(toRowName(key), expected == null ? null : encode(expected), encode(next));
     }
 

@@ -3,7 +3,7 @@ package dev.regente.election.schedule;
 import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.jdbc.IdleLimit;
 import dev.regente.election.jdbc.Transaction;
-import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

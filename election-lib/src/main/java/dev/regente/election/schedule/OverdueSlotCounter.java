@@ -2,8 +2,8 @@ package dev.regente.election.schedule;
 
 import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.kernel.DueSlots;
-import dev.regente.election.schedule.kernel.Row.RowKey;
-import dev.regente.election.schedule.kernel.Row.ScheduleVersion;
+import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.ScheduleVersion;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

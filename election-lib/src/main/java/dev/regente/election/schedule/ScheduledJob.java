@@ -6,7 +6,7 @@ import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.schedule.kernel.DueSlots;
 import dev.regente.election.schedule.kernel.JobSettings;
 import dev.regente.election.schedule.kernel.JobSettings.Mode;
-import dev.regente.election.schedule.kernel.Row.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
 import dev.regente.election.schedule.kernel.SlotKernel;
 import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
 import dev.regente.election.schedule.kernel.Step;

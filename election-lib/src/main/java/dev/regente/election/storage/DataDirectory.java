@@ -121,7 +121,7 @@ public final class DataDirectory implements AutoCloseable {
     static FileChannel openStore(Path file) throws StorageException {
         try {
             FileChannel channel = ProcessLock.tryOpen(
-                    file, ProcessLock.Range.BEHIND_DATA, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                    file, ProcessLock.Range.BEYOND_DATA, StandardOpenOption.READ, StandardOpenOption.WRITE);
             if (channel != null) {
                 return channel;
             }

@@ -44,8 +44,8 @@ public final class DuplicateFinder {
     private final BitSet voided = new BitSet();
 
     /**
-     * Marks the sales that were recorded without payment method and customer, as by the first release, which did not
-     * import these fields. The bits are indexed like {@link #ids}.
+     * Marks the sales that were recorded without payment method and customer. The first release did not import
+     * these fields. The bits are indexed like {@link #ids}.
      */
     private final BitSet withoutDetails = new BitSet();
 
@@ -56,8 +56,9 @@ public final class DuplicateFinder {
     private int[] similar;
 
     /**
-     * Whether the servers have any sale for the stores and days of the file. Only then is there anything to search for,
-     * so {@link #ids} is completed, and {@link #ids} and {@link #contents} are sorted, only when this becomes true.
+     * Whether the servers have any sale for the stores and days of the file. Without such a sale there is nothing to
+     * search for. So the first one triggers the costly preparation: the generated ids are added to {@link #ids}, and
+     * both lists are sorted.
      */
     private boolean serverHasSales;
 

@@ -1,6 +1,6 @@
 package dev.regente.election.schedule.kernel;
 
-import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import java.time.Instant;
 
 /**

@@ -1,6 +1,6 @@
 package dev.regente.election.schedule.kernel;
 
-import dev.regente.election.schedule.kernel.Row.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * case the next compare-and-set on that row fails.
  */
 final class JobRowCache {
-    private final Map<RowKey, @Nullable Row> rows = new LinkedHashMap<>();
+    private final Map<RowKey, @Nullable JobStateRow> rows = new LinkedHashMap<>();
 
     /** Returns whether the row is not cached, and must be read. */
     boolean needsRead(RowKey key) {
@@ -21,7 +21,7 @@ final class JobRowCache {
 
     /** Returns a cached row, or null if the store has no such row. */
     @Nullable
-    Row get(RowKey key) {
+    JobStateRow get(RowKey key) {
         return rows.get(key);
     }
 
@@ -36,7 +36,7 @@ final class JobRowCache {
      *
      * @param then receives whether the row was written
      */
-    Step createReplaceStep(RowKey key, @Nullable Row expected, Row next, Consumer<Boolean> then) {
+    Step createReplaceStep(RowKey key, @Nullable JobStateRow expected, JobStateRow next, Consumer<Boolean> then) {
         rows.remove(key);
         return new Step.Replace(key, expected, next, isWritten -> {
             if (isWritten) {

@@ -1,7 +1,7 @@
 package dev.regente.election.schedule.kernel;
 
-import dev.regente.election.schedule.kernel.Row.Lock;
-import dev.regente.election.schedule.kernel.Row.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.Lock;
+import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package dev.regente.election.schedule.kernel;
 
-import static dev.regente.election.schedule.kernel.Row.RowKey.gapEnd;
-import static dev.regente.election.schedule.kernel.Row.RowKey.lastInGap;
+import static dev.regente.election.schedule.kernel.JobStateRow.RowKey.gapEnd;
+import static dev.regente.election.schedule.kernel.JobStateRow.RowKey.lastInGap;
 
-import dev.regente.election.schedule.kernel.Row.GapEnd;
-import dev.regente.election.schedule.kernel.Row.RowKey;
-import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.JobStateRow.GapEnd;
+import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +110,7 @@ final class SlotGaps {
             return null;
         }
         RowKey key = writes == 1 ? lastInGap(index) : gapEnd(index);
-        Row next =
+        JobStateRow next =
                 switch (writes) {
                     case 0 -> emptied;
                     case 1 -> new Run(claim.before().slot(), claim.run().token(), true);

@@ -1,8 +1,8 @@
 package dev.regente.election.schedule.kernel;
 
 import dev.regente.election.schedule.kernel.JobSettings.Mode;
-import dev.regente.election.schedule.kernel.Row.RowKey;
-import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import dev.regente.election.schedule.kernel.SlotKernel.State.Choosing;
 import dev.regente.election.schedule.kernel.SlotKernel.State.Idle;
 import dev.regente.election.schedule.kernel.SlotKernel.State.MarkDeferred;

@@ -1,7 +1,7 @@
 package dev.regente.election.schedule.kernel;
 
-import dev.regente.election.schedule.kernel.Row.RowKey;
-import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Step {
     /** Reads a row. The answer is null if there is none. */
-    record Read(RowKey key, Consumer<@Nullable Row> answer) implements Step {}
+    record Read(RowKey key, Consumer<@Nullable JobStateRow> answer) implements Step {}
 
     /** Replaces a row if it still equals {@code expected} (compare-and-set). The answer is whether it was replaced. */
-    record Replace(RowKey key, @Nullable Row expected, Row next, Consumer<Boolean> answer) implements Step {}
+    record Replace(RowKey key, @Nullable JobStateRow expected, JobStateRow next, Consumer<Boolean> answer)
+            implements Step {}
 
     /**
      * Runs the application's work for a scheduled run. The caller then calls {@link SlotKernel#onWorkEnded}.

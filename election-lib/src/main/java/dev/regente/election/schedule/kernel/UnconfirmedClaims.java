@@ -1,7 +1,7 @@
 package dev.regente.election.schedule.kernel;
 
-import dev.regente.election.schedule.kernel.Row.RowKey;
-import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import dev.regente.election.schedule.kernel.Step.Work;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.regente.election.schedule.kernel;
 
 import dev.regente.election.schedule.kernel.JobSettings.Mode;
-import dev.regente.election.schedule.kernel.Row.Lock;
-import dev.regente.election.schedule.kernel.Row.RowKey;
-import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.JobStateRow.Lock;
+import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +70,7 @@ final class JobWorld {
     private final Bounds bounds;
     private final Set<JobRule> removed;
     private final DueSlots slots;
-    private final Map<RowKey, Row> store = new LinkedHashMap<>();
+    private final Map<RowKey, JobStateRow> store = new LinkedHashMap<>();
     private final List<Node> nodes = new ArrayList<>();
     private final Map<Instant, Begin> begun = new LinkedHashMap<>();
     private final List<Instant> committed = new ArrayList<>();
@@ -278,7 +278,7 @@ final class JobWorld {
         readTokenAndTime(node);
     }
 
-    private boolean replace(Node node, RowKey key, Row expected, Row next) {
+    private boolean replace(Node node, RowKey key, JobStateRow expected, JobStateRow next) {
         if (!Objects.equals(store.get(key), expected)) {
             return false;
         }

@@ -103,10 +103,10 @@ final class Snapshots {
                 sum += part.hash;
             }
             mix(sum);
-        } else if (value instanceof Row.Run run) {
+        } else if (value instanceof JobStateRow.Run run) {
             // the hash codes of records with small numbers collide
             addAll(run.slot(), run.token(), run.done());
-        } else if (value instanceof Row.Lock lock) {
+        } else if (value instanceof JobStateRow.Lock lock) {
             addAll(lock.limitMillis(), lock.holder(), lock.heartbeats(), lock.released());
         } else if (value instanceof SlotKernel.State) {
             addState((Record) value);

@@ -126,7 +126,7 @@ final class ShardFile implements AutoCloseable {
         AtomicFiles.createDirectories(file.toAbsolutePath().getParent());
         FileChannel channel = ProcessLock.tryOpen(
                 file,
-                ProcessLock.Range.BEHIND_DATA,
+                ProcessLock.Range.BEYOND_DATA,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE);

@@ -7,16 +7,16 @@ import java.time.Instant;
  *
  * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due. A leader <em>claims</em>
  * a slot by writing it into the store before the run. A {@linkplain SlotGaps gap} is a range of slots that a leader
- * skipped because its clock was ahead.
+ * skipped because its clock was ahead. A later leader with the correct time still runs those slots.
  */
-public sealed interface Row {
+public sealed interface JobStateRow {
     /**
      * The last slot that was claimed. A job has one such row for its normal runs, and one for the runs within each gap.
      *
      * @param token the fencing token of the leader that claimed the slot; 0 if the row only records the job's creation
      * @param done whether the work of the slot has ended
      */
-    record Run(Instant slot, long token, boolean done) implements Row {
+    record Run(Instant slot, long token, boolean done) implements JobStateRow {
         public Run asDone() {
             return new Run(slot, token, true);
         }
@@ -26,10 +26,10 @@ public sealed interface Row {
      * The slot that ends a gap. {@code writer} identifies the node that wrote the row, so that a compare-and-set can
      * tell the rows of two nodes apart.
      */
-    record GapEnd(Instant slot, long writer) implements Row {}
+    record GapEnd(Instant slot, long writer) implements JobStateRow {}
 
     /** The hash of the last leader's schedule, and the time from which that schedule applies. */
-    record ScheduleVersion(Instant since, long fingerprint) implements Row {}
+    record ScheduleVersion(Instant since, long fingerprint) implements JobStateRow {}
 
     /**
      * The lock that keeps two runs of the job from overlapping.
@@ -38,15 +38,18 @@ public sealed interface Row {
      * @param holder a random number of 47 bits that identifies the holder
      * @param heartbeats a counter of 16 bits, which wraps around
      */
-    record Lock(long limitMillis, long holder, int heartbeats, boolean released) implements Row {
+    record Lock(long limitMillis, long holder, int heartbeats, boolean released) implements JobStateRow {
         public static final int HOLDER_BITS = 47;
         public static final int HEARTBEAT_BITS = 16;
     }
 
-    /** The purpose of a row. Rows of the first three kinds hold a {@link Run}. */
+    /** The purpose of a row. */
     enum Kind {
+        /** Holds the job's last normal {@link Run}. */
         LAST,
+        /** Holds the last {@link Run} that was stored under the job's former name, if the job was renamed. */
         LAST_UNDER_FORMER_NAME,
+        /** Holds the last {@link Run} within one gap. */
         LAST_IN_GAP,
         GAP_END,
         SCHEDULE,
