@@ -13,10 +13,15 @@ import org.jspecify.annotations.Nullable;
  * {"event":"leader","node":1,"leader":3,"term":7,"token":null,"reason":"heard","nanos":123456,"wallMillis":1767225600000}
  * }</pre>
  *
- * <p>{@code event} is {@code started}, {@code suspect} and {@code trust} (with {@code peer}), {@code leader}, {@code
- * elected}, {@code revoked}, or {@code explain} for all others. {@code leader} and {@code term} are those known after
- * the event, {@code token} is that of the leadership that begins or ends. The formatter remembers the leader, so use a
- * separate formatter for each election. Not thread-safe.
+ * <ul>
+ * <li>The field {@code event} is one of {@code started}, {@code suspect}, {@code trust}, {@code leader}, {@code
+ *     elected} and {@code revoked}. For all other events it is {@code explain}.
+ * <li>The fields {@code leader} and {@code term} say what the node knows after the event.
+ * <li>The field {@code token} holds the token of a leadership that begins or ends with the event.
+ * <li>The events {@code suspect} and {@code trust} have an additional field, {@code peer}.
+ * </ul>
+ *
+ * <p>The formatter remembers the leader, so use a separate formatter for each election. Not thread-safe.
  */
 public final class EventJson {
     private final int self;

@@ -48,7 +48,7 @@ public final class AtmServerCommand extends ServerCommand {
     @Override
     protected Service createService(ClusterNode node) {
         List<String> samples = usesDemoData() ? SAMPLES : List.of();
-        return new AtmService(node, clock(), parseDailyLimit(), createPasswords(), samples);
+        return new AtmService(node, clock(), parseDailyLimit(), createPasswordChecker(), samples);
     }
 
     private long parseDailyLimit() {

@@ -76,7 +76,7 @@ public final class ClinicServerCommand extends ServerCommand {
         Optional<String> staffPassword = Optional.ofNullable(System.getenv("REGENTE_STAFF_PASSWORD"))
                 .or(() -> usesDemoData() ? Optional.of(SAMPLE_STAFF_PASSWORD) : Optional.empty());
         BookingRules rules = new BookingRules(clock(), all, capacity, vacancyFirst, shiftTimes, open);
-        return new ClinicService(node, rules, createPasswords(), staffPassword);
+        return new ClinicService(node, rules, createPasswordChecker(), staffPassword);
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class MailServerCommand extends ServerCommand {
         if (quotaMegabytes < 1) {
             throw new IllegalArgumentException("--quota must be at least 1, not " + quotaMegabytes);
         }
-        return new MailService(node, clock(), quotaMegabytes * MEGABYTE, createPasswords(), !hideReason);
+        return new MailService(node, clock(), quotaMegabytes * MEGABYTE, createPasswordChecker(), !hideReason);
     }
 
     @Override

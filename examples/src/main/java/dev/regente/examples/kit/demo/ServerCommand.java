@@ -212,7 +212,7 @@ public abstract class ServerCommand implements Callable<Integer> {
     }
 
     /** Creates a password checker that uses the hashing cost from {@code --password-cost}. */
-    protected final PasswordChecker createPasswords() {
+    protected final PasswordChecker createPasswordChecker() {
         return new PasswordChecker(passwordCost, System::nanoTime);
     }
 

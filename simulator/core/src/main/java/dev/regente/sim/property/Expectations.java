@@ -42,10 +42,9 @@ public final class Expectations implements Checker {
         abstract void check(World world);
 
         /**
-         * Called when a process has started. Some expectations then take back a success of the condition {@code
-         * agreed-leader} (all running nodes follow one leader) that they recorded at this same instant. The reason is
-         * that nodes which restart at the same instant are started one after the other, so the condition may have been
-         * true only because some of them had not started yet.
+         * Called when a process has started. Nodes that restart at the same instant are started one after the other.
+         * In between, all running nodes may follow one leader ({@code agreed-leader}) only because the others have not
+         * started yet. An expectation that was met in this way at this instant must count as not met again.
          */
         void onProcessStarted(long nanos) {}
 

@@ -67,12 +67,12 @@ final class ArtifactCommand extends SimSubcommand {
         }
         out().println(merge.runCount() + " runs of " + merge.scenarioName() + ": " + out
                 + "; its README.md says how to repeat them");
-        return HELD;
+        return SUCCESS;
     }
 
     private int compareWithPublished(Path folder) throws IOException {
         SweepArtifact.Comparison comparison = SweepArtifact.compare(published, folder);
         comparison.lines().forEach(out()::println);
-        return comparison.same() ? HELD : VIOLATED;
+        return comparison.same() ? SUCCESS : VIOLATED;
     }
 }

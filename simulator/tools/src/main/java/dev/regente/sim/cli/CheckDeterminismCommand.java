@@ -61,7 +61,7 @@ final class CheckDeterminismCommand extends SimSubcommand {
         for (Path java : javas.isEmpty() ? List.of(Path.of(System.getProperty("java.home"))) : javas) {
             same &= printResult(checks.compareWithOtherJvm(java));
         }
-        return same ? HELD : VIOLATED;
+        return same ? SUCCESS : VIOLATED;
     }
 
     /** Prints the result of one check, and returns true if the check found no problem. */

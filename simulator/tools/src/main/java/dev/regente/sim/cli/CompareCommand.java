@@ -123,7 +123,7 @@ final class CompareCommand extends SimSubcommand {
                 .toList());
         writeIfRequested(csv, comparison.toSummaryTable()::toCsv, out);
         writeIfRequested(jsonLines, comparison.toRawTable()::toJsonLines, out);
-        return HELD;
+        return SUCCESS;
     }
 
     /**

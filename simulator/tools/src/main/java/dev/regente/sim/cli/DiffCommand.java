@@ -59,7 +59,7 @@ final class DiffCommand extends SimSubcommand {
         Optional<RunDiff.Divergence> divergence = diff.findFirstDivergence();
         if (divergence.isEmpty()) {
             out.accept("both runs have the same events, with the same causes");
-            return HELD;
+            return SUCCESS;
         }
         RunDiff.Divergence at = divergence.get();
         out.accept(at.same() + " events are the same in both; then the runs diverge on " + at.place() + ":");

@@ -44,7 +44,7 @@ final class ExperimentCommand extends SimSubcommand {
         PrintWriter text = out();
         if (name == null) {
             Experiment.all().forEach(each -> text.printf("%-16s %s%n", each.name(), each.summary()));
-            return HELD;
+            return SUCCESS;
         }
         if (runs != null && runs < 1) {
             throw new IllegalArgumentException("--runs must be 1 or more, not " + runs);
@@ -79,7 +79,7 @@ final class ExperimentCommand extends SimSubcommand {
                 text.println("written: " + beside);
             }
         }
-        return HELD;
+        return SUCCESS;
     }
 
     private String formatCommandLine() {

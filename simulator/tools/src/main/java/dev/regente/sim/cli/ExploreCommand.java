@@ -231,7 +231,7 @@ final class ExploreCommand extends SimSubcommand {
         if (json != null) {
             writeJson(json, createJsonReport(target, result, order, found));
         }
-        return !found.isEmpty() ? VIOLATED : requireComplete && !result.isComplete() ? INVALID_INPUT : HELD;
+        return !found.isEmpty() ? VIOLATED : requireComplete && !result.isComplete() ? INVALID_INPUT : SUCCESS;
     }
 
     private <S> SearchResult<S> search(Model<S> model, ExplorationStrategy order, SearchLimits limits) {

@@ -83,6 +83,6 @@ final class ExportCommand extends SimSubcommand {
         } else {
             Files.writeString(out, text);
         }
-        return HELD;
+        return SUCCESS;
     }
 }

@@ -48,7 +48,7 @@ final class FingerprintsCommand extends SimSubcommand {
             out.println(formatLine(name, hashedFields));
             out.flush();
         }
-        return HELD;
+        return SUCCESS;
     }
 
     /**

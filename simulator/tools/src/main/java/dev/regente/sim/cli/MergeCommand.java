@@ -45,7 +45,7 @@ final class MergeCommand extends SimSubcommand {
         MergedSweep merge = MergedSweep.of(shards);
         printWarnings(findWarnings(merge));
         writeResults(merge, target, out());
-        return HELD;
+        return SUCCESS;
     }
 
     static List<String> findWarnings(MergedSweep merge) {

@@ -49,6 +49,6 @@ final class PlaygroundCommand extends SimSubcommand {
             Files.writeString(page, PlaygroundPage.renderOffline(""));
             out().println("open " + page.toAbsolutePath().toUri());
         }
-        return HELD;
+        return SUCCESS;
     }
 }

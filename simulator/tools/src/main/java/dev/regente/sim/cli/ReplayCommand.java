@@ -113,7 +113,7 @@ final class ReplayCommand extends SimSubcommand {
         if (!result.differences().isEmpty()) {
             out.println("the result above and the exit status are those of the new run");
         }
-        return result.outcome().held() ? HELD : VIOLATED;
+        return result.outcome().held() ? SUCCESS : VIOLATED;
     }
 
     private int replayStepwise(RunFile recorded, PrintWriter out) throws IOException {
@@ -146,7 +146,7 @@ final class ReplayCommand extends SimSubcommand {
                 .filter(where -> !run.isOver() || !where.contains("the recording ends"))
                 .ifPresent(where -> out.println("replay differs from the recording: it diverged " + where + "; "
                         + Replay.describeLikelyCause(recorded)));
-        return run.hasPassedSoFar() ? HELD : VIOLATED;
+        return run.hasPassedSoFar() ? SUCCESS : VIOLATED;
     }
 
     private int replayWithChangedChoices(RunFile recorded, PrintWriter out) throws IOException {
@@ -165,7 +165,7 @@ final class ReplayCommand extends SimSubcommand {
         RunFiles.save(RunFile.of(new ScenarioRun(scenario), outcome), to);
         RunPrinter.print(outcome, out);
         out.println("replay it: " + formatShellCommand(scenario, "replay", to));
-        return outcome.held() ? HELD : VIOLATED;
+        return outcome.held() ? SUCCESS : VIOLATED;
     }
 
     /** Replays a counterexample of {@code sim explore}. */
@@ -195,6 +195,6 @@ final class ReplayCommand extends SimSubcommand {
             out.println("the same as recorded");
         }
         replay.differences().forEach(difference -> out.println("not as recorded: " + difference));
-        return replay.finding() == null ? HELD : VIOLATED;
+        return replay.finding() == null ? SUCCESS : VIOLATED;
     }
 }

@@ -125,6 +125,6 @@ final class RunScenarioCommand extends SimSubcommand {
             err().println("shrink it: " + formatShellCommand(scenario, "shrink", kept));
             err().flush();
         }
-        return outcome.held() ? HELD : VIOLATED;
+        return outcome.held() ? SUCCESS : VIOLATED;
     }
 }

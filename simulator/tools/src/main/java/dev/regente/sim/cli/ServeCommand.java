@@ -61,6 +61,6 @@ final class ServeCommand extends SimSubcommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return HELD;
+        return SUCCESS;
     }
 }

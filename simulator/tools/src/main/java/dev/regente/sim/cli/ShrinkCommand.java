@@ -97,7 +97,7 @@ final class ShrinkCommand extends SimSubcommand {
         CausalHistory.explainViolation(result.shrunk(), result.property()).forEach(to::println);
         RunTimeline.explainMissingLeader(result.shrunk()).ifPresent(to::println);
         to.println("replay it: " + formatShellCommand(recorded.scenario(), "replay", target));
-        return HELD;
+        return SUCCESS;
     }
 
     private static void saveOrThrowUnchecked(RunFile best, Path target) {

@@ -90,7 +90,7 @@ public class SimCommand implements Callable<Integer> {
             for (SystemUnderTest system : SystemUnderTest.all()) {
                 out.printf("  %-20s %s%n", system.name(), system.description());
             }
-            return HELD;
+            return SUCCESS;
         }
     }
 }

@@ -41,8 +41,8 @@ import picocli.CommandLine.Spec;
  */
 @Command(mixinStandardHelpOptions = true)
 abstract class SimSubcommand implements Callable<Integer> {
-    /** The exit status if all properties held. */
-    static final int HELD = 0;
+    /** The exit status if the command succeeded, and all properties held. */
+    static final int SUCCESS = 0;
     /** The exit status if a property was violated. */
     static final int VIOLATED = 1;
     /** The exit status if the command line, the scenario or a file is wrong. */

@@ -144,7 +144,7 @@ final class SummaryCommand extends SimSubcommand {
             // This goes to standard error, because standard output contains the table.
             err().println("written: " + svg);
         }
-        return HELD;
+        return SUCCESS;
     }
 
     private Path findSingleSweepFile() throws IOException {

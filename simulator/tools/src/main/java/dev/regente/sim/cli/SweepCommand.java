@@ -150,7 +150,7 @@ final class SweepCommand extends SimSubcommand {
         if (failed > 0) {
             text.println("failing runs are saved for sim replay in " + out.resolve("failures"));
         }
-        return failed == 0 ? HELD : VIOLATED;
+        return failed == 0 ? SUCCESS : VIOLATED;
     }
 
     /**

@@ -205,6 +205,6 @@ final class ValidateCommand extends SimSubcommand {
             out.println("steps that are not in the model's Next action, but that the mapping declares: "
                     + PlainText.sanitizeKeepingLines(extraSteps));
         }
-        return rejected > 0 || violated ? VIOLATED : incomplete > 0 ? INVALID_INPUT : HELD;
+        return rejected > 0 || violated ? VIOLATED : incomplete > 0 ? INVALID_INPUT : SUCCESS;
     }
 }

@@ -53,6 +53,6 @@ final class ViewCommand extends SimSubcommand {
                 shown.events().size(),
                 shown.head().path("nodes").size(),
                 oneRun ? "" : ", clocks adjusted by up to " + shown.head().path("skewMillis") + " ms");
-        return HELD;
+        return SUCCESS;
     }
 }

@@ -108,6 +108,6 @@ final class WhyCommand extends SimSubcommand {
             Files.writeString(svg, curve.toSvg(recorded.scenario().name()));
             out.println("picture: " + svg);
         }
-        return HELD;
+        return SUCCESS;
     }
 }
