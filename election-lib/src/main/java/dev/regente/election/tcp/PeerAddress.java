@@ -79,7 +79,7 @@ final class PeerAddress {
         return running > 0;
     }
 
-    /** Says why there are no {@link #listTargets}. */
+    /** Says why {@link #listTargets} is empty. */
     String describeProblem() {
         return hasFailed
                 ? "the name " + address.host() + " is unknown"

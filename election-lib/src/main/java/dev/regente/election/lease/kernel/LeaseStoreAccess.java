@@ -13,10 +13,11 @@ import java.util.Set;
  * Sends this node's requests to the lease store, and tracks the request in flight and the last known <i>row</i>, which
  * is the store's record of the election's leader.
  *
- * <p>Every write must store a row that differs from all earlier rows, so a write is never repeated. If the answer to a
- * write is lost, the node reads the row to learn whether the write took effect. The node accepts the first answer that
- * arrives, however late, whether it answers the write or one of these reads. An answer to a request from before the
- * write says nothing about that write, and is ignored.
+ * <p>Other nodes notice a write only because the row changes, so every write stores a row that was never stored before.
+ * If the answer to a write is lost, the node therefore does not send the write again, but reads the row to learn
+ * whether the write took effect. The node accepts the first answer that arrives, however late, whether it answers the
+ * write or one of these reads. An answer to a request from before the write says nothing about that write, and is
+ * ignored.
  */
 final class LeaseStoreAccess {
     /** What an answer means. */
@@ -149,8 +150,8 @@ final class LeaseStoreAccess {
      * Releases the row by writing a row without a holder, and returns that new row.
      *
      * <p>If the result of the previous write is unknown, the store may contain either the old row or the row of that
-     * write. One request is then sent for each case in which this node is the holder, because this process may exit
-     * before it could read which row is stored.
+     * write. This process may exit before it could read which of the two is stored. So it sends one compare-and-set for
+     * each of them that names this node as the holder.
      */
     RegisterRow releaseRow() {
         RegisterRow undecided = pendingWrite;
@@ -188,9 +189,10 @@ final class LeaseStoreAccess {
         if (!waiting || answer.request() < request - unanswered || answer.request() > request) {
             return Result.IGNORED;
         }
-        // Ignore a delayed answer whose row is older than a row that another candidate has reported since. If the
-        // answer to a later request also contains an older row, then the lease store has lost data, and that answer is
-        // accepted.
+        // Another candidate may have reported a newer row while this answer was on its way. The answer is then
+        // outdated.
+        // A request that was sent after the report is different: if it too returns an older row than the reported one,
+        // the lease store has lost data, and its answer is accepted.
         if (answer.request() < request && answer.request() <= overtaken && current != null && isNewer(row, current)) {
             return Result.IGNORED;
         }
