@@ -88,7 +88,7 @@
             </goals>
             <configuration>
               <target>
-                <java classname="dev.regente.labs.grading.Similarity" classpathref="maven.compile.classpath" failonerror="true" fork="true">
+                <java classname="dev.regente.labs.grading.SimilarityDetector" classpathref="maven.compile.classpath" failonerror="true" fork="true">
                   <arg file="${project.build.outputDirectory}/dev/regente/labs/published.txt"/>
                   <arg file="${maven.multiModuleProjectDirectory}"/>
                   <arg value="simulator/labs/src/test/resources"/>

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param promisedTerm the highest term in which this node has voted or acknowledged, 0 if none. It supports no lower
  *     term
  * @param promisedTo the candidate that got the vote in that term; never cleared without raising the term
- * @param ackedTerm the highest term in which this node has acknowledged a leader, or may do so without a further write
+ * @param ackedTerm the highest term in which this node has acknowledged a leader. A vote sets it in advance, so
+ *     that acknowledging the winner's first heartbeat needs no second write
  * @param ackedLeader the leader acknowledged in that term; overwritten, but never cleared
  * @param leaseNanos the longest barrier that may still be in force when this voter restarts (rule R5)
  * @param disk the disk that holds the record
@@ -47,8 +48,8 @@ public record TermRecord(
      * @param peers the identities of the other nodes' disks, as they were first seen
      * @param admitted whether this disk may vote
      * @param replacing whether this disk has asked to replace a lost disk, and was not admitted since
-     * @param copy the {@linkplain dev.regente.election.kernel.Restored#copy number} that identifies the last restore
-     *     from a copy that this record has taken into account; 0 if there was none
+     * @param copy the {@linkplain dev.regente.election.kernel.Restored#copy number} of the last known restore from a copy;
+     *     0 if there was none. A different number at the start reveals that the disk was restored again
      * @param returned whether the disk was restored from a copy and not admitted since, so that it may lack votes
      */
     public record Disk(
@@ -84,8 +85,8 @@ public record TermRecord(
          * Returns this disk marked as restored from a copy, so that its record may be older than the node's last vote.
          * The disk loses its right to vote, and its boot number is raised by {@link #LEAP}.
          *
-         * <p>A disk that was never admitted may not belong to this node at all, so it is not marked as {@code returned}
-         * yet. {@code newCopy} is recorded nevertheless, and takes effect when the disk is admitted.
+         * <p>A disk that was never admitted might belong to another node, so it is not marked as {@code returned} yet.
+         * {@code newCopy} is still recorded, so that the later admission treats the disk as a copy.
          */
         Disk asRestoredFromCopy(long newCopy) {
             boolean voted = admitted || returned;

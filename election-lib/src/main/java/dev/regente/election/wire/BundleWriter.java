@@ -18,10 +18,14 @@ import java.util.Map;
  * <pre>
  * OPEN         number name profile          the sender has opened this election, and now identifies it by this number
  * CLOSE        number                       the sender has closed it; the number can be used again
- * MESSAGE      numbered                         numbered: number length message, in the form of {@link ElectionCodec}
- * ROUND        acks version stamp count numbered...   acks: 0 for heartbeats, 1 for acknowledgements; the stamps in it are 0
+ * MESSAGE      entry                        one message
+ * ROUND        acks version stamp count entry...   a round of {@code count} messages
  * ROUND_AGAIN  acks version stamp           the messages of the round with this version, with another stamp
  * </pre>
+ *
+ * <p>An {@code entry} is the election's number, a length, and a message in the form of {@link ElectionCodec}. The field
+ * {@code acks} is 0 for heartbeats and 1 for acknowledgements, and {@code version} counts the rounds of that kind. The
+ * round's {@code stamp} applies to all its messages, whose own stamps are written as 0.
  */
 public final class BundleWriter {
     /** The maximum number of elections of one node. */

@@ -56,9 +56,9 @@ final class SalesFileScanner<E extends Exception> {
     private final FileFormat format;
     private final Supplier<String> ids;
     /**
-     * The generators of sale ids. Generated ids depend on which columns were taken to be the amount, the date and so
-     * on. There is one generator for each choice that an earlier import of this file may have made; see {@link
-     * TableFile#buildColumnsForIds}.
+     * The generators of sale ids. A sale that was imported before is recognized by its id, and a generated id depends
+     * on which columns were taken to be the amount, the date and so on. So there is one generator for each choice of
+     * columns that an earlier import of this file may have made; see {@link TableFile#buildColumnsForIds}.
      */
     private final List<SaleIdGenerator> idGenerators;
 
@@ -97,11 +97,11 @@ final class SalesFileScanner<E extends Exception> {
      * Creates a scanner for one pass over the file.
      *
      * @param format the format in which to read the file
-     * @param idColumns the assignments of roles (amount, date and so on) to columns. The file is hashed once for each
-     *     assignment, and sale ids are later derived from these hashes. If the list is empty, the scanner also skips
-     *     the detection of ambiguities.
-     * @param ids supplies the generated id for each line that is not blank. The supplier is null in the passes that
-     *     detect the format, when the ids are not known yet.
+     * @param idColumns the assignments of roles (amount, date and so on) to columns. This pass feeds one id
+     *     generator for each assignment, so that a later pass can get ids from it. With an empty list, this pass
+     *     neither feeds generators nor looks for ambiguities.
+     * @param ids supplies the id that an earlier pass has generated for each line that is not blank. It is null in the
+     *     passes that detect the format, when the ids are not known yet.
      */
     SalesFileScanner(
             TableFile file,
@@ -344,7 +344,7 @@ final class SalesFileScanner<E extends Exception> {
         if (!encodingReported && !TextNormalizer.isAscii(text)) {
             encodingReported = true;
             String example = Stream.of(text.split("[;,\\t|\"]"))
-                    .filter(messageKey -> !TextNormalizer.isAscii(messageKey))
+                    .filter(cell -> !TextNormalizer.isAscii(cell))
                     .findFirst()
                     .orElse("");
             visitor.onNote("encoding", file.guessedEncoding().get(), TextSanitizer.sanitize(example));
@@ -371,7 +371,7 @@ final class SalesFileScanner<E extends Exception> {
             splitAmounts += isSplit ? 1 : 0;
         }
         if (format.carriesDatesDown() && !day.isEmpty()) {
-            dateAbove = read.flatMap(days -> days.resolve(format.order())).orElse(null);
+            dateAbove = read.flatMap(date -> date.resolve(format.order())).orElse(null);
         }
     }
 }

@@ -199,8 +199,10 @@ public final class SalesNode implements AutoCloseable {
         SalesNode node = new SalesNode(settings, election.config(), warmUp);
         try {
             // Check the directory before opening the database, because the directory may belong to another node or
-            // process. The log is told whether the election already has data there: a directory with election data but
-            // no log may be the replacement of a lost directory.
+            // process. The log needs to know whether the election has used this directory before. If it has, an empty
+            // log does not prove that the cluster is new: this node may have replaced a lost directory, and been
+            // stopped
+            // before it had copied the log from its peers.
             boolean knownDisk = election.control().checkData();
             node.createAndStartParts(election.config(), knownDisk);
             return node;

@@ -7,7 +7,7 @@ import dev.regente.labs.grading.GradeSheet;
 import dev.regente.labs.grading.Gradebook;
 import dev.regente.labs.grading.Grader;
 import dev.regente.labs.grading.ResultCache;
-import dev.regente.labs.grading.Similarity;
+import dev.regente.labs.grading.SimilarityDetector;
 import dev.regente.labs.grading.SubmissionTimes;
 import dev.regente.labs.process.Sandbox;
 import dev.regente.labs.source.SourceFile;
@@ -179,7 +179,7 @@ final class GradeCommand extends LabCommand.AbstractSubcommand {
         byte[] key = secret == null ? new byte[0] : Files.readAllBytes(secret);
         ResultCache results = new ResultCache(target.resolve("results"), tests, key, texts);
         Gradebook book = new Gradebook(target, tests, dated, texts, getErrorWriter());
-        Similarity.Fingerprint[] programs = new Similarity.Fingerprint[all.size()];
+        SimilarityDetector.Fingerprint[] programs = new SimilarityDetector.Fingerprint[all.size()];
         try (Sandbox sandbox = Sandbox.create();
                 Grader grader =
                         new Grader(tests, files.readAllStarters(tests.kernel()), key, sandbox, maxSeconds, texts);
@@ -241,7 +241,7 @@ final class GradeCommand extends LabCommand.AbstractSubcommand {
      * Grades a submission, or reuses its cached result. Returns the fingerprint of its source code for the plagiarism
      * check.
      */
-    private Similarity.Fingerprint gradeOrUseCachedResult(
+    private SimilarityDetector.Fingerprint gradeOrUseCachedResult(
             Submission submission,
             int index,
             Grader grader,
@@ -256,10 +256,10 @@ final class GradeCommand extends LabCommand.AbstractSubcommand {
             Grade cached = results.find(submission, files);
             if (cached != null && (only == null || !isChosen(submission))) {
                 book.addCached(index, cached);
-                return Similarity.Fingerprint.of(submission.name(), files);
+                return SimilarityDetector.Fingerprint.of(submission.name(), files);
             } else if (!isChosen(submission)) {
                 book.countSkippedSubmission();
-                return Similarity.Fingerprint.of(submission.name(), files);
+                return SimilarityDetector.Fingerprint.of(submission.name(), files);
             }
             grade = grader.grade(submission, sources);
             results.store(grade, files);
@@ -269,7 +269,7 @@ final class GradeCommand extends LabCommand.AbstractSubcommand {
             grade = Grade.ungraded(submission, List.of(), texts.translate(PlainText.truncate(problem)));
         }
         book.add(index, grade);
-        return Similarity.Fingerprint.of(submission.name(), files);
+        return SimilarityDetector.Fingerprint.of(submission.name(), files);
     }
 
     private int writeReports(
@@ -277,7 +277,7 @@ final class GradeCommand extends LabCommand.AbstractSubcommand {
             Lab tests,
             GradeSheet filled,
             Gradebook book,
-            Similarity.Fingerprint[] programs,
+            SimilarityDetector.Fingerprint[] programs,
             LocalizedTexts texts,
             PrintWriter out)
             throws IOException {
@@ -314,13 +314,13 @@ final class GradeCommand extends LabCommand.AbstractSubcommand {
     }
 
     private void printSimilarPairs(
-            LabFiles files, Lab tests, Similarity.Fingerprint[] programs, LocalizedTexts texts, PrintWriter out)
+            LabFiles files, Lab tests, SimilarityDetector.Fingerprint[] programs, LocalizedTexts texts, PrintWriter out)
             throws IOException {
-        Similarity similarity = new Similarity();
+        SimilarityDetector similarity = new SimilarityDetector();
         files.readAllStarters(tests.kernel()).forEach(similarity::exclude);
         List.of(programs).forEach(similarity::add);
         similarity.addPublishedSolutions();
-        for (Similarity.Pair pair : similarity.findSimilarPairs(minSimilarityPercent)) {
+        for (SimilarityDetector.Pair pair : similarity.findSimilarPairs(minSimilarityPercent)) {
             String message = pair.second().published() ? "alike-published" : "alike";
             out.println(texts.format(message, pair.first().name(), pair.second().name(), pair.percent()));
         }

@@ -54,7 +54,8 @@ final class LeaseStoreAccess {
      */
     private long unanswered;
     /**
-     * The number of the request that was in flight when another candidate reported a newer row, or 0 if there was none.
+     * A leader sends its row directly to the other candidates, so this node may learn of a row before the store
+     * answers. This is the number of the request that was in flight when that last happened, or 0 if there was none.
      * Answers to requests up to this number may contain an outdated row.
      */
     private long overtaken;
@@ -150,8 +151,8 @@ final class LeaseStoreAccess {
      * Releases the row by writing a row without a holder, and returns that new row.
      *
      * <p>If the result of the previous write is unknown, the store may contain either the old row or the row of that
-     * write. This process may exit before it could read which of the two is stored. So it sends one compare-and-set for
-     * each of them that names this node as the holder.
+     * write. This process may exit before it could read which of the two is stored. So it tries to replace both, with one
+     * compare-and-set each. It leaves out a row in which it is not the holder.
      */
     RegisterRow releaseRow() {
         RegisterRow undecided = pendingWrite;
@@ -189,8 +190,7 @@ final class LeaseStoreAccess {
         if (!waiting || answer.request() < request - unanswered || answer.request() > request) {
             return Result.IGNORED;
         }
-        // Another candidate may have reported a newer row while this answer was on its way. The answer is then
-        // outdated.
+        // The leader may have reported a newer row while this answer was on its way. The answer is then outdated.
         // A request that was sent after the report is different: if it too returns an older row than the reported one,
         // the lease store has lost data, and its answer is accepted.
         if (answer.request() < request && answer.request() <= overtaken && current != null && isNewer(row, current)) {

@@ -69,7 +69,7 @@ public final class CandidateRegistration {
      * then tries again.
      *
      * @param identity a {@link HolderIdentity} of this process
-     * @param sharedSettings the settings that all candidates must share, and the lease, as text
+     * @param sharedSettings the settings that the candidates compare, as text. They include the lease duration
      * @param hasOwnKey whether the node has a shared key that does not come from the store
      * @throws RegistrationException if the store cannot be used
      */
@@ -171,7 +171,7 @@ public final class CandidateRegistration {
         return NodeId.of(self.number());
     }
 
-    /** Returns the lease of this node. */
+    /** Returns the lease duration of this node. */
     Duration lease() {
         return self.lease();
     }
@@ -193,7 +193,8 @@ public final class CandidateRegistration {
      * Renews the entry of this node, or registers the node if that has become possible.
      *
      * @param listensAt supplies the address at which this node listens for other candidates
-     * @param renewals urgent lease renewals, which are run between two operations on the list
+     * @param renewals renews the leases of the elections that this node leads. It is run between two operations on the
+     *     candidate list, so that a slow store does not let those leases expire
      * @return the addresses of the other candidates to connect to
      * @throws RegistrationException if another process has taken this node's number, so that it must join again
      */
@@ -243,10 +244,11 @@ public final class CandidateRegistration {
             }
             if (self.number() <= MAX_CANDIDATES) {
                 renewals.run();
-                // The store has lost this node's entry, so add the entry again. If another process has taken the number
-                // meanwhile and this node still has a lease, take the number back. Do not do so if the store keeps the
-                // shared key: the key was lost with the list, the other process has created a new key, and all earlier
-                // candidates must register again.
+                // The store has lost this node's entry, so add it again. That fails if another process has taken the
+                // number meanwhile. A node whose lease is still valid then takes its number back.
+                //
+                // The exception is a store that keeps the shared key. That key was lost with the list, and the other
+                // process has created a new one, so this node must register anew to get it.
                 if (!session.join(self) && !settings.keepsKey() && NanoClock.nanos() - leaseEndNanos < 0) {
                     reclaimNodeNumber();
                 }

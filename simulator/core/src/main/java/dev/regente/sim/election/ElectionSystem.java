@@ -64,7 +64,7 @@ public final class ElectionSystem implements SystemUnderTest {
     }
 
     @Override
-    public boolean countsFromZero(Scenario.Cluster cluster) {
+    public boolean allowsNodeIdsFromZero(Scenario.Cluster cluster) {
         return AlgorithmCatalog.find(cluster)
                 .map(SimulatedAlgorithm::supportsTextbookExercises)
                 .orElse(cluster.safety().equals("classic")

@@ -43,8 +43,8 @@ public final class Expectations implements Checker {
 
         /**
          * Called when a process has started. Nodes that restart at the same instant are started one after the other.
-         * In between, all running nodes may follow one leader ({@code agreed-leader}) only because the others have not
-         * started yet. An expectation that was met in this way at this instant must count as not met again.
+         * In between, {@code agreed-leader} can be true by accident: the nodes that disagree are not running yet. So an
+         * expectation of {@code agreed-leader} that was met at this same instant is reset to unmet.
          */
         void onProcessStarted(long nanos) {}
 

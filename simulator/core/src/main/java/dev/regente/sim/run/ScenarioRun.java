@@ -48,7 +48,7 @@ public final class ScenarioRun {
     public ScenarioRun(SystemUnderTest system, Scenario scenario) {
         this.system = system;
         this.scenario = scenario.arranged();
-        if (scenario.cluster().fromZero() && !system.countsFromZero(scenario.cluster())) {
+        if (scenario.cluster().fromZero() && !system.allowsNodeIdsFromZero(scenario.cluster())) {
             throw new ScenarioException(
                     "node ids must start at 1 for this algorithm; id 0 is allowed only for list-ring, for chang-roberts, and for bully and ring with safety: classic or heartbeat: off");
         }

@@ -33,7 +33,7 @@ public interface SystemUnderTest {
      * start at 1, so a system may return true only if the simulator can recognize the ids in its messages and states
      * and convert them for display.
      */
-    default boolean countsFromZero(Scenario.Cluster cluster) {
+    default boolean allowsNodeIdsFromZero(Scenario.Cluster cluster) {
         return false;
     }
 

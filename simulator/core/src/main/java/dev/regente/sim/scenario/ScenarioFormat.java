@@ -211,7 +211,7 @@ public final class ScenarioFormat {
 
     /** Reads a scenario whose nodes may be counted from 0. */
     private static Scenario readWithNodeLabels(YamlTree root) {
-        if (!countsFromZero(root.get("cluster"))) {
+        if (!numbersNodesFromZero(root.get("cluster"))) {
             return SCENARIO.read(root);
         }
         YamlTree links = root;
@@ -233,7 +233,7 @@ public final class ScenarioFormat {
         }
     }
 
-    private static boolean countsFromZero(YamlTree cluster) {
+    private static boolean numbersNodesFromZero(YamlTree cluster) {
         if (cluster == null) {
             return false;
         }

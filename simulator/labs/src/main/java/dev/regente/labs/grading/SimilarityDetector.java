@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Detects possible plagiarism: finds submissions that share much of their code with each other or with a published
  * solution, ignoring names, comments and starter code. A match is a reason for review, not a proof.
  */
-public final class Similarity {
+public final class SimilarityDetector {
     /** Tokens that are ignored, because adding or removing them is a trivial way to disguise a copy. */
     private static final Set<String> IGNORED = Set.of("public private protected final this Override { } @".split(" "));
 
@@ -42,7 +42,7 @@ public final class Similarity {
      */
     public record Fingerprint(String name, List<Integer> sequences, boolean published) {
         public static Fingerprint of(String name, List<? extends SourceFile> sources) {
-            return new Fingerprint(name, Similarity.hashTokenSequences(sources), false);
+            return new Fingerprint(name, SimilarityDetector.hashTokenSequences(sources), false);
         }
     }
 
@@ -125,7 +125,7 @@ public final class Similarity {
 
     /** Adds the solutions that are public in Regente's repository. Only their hashes are bundled, not their code. */
     public void addPublishedSolutions() {
-        Resources.readText(Similarity.class, "/dev/regente/labs/published.txt")
+        Resources.readText(SimilarityDetector.class, "/dev/regente/labs/published.txt")
                 .lines()
                 .forEach(line -> {
                     String[] parts = line.split(" ");

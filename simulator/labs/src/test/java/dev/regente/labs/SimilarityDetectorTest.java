@@ -2,24 +2,24 @@ package dev.regente.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.labs.grading.Similarity;
+import dev.regente.labs.grading.SimilarityDetector;
 import dev.regente.labs.source.JavaSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class SimilarityTest {
+class SimilarityDetectorTest {
     private static final int LISTED = 70;
 
     static List<String> labs() {
         return Course.labs();
     }
 
-    private static List<Similarity.Pair> alike(String... sources) {
-        Similarity similarity = new Similarity();
+    private static List<SimilarityDetector.Pair> alike(String... sources) {
+        SimilarityDetector similarity = new SimilarityDetector();
         for (String source : sources) {
-            similarity.add(Similarity.Fingerprint.of("", List.of(JavaSource.of("", source))));
+            similarity.add(SimilarityDetector.Fingerprint.of("", List.of(JavaSource.of("", source))));
         }
         return similarity.findSimilarPairs(LISTED);
     }
