@@ -71,7 +71,7 @@ final class Reconfiguration {
         }
     }
 
-    /** Tells the application of the configuration, and explains whether this node is still a member. */
+    /** Tells the application of the configuration, and reports whether this node is still a member. */
     private void announceMembers(Configuration current) {
         Configuration.Member self = current.member(node.self()).orElse(null);
         boolean belongs = self != null;
@@ -142,7 +142,7 @@ final class Reconfiguration {
         node.setMembers(next.toRoster(node.self()));
         for (Configuration.Member each : next.members()) {
             boolean isNewVoter = each.votes() && !(before.contains(each.id()) && before.votes(each.id()));
-            // This node may have missed that the member was removed, and added again with another disk.
+            // The member may have left and come back with another disk, while this node missed both changes.
             long earlierDisk = now == null
                     ? 0
                     : now.member(each.id()).map(Configuration.Member::identity).orElse(0L);
@@ -172,7 +172,7 @@ final class Reconfiguration {
         } else if (added.identity() == node.identity()
                 && !voter.termRecord().disk().admitted()) {
             if (voter.isCopy()) {
-                // The copy was made while this node was an observer, but the original disk may have voted since.
+                // This disk is a copy that was made before its first admission, and the original may have voted since.
                 voter.markRestoredFromCopy();
             } else {
                 voter.admit();
@@ -182,7 +182,10 @@ final class Reconfiguration {
 
     // ------------------------------------------------------------------ the leader
 
-    /** Stamps the configuration with the term that this node has won, so that two leaders' configurations differ. */
+    /**
+     * Stamps the configuration with the term that this node has won. It is then newer than any configuration that an
+     * earlier leader has left uncommitted on another node.
+     */
     void stampWithTerm(long term) {
         Configuration current = current();
         if (current != null && node.enforces(Rule.MEMBERS_TAKE_TERM)) {
@@ -291,7 +294,7 @@ final class Reconfiguration {
         if (isNewVoter) {
             return member.identity() == 0 ? known : Long.valueOf(member.identity());
         }
-        // Name the member's current disk, because nodes that join later must learn if it was replaced.
+        // Return the member's current disk, so that nodes that join later learn of a replacement.
         return member.identity() == 0 || known == null ? Long.valueOf(member.identity()) : known;
     }
 

@@ -48,8 +48,8 @@ public record TermRecord(
      * @param peers the identities of the other nodes' disks, as they were first seen
      * @param admitted whether this disk may vote
      * @param replacing whether this disk has asked to replace a lost disk, and was not admitted since
-     * @param copy the {@linkplain dev.regente.election.kernel.Restored#copy number} of the last known restore from a copy;
-     *     0 if there was none. A different number at the start reveals that the disk was restored again
+     * @param copy the {@linkplain dev.regente.election.kernel.Restored#copy number} of the last known restore from a
+     *     copy; 0 if there was none. A different number at the start reveals that the disk was restored again
      * @param returned whether the disk was restored from a copy and not admitted since, so that it may lack votes
      */
     public record Disk(

@@ -201,8 +201,7 @@ public final class SalesNode implements AutoCloseable {
             // Check the directory before opening the database, because the directory may belong to another node or
             // process. The log needs to know whether the election has used this directory before. If it has, an empty
             // log does not prove that the cluster is new: this node may have replaced a lost directory, and been
-            // stopped
-            // before it had copied the log from its peers.
+            // stopped before it had copied the log from its peers.
             boolean knownDisk = election.control().checkData();
             node.createAndStartParts(election.config(), knownDisk);
             return node;

@@ -151,8 +151,8 @@ final class LeaseStoreAccess {
      * Releases the row by writing a row without a holder, and returns that new row.
      *
      * <p>If the result of the previous write is unknown, the store may contain either the old row or the row of that
-     * write. This process may exit before it could read which of the two is stored. So it tries to replace both, with one
-     * compare-and-set each. It leaves out a row in which it is not the holder.
+     * write. This process may exit before it could read which of the two is stored. So it tries to replace both, with
+     * one compare-and-set each. It leaves out a row in which it is not the holder.
      */
     RegisterRow releaseRow() {
         RegisterRow undecided = pendingWrite;

@@ -97,8 +97,9 @@ public final class NfdS implements Kernel<NfdS.Heartbeat> {
                 }
                 host.startTimer(SEND, etaNanos, etaNanos);
             } else {
-                if (point
-                        > 0) { // Trust cannot end within a period, so the sender was trusted from trustedAt until now.
+                if (point > 0) {
+                    // A period has ended. Trust ends only at the end of a period, so a sender that is trusted now has
+                    // been trusted without a break since trustedAt.
                     double trusted = trusts ? (double) (host.now() - trustedAt) / etaNanos : 0;
                     host.publish(new Measured("accuracy", Math.min(1, trusted)));
                 }
