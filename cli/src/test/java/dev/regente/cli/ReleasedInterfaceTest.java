@@ -106,8 +106,6 @@ class ReleasedInterfaceTest {
                 jar.stream().forEach(entry -> released.add(entry.getName().replaceAll("[/$]", ".")));
             }
         }
-        // new since the baseline, in a package that the comparison covers
-        released.add("dev.regente.sim.algorithm.paper.Sale.class");
         TreeSet<String> imported = new TreeSet<>();
         for (String folder : List.of("docs/labs", "docs/simulator")) {
             try (Stream<Path> files = Files.walk(Checkout.ROOT.resolve(folder))) {

@@ -11,7 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Operators configure loggers by name, so a class that is renamed or moved keeps the name of its logger. */
+/**
+ * Operators configure loggers by name, so a class that is renamed or moved keeps the name of its logger.
+ * {@code -Dregente.released.rewrite=true} writes the list again, for a release only.
+ */
 class ReleasedLoggersTest {
     private static final Pattern LOGGER =
             Pattern.compile("(?:Log\\.of|getLogger)\\(\\s*(?:(\\w+)\\.class|\"([\\w.]+)\")");
@@ -28,7 +31,11 @@ class ReleasedLoggersTest {
             }
         }
 
-        assertThat(names).containsAll(Files.readAllLines(Checkout.ROOT.resolve("release/baseline/loggers.txt")));
+        Path released = Checkout.ROOT.resolve("release/baseline/loggers.txt");
+        assertThat(names).containsAll(Files.readAllLines(released));
+        if (Boolean.getBoolean("regente.released.rewrite")) {
+            Files.write(released, names);
+        }
     }
 
     private static String qualify(String type, String source) {

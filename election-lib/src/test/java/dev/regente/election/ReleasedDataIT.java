@@ -15,12 +15,15 @@ import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.tcp.LoopbackPorts;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
@@ -105,7 +108,12 @@ class ReleasedDataIT {
 
     /** The node led three times, and its attached kernel increased a counter three times. */
     @ParameterizedTest
-    @CsvSource({"0.1, 7710113340053576418", "0.2, 7736013304756560885", "0.3, 5842905657252359404"})
+    @CsvSource({
+        "0.1, 7710113340053576418",
+        "0.2, 7736013304756560885",
+        "0.3, 5842905657252359404",
+        "0.6, 1749376989426267954"
+    })
     void directoryOfOneElectionIsRead(String release, long identity) throws Exception {
         unpack(release);
         Attachment<Long> reader = Attachment.of("counter", new Reader(), SILENT)
@@ -130,7 +138,7 @@ class ReleasedDataIT {
 
     /** {@code duty-0} was led once, {@code duty-1} twice and {@code duty-2} three times. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.1", "0.2", "0.3"})
+    @ValueSource(strings = {"0.1", "0.2", "0.3", "0.6"})
     void directoryOfManyElectionsIsRead(String release) throws Exception {
         unpack(release);
         try (ElectionNode node = Election.builder("duties")
@@ -146,6 +154,28 @@ class ReleasedDataIT {
                         .open();
                 assertThat(next()).isEqualTo(name + " token " + (duty + 2));
             }
+        }
+    }
+
+    /** Three voters, listed as 3, 1, 2, elected node 3 with token 1 and were killed. */
+    @Test
+    void directoriesOfThreeVotersAreRead() throws Exception {
+        unpack("0.6");
+        String[] peers = LoopbackPorts.peers(3).split(",", -1);
+        List<Election> nodes = new ArrayList<>();
+        try {
+            for (int id = 1; id <= 3; id++) {
+                nodes.add(Election.builder("trio")
+                        .node(id)
+                        .peers(String.join(",", peers[2], peers[0], peers[1]))
+                        .data(dir.resolve("three/n" + id))
+                        .build()
+                        .start());
+            }
+            AwaitElection.awaitVoters(nodes);
+            assertThat(nodes).allMatch(node -> node.leadership().term() != 1);
+        } finally {
+            nodes.forEach(Election::close);
         }
     }
 

@@ -23,7 +23,7 @@ import picocli.CommandLine;
  * A node starts with the data of a released node, and gives the same answers; new fields are allowed. The files are
  * never regenerated: every later build reads them.
  *
- * <p>{@code log} holds every kind of command of its release, and its node was killed. {@code cut} is a log that begins
+ * <p>{@code log} holds commands of its release, up to 0.3.0 of every kind, and its node was killed. {@code cut} is a log that begins
  * after its first entries. {@code moved} is node 2 after it was added to the node of {@code log}, and that was removed.
  */
 class ReleasedDataIT {
@@ -32,6 +32,7 @@ class ReleasedDataIT {
     private static final String ROSA_OF_0_1 = "0.1, 11122233344, rosa-secret";
     private static final String LUCAS_OF_0_2 = "0.2, " + LUCAS + ", demo";
     private static final String LUCAS_OF_0_3 = "0.3, " + LUCAS + ", demo";
+    private static final String LUCAS_OF_0_6 = "0.6, " + LUCAS + ", demo";
 
     @TempDir
     Path dir;
@@ -107,7 +108,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({ROSA_OF_0_1, LUCAS_OF_0_2, LUCAS_OF_0_3})
+    @CsvSource({ROSA_OF_0_1, LUCAS_OF_0_2, LUCAS_OF_0_3, LUCAS_OF_0_6})
     void killedNodeContinuesWithItsData(String release, String manager, String password) throws Exception {
         unpack(release);
         try (SalesNode node = start("log")) {
@@ -117,7 +118,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({ROSA_OF_0_1, LUCAS_OF_0_2, LUCAS_OF_0_3})
+    @CsvSource({ROSA_OF_0_1, LUCAS_OF_0_2, LUCAS_OF_0_3, LUCAS_OF_0_6})
     void databaseIsRebuiltFromLog(String release, String manager, String password) throws Exception {
         unpack(release);
         Files.delete(dir.resolve("log/sales.db"));
@@ -129,7 +130,11 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.1, 22233344455, teo-secret", "0.2, 52998224725, nora-new-secret", "0.3, 52998224725, nora-new-secret"
+    @CsvSource({
+        "0.1, 22233344455, teo-secret",
+        "0.2, 52998224725, nora-new-secret",
+        "0.3, 52998224725, nora-new-secret",
+        "0.6, 52998224725, nora-new-secret"
     })
     void changedPasswordIsKept(String release, String seller, String password) throws Exception {
         unpack(release);
@@ -158,7 +163,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({ROSA_OF_0_1, LUCAS_OF_0_2, LUCAS_OF_0_3})
+    @CsvSource({ROSA_OF_0_1, LUCAS_OF_0_2, LUCAS_OF_0_3, LUCAS_OF_0_6})
     void newClusterStartsFromBackup(String release, String manager, String password) throws Exception {
         unpack(release);
         String[] restore = {

@@ -38,7 +38,9 @@ class ReleasedFilesTest {
                 "0.5/ring-5.run",
                 "0.5/ring-9.run",
                 "0.5/list-ring-101.run",
-                "0.5/textbook-tie.run"
+                "0.5/textbook-tie.run",
+                "0.6/bully-5.run",
+                "0.6/ring-5.run"
             })
     void recordedRunIsReadCompletely(String name) throws IOException {
         assertThat(RunFile.parse(text(name)).toText()).isEqualTo(text(name));

@@ -2,10 +2,13 @@ package dev.regente.sim.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sim.explore.CounterexampleFile;
+import dev.regente.sim.explore.system.ExploreTarget;
 import dev.regente.sim.run.RunFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +28,9 @@ class ReleasedRunsTest {
                 "0.5/ring-5",
                 "0.5/ring-9",
                 "0.5/list-ring-101",
-                "0.5/textbook-tie"
+                "0.5/textbook-tie",
+                "0.6/bully-5",
+                "0.6/ring-5"
             })
     void recordedRunReplays(String name) throws IOException {
         try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".run")) {
@@ -33,6 +38,19 @@ class ReleasedRunsTest {
             assertThat(Replay.replayAndCompare(recorded, line -> {}).differences())
                     .isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.6/classic", "0.6/no-barrier"})
+    void counterexampleReplays(String name) throws Exception {
+        CounterexampleFile recorded = CounterexampleFile.load(
+                Path.of(getClass().getResource("/released/" + name + ".explore").toURI()));
+
+        CounterexampleFile.ReplayResult<?> replay =
+                recorded.replay(ExploreTarget.of(recorded).model(), (step, state) -> {});
+
+        assertThat(replay.differences()).isEmpty();
+        assertThat(replay.finding()).isNotNull();
     }
 
     /** A later release may describe a violation in other words. */
