@@ -9,7 +9,8 @@
    Mut: the rules taken out. Names in capitals are those of dev.regente.election.protocol.Rule; the others are parts of a rule,
    or faults, that the kernel has no switch for. Opt: "guard" watches a guarded resource, "directed" allows only the
    campaigns of one counterexample, "bootCheck", "carry" and "noRelease" are readings of the text. With "returns" a restarted node finds the oldest copy of
-   its disk (R13). With "noDisk" it finds nothing; tokens may then repeat, and only S2 is checked. *)
+   its disk (R13). With "noDisk" it finds nothing; tokens may then repeat, and only S2 is checked. With "shorter" a node's lease
+   is D until it restarts, and then 1; with "longer" it is 1, and then D. *)
 EXTENDS Naturals, FiniteSets, TLC
 CONSTANTS Nodes, Cands, None, MaxT, D, MaxRestart, Leased, Mut, Opt
 
@@ -20,6 +21,8 @@ Sym == Permutations(Cands) \cup Permutations(Nodes \ Cands)   \* Cands = nodes t
 NoAcks == [v \in Nodes |-> D + 1]
 M(x) == x \in Mut
 O(x) == x \in Opt
+LeaseOf(boot) == IF (O("shorter") /\ boot > 0) \/ (O("longer") /\ boot = 0) THEN 1 ELSE D
+Least(a, b) == IF a < b THEN a ELSE b
 NoAck == D + 1                    \* ages: 0..D-1 usable, D too old to give a lease
 
 VARIABLES
@@ -125,6 +128,9 @@ Win(c, t) ==         \* also the in-place re-promise of R12: the old lease runs 
   /\ UNCHANGED <<nres, guard>>
 
 Live(l, t) == (vol[l].lt = t \/ (M("ONE_LEAD_TERM") /\ t < vol[l].lt)) /\ hb[l][t] = dur[l].boot + 1 /\ ~vol[l].over
+(* R4: an acknowledgement with a lease below D counts as if it were older. R5: a running barrier keeps its end. *)
+AckAge(v, l) == D - (IF M("SHORTER_LEASE") THEN LeaseOf(dur[l].boot) ELSE Least(LeaseOf(dur[l].boot), LeaseOf(dur[v].boot)))
+NextBarrier(v) == IF vol[v].br > LeaseOf(dur[v].boot) /\ ~Freed(v) /\ ~M("BARRIER_NEVER_SHORTENED") THEN vol[v].br ELSE LeaseOf(dur[v].boot)
 Ack(v, l, t) ==
   /\ hb[l][t] > 0
   /\ t >= dur[v].pT \/ M("ackLower")
@@ -135,8 +141,8 @@ Ack(v, l, t) ==
   /\ Set(IF M("ACK_RAISES_PROMISE") \/ t < dur[v].pT THEN [dur EXCEPT ![v].aL = l, ![v].aT = t]
          ELSE [dur EXCEPT ![v].pT = t, ![v].pTo = l, ![v].pB = IF O("bootCheck") THEN hb[l][t] - 1 ELSE 0,
                           ![v].aL = l, ![v].aT = t],
-         IF Leased THEN [vol EXCEPT ![v].ah = FALSE, ![v].bl = l, ![v].bt = t, ![v].br = D] ELSE [vol EXCEPT ![v].ah = FALSE],
-         snt, vt, hb, IF Live(l, t) THEN [ak EXCEPT ![l][t][v] = 0] ELSE ak, rel)
+         IF Leased THEN [vol EXCEPT ![v].ah = FALSE, ![v].bl = l, ![v].bt = t, ![v].br = NextBarrier(v)] ELSE [vol EXCEPT ![v].ah = FALSE],
+         snt, vt, hb, IF Live(l, t) THEN [ak EXCEPT ![l][t][v] = Least(@, AckAge(v, l))] ELSE ak, rel)
   /\ UNCHANGED <<nres, holder, guard, err>>
 
 Activate(c) ==       \* first activation and renewal
@@ -168,6 +174,7 @@ Bequeath(l, s, t) ==   \* R8: who has led asks for its heir, whatever the heir k
 
 Restart(v) ==
   /\ nres < MaxRestart /\ nres' = nres + 1
+  /\ O("shorter") \/ O("longer") => dur[v].boot = 0      \* so the longest stored barrier is D
   /\ LET old == dur[v]
          asks == O("returns") /\ ~M("MUTE_WHEN_RETURNED")     \* one step: all others have answered, and forgotten its votes
          most == CHOOSE t \in {dur[n].pT : n \in Nodes \ {v}} : \A n \in Nodes \ {v} : dur[n].pT <= t
@@ -179,7 +186,7 @@ Restart(v) ==
          free == ~Leased \/ (old.pT = 0 /\ ~asks /\ ~O("noDisk")) \/ M("QUARANTINE") \/ (O("returns") /\ ~asks)   \* no promise yet: exempt
      IN Set([dur EXCEPT ![v] = rec],
             [vol EXCEPT ![v] = [bl |-> IF free \/ asks \/ O("noDisk") THEN None ELSE IF M("quarPromisedTo") THEN old.pTo ELSE old.aL,
-                                bt |-> 0, br |-> IF free THEN 0 ELSE D,
+                                bt |-> 0, br |-> IF free THEN 0 ELSE IF O("noDisk") THEN LeaseOf(nb) ELSE D,
                                 lt |-> 0, over |-> FALSE, out |-> FALSE, hold |-> 0, lease |-> 0, ah |-> FALSE]],
             [snt EXCEPT ![v][nb] = IF ~M("OWN_PROMISE_FIRST") \/ v \notin Cands THEN {}
                                    ELSE {t \in Terms : t > rec.pT \/ (M("reuseStart") /\ t = rec.pT)}],

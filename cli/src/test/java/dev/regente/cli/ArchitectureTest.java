@@ -172,6 +172,7 @@ class ArchitectureTest {
                 "Node",
                 "Generation",
                 "LocalElection",
+                "NamedMajorityDriver",
                 "MajorityDriver",
                 "ElectionDriver",
                 "NetworkSettings",

@@ -187,14 +187,17 @@ public final class ElectionBuilder {
     /**
      * Sets how long a leader's lease lasts after each heartbeat or, with a {@linkplain #register lease store}, after
      * each renewal in the lease store. The default is 500 ms, or 3 s with a database and 15 s with Kubernetes. The
-     * lease must be longer than three heartbeats and, without a lease store, equal on all nodes.
+     * lease must be longer than three heartbeats. A rolling deployment may change it.
      */
     public ElectionBuilder lease(Duration duration) {
         lease = Objects.requireNonNull(duration, "lease");
         return this;
     }
 
-    /** Sets the largest error of a clock's rate, in millionths; default 10000, which is 1 %. */
+    /**
+     * Sets the largest error of a clock's rate, in millionths; default 10000, which is 1 %. Without a lease store, a
+     * rolling deployment may change it.
+     */
     public ElectionBuilder maxClockDriftPpm(long ppm) {
         driftPpm = ppm;
         return this;
@@ -258,7 +261,6 @@ public final class ElectionBuilder {
      * at most 900 characters.
      */
     public ElectionBuilder advertise(String address, Map<String, String> labels) {
-        singleElectionMethods.add("advertise");
         callbacks.service = new Service(address, labels);
         return this;
     }
@@ -319,7 +321,6 @@ public final class ElectionBuilder {
      *     {@link ElectionRequest.Replace} for the risk
      */
     public ElectionBuilder replacesLostDisk(boolean force) {
-        singleElectionMethods.add("replacesLostDisk");
         callbacks.firstRequests.add(new ElectionAsk.Replace(force));
         return this;
     }
@@ -505,7 +506,9 @@ public final class ElectionBuilder {
     /**
      * Builds a node that can take part in many named elections. Set callbacks on each election when you open it, not on
      * this builder. Such a node does not support {@link #attach}. The priority and the preemption policy of this
-     * builder are the defaults for the node's elections, and an eligibility check applies to all of them.
+     * builder are the defaults for the node's elections, and an eligibility check, {@link #advertise} and {@link
+     * #replacesLostDisk} apply to all of them. Each election has tokens of its own, which do not continue those of
+     * {@link #build}.
      *
      * @throws IllegalArgumentException if the settings are invalid; see {@link #build}
      */
@@ -517,7 +520,7 @@ public final class ElectionBuilder {
         }
         ElectionConfig config = createConfig();
         callbacks.checkSupportedAtSafetyLevel(config.safety());
-        return new ElectionNode(new NamedElectionsNode<>(config, callbacks.check, createWarmUpAction()));
+        return new ElectionNode(new NamedElectionsNode<>(config, callbacks.copy(), createWarmUpAction()));
     }
 
     /**

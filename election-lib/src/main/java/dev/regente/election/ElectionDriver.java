@@ -163,9 +163,10 @@ class ElectionDriver implements KernelSetup.Listener {
         callbacks.firstRequests.forEach(first -> host.request(() -> first));
     }
 
-    /** Begins to call the eligibility checks. Called on the event loop. */
-    void startChecks() {
+    /** Begins to call the eligibility checks, and passes the first requests to a named election. Called on the event loop. */
+    void onOpened() {
         objections.start();
+        callbacks.firstRequests.forEach(this::ask);
     }
 
     /** Releases the leadership, and stops the kernel and the eligibility checks. Called on the event loop. */
@@ -321,6 +322,16 @@ class ElectionDriver implements KernelSetup.Listener {
     /** Returns whether this node has left the election because its votes cannot be written. */
     boolean isHalted() {
         return false;
+    }
+
+    /** Returns whether this is a named election that only waits for other voters to open it. */
+    boolean waitsToBeOpened() {
+        return false;
+    }
+
+    /** Returns the state of the connection to each peer, as this election sees it. */
+    final Map<NodeId, String> describeLinks() {
+        return host.describeLinks();
     }
 
     /** Adds the state of whatever confirms the leader (the voters or the lease store) to the kernel's explanation. */

@@ -77,7 +77,8 @@ public final class ElectionNode implements AutoCloseable {
     /**
      * Explains the state of this node. The key of the result is {@code runs}, {@code halted} (with the elections whose
      * votes cannot be stored), {@code does-not-answer} (the event loop did not answer within a second),
-     * {@code callback-stuck}, {@code stopped} or {@code not-started}.
+     * {@code callback-stuck}, {@code stopped} or {@code not-started}. With {@code runs}, the detail {@code notOpenElsewhere}
+     * lists the elections that {@linkplain Explanation#NOT_OPEN_ON wait for other nodes to open them}, if there are any.
      */
     public Explanation explain() {
         List<LocalElection> all = node.elections();
@@ -89,9 +90,15 @@ public final class ElectionNode implements AutoCloseable {
                 .filter(each -> each.requireDriver().isHalted())
                 .map(each -> each.name)
                 .toList();
-        return halted.isEmpty()
-                ? Explanation.of("runs").with("elections", all.size())
-                : Explanation.of(Explanation.HALTED).with("storage", "failed").with("elections", halted);
+        if (!halted.isEmpty()) {
+            return Explanation.of(Explanation.HALTED).with("storage", "failed").with("elections", halted);
+        }
+        List<String> waiting = all.stream()
+                .filter(each -> each.requireDriver().waitsToBeOpened())
+                .map(each -> each.name)
+                .toList();
+        Explanation runs = Explanation.of("runs").with("elections", all.size());
+        return waiting.isEmpty() ? runs : runs.with("notOpenElsewhere", waiting);
     }
 
     /**

@@ -28,11 +28,15 @@ public final class ElectionStartException extends Exception {
     private final boolean temporary;
 
     ElectionStartException(Exception cause) {
+        this(cause.getMessage(), cause);
+    }
+
+    ElectionStartException(String message, Exception cause) {
         super(
                 // An interrupted thread makes file operations fail.
                 Thread.currentThread().isInterrupted()
                         ? "the thread that starts the node was interrupted; it may be started again"
-                        : cause.getMessage(),
+                        : message,
                 cause);
         this.temporary = Thread.currentThread().isInterrupted() || isTemporary(cause);
     }

@@ -67,7 +67,8 @@ final class LocalElection {
             return new ElectionDriver(
                     parts, algorithm.createClassicKernel(config.createSettings()), now -> explainClassic(), null);
         }
-        return new MajorityDriver(parts, new ElectionKernel(config.createSettings(), algorithm.nominatorFactory()));
+        ElectionKernel kernel = new ElectionKernel(config.createSettings(), algorithm.nominatorFactory());
+        return name.isEmpty() ? new MajorityDriver(parts, kernel) : new NamedMajorityDriver(parts, kernel);
     }
 
     private Explanation explainClassic() {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * to what {@link ElectionDriver} does, it reports whether this node can vote, and passes membership changes to the
  * network and to the attached kernels (the application's own state machines).
  */
-final class MajorityDriver extends ElectionDriver implements MemberService.Host {
+class MajorityDriver extends ElectionDriver implements MemberService.Host {
     private final ElectionKernel kernel;
     /** Handles operators' requests to show and change the member list; null if the list cannot change. */
     private @Nullable MemberService memberService;

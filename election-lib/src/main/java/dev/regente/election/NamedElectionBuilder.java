@@ -22,6 +22,8 @@ public final class NamedElectionBuilder {
     NamedElectionBuilder(NamedElectionsNode<Election> node, String name) {
         this.node = node;
         this.name = name;
+        callbacks.service = node.shared.service;
+        callbacks.firstRequests.addAll(node.shared.firstRequests);
         ElectionConfig config = node.config();
         this.priority = config.roster().member(config.self()).priority();
         this.preemption = config.preemption();

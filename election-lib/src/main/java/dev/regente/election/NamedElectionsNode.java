@@ -1,7 +1,7 @@
 package dev.regente.election;
 
-import dev.regente.election.eligibility.EligibilityWatch;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.loop.ReplacementAdvice;
 import dev.regente.election.runtime.NamedElectionHost;
 import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.storage.StorageException;
@@ -15,7 +15,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node that takes part in many elections at once, each with its own name. The elections share one network channel and
@@ -29,14 +28,14 @@ final class NamedElectionsNode<E> extends Node {
 
     private record OpenElection<E>(LocalElection election, E handle) {}
 
-    private final EligibilityWatch.@Nullable Check sharedCheck;
+    /** The settings of the node's builder that apply to all elections: eligibility, service and first requests. */
+    final Callbacks shared;
     /** The open elections by name. Guarded by the monitor. */
     private final Map<String, OpenElection<E>> open = new TreeMap<>();
 
-    NamedElectionsNode(
-            ElectionConfig config, EligibilityWatch.@Nullable Check sharedCheck, Consumer<BooleanSupplier> warmUp) {
+    NamedElectionsNode(ElectionConfig config, Callbacks shared, Consumer<BooleanSupplier> warmUp) {
         super(config, "node", warmUp);
-        this.sharedCheck = sharedCheck;
+        this.shared = shared;
     }
 
     @Override
@@ -59,17 +58,29 @@ final class NamedElectionsNode<E> extends Node {
 
     @Override
     void prepare(Generation next) throws StorageException, MeshException {
+        if (next.storage.hasStore(ElectionDriver.TERM_STORE) && !next.storage.hasStore(SHARED)) {
+            ElectionDriver.LOG.warn(
+                    "{}: this data directory was used with build(), and now with buildNode(). The tokens of each named"
+                            + " election start again at 1, so a guard that has seen the earlier tokens refuses them:"
+                            + " give each election a new guard, or raise its tokens with ElectionRequest.TermFloor",
+                    next.config.self());
+        }
         next.storage.openTable(SHARED);
         MeshConfig network = new NetworkSettings(next.config)
-                .createMeshConfig(next.storage.identity(), true, Map.of(SHARED, "many"), null);
+                .createMeshConfig(next.storage.identity(), true, Map.of(SHARED, "many"), shared.service);
         next.listen(
                 network,
                 List.of(),
                 new NodeLoop.SharedChannelSettings(
                         SHARED, next.config.heartbeat().toNanos()));
-        if (sharedCheck != null) {
-            next.addSharedCheck(sharedCheck);
+        if (shared.check != null) {
+            next.addSharedCheck(shared.check);
         }
+    }
+
+    @Override
+    String adaptAdvice(String message) {
+        return ReplacementAdvice.forNamedElections(message);
     }
 
     @Override
@@ -87,7 +98,7 @@ final class NamedElectionsNode<E> extends Node {
             String profile = new NetworkSettings(driver.config).formatProfile(null);
             NamedElectionHost host = generation.loop.createElection(driver.setup, profile);
             generation.bindElection(election, driver, host, self + " in '" + election.name + "'");
-            generation.loop.openElection(host, driver::startChecks);
+            generation.loop.openElection(host, driver::onOpened);
         } catch (StorageException e) {
             throw new IllegalStateException(e.getMessage(), e);
         }

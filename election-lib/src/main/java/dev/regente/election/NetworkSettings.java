@@ -8,6 +8,7 @@ import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.security.TlsFiles;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshConfig;
+import dev.regente.election.wire.LeaseTimes;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ record NetworkSettings(ElectionConfig config) {
                 identity,
                 new SecureRandom().nextLong(),
                 all,
-                formatProfile(service),
+                formatProfile(service) + formatLeaseTimes(),
                 List.of(),
                 // Candidates that use a lease store also authenticate each other with a shared key.
                 config.insecure()
@@ -54,9 +55,16 @@ record NetworkSettings(ElectionConfig config) {
                 MeshConfig.Times.forRoundTrip(config.timeout().toNanos()));
     }
 
+    private String formatLeaseTimes() {
+        if (config.leaseStore() != null || config.safety() != Safety.LEASED) {
+            return "";
+        }
+        return " " + new LeaseTimes(config.heartbeat().toNanos(), config.lease().toNanos(), config.driftPpm()).format();
+    }
+
     /**
      * Returns the settings that must be equal on all nodes. A peer with other values is refused, with a message that
-     * names them.
+     * names them. The lease and the drift bound may differ between nodes that state their {@link LeaseTimes}.
      */
     Map<String, String> collectSharedSettings() {
         Map<String, String> facts = new TreeMap<>();

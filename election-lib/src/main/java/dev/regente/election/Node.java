@@ -209,13 +209,20 @@ abstract class Node implements Generation.Owner {
             prepare(next);
             runs = startUnlessStopping(next);
             return runs;
-        } catch (StorageException | MeshException | RegistrationException e) {
+        } catch (StorageException e) {
+            throw new ElectionStartException(adaptAdvice(e.getMessage()), e);
+        } catch (MeshException | RegistrationException e) {
             throw new ElectionStartException(e);
         } finally {
             if (!runs) {
                 next.abandon();
             }
         }
+    }
+
+    /** Returns a message on a damaged data directory with the remedy that works for this kind of node. */
+    String adaptAdvice(String message) {
+        return message;
     }
 
     private synchronized boolean startUnlessStopping(Generation next) {

@@ -26,7 +26,7 @@ final class PeerSettings {
         for (String entry : list.split(",", -1)) {
             int equals = entry.indexOf('=');
             String number = equals < 0 ? "" : entry.substring(0, equals).strip();
-            if (!number.matches("[1-9][0-9]{0,8}")) {
+            if (!number.matches("0|[1-9][0-9]{0,8}")) {
                 throw new IllegalArgumentException("'" + entry.strip()
                         + "' is not a peer like 1=127.0.0.1:7101 (several are separated by commas)");
             }
@@ -62,6 +62,10 @@ final class PeerSettings {
     }
 
     void add(int id, String address, Role role, int priority) {
+        checkArgument(
+                id != 0,
+                "the peers list a node 0, but node ids begin at 1. For the pods of a StatefulSet, add 1 to each ordinal:"
+                        + " 1=orders-0.orders:7101,2=orders-1.orders:7101");
         Address.parse(address);
         checkArgument(
                 members.put(id, new Member(address, role.toRosterRole(), priority)) == null,

@@ -115,9 +115,14 @@ class ConfigRefusalsTest {
                         b -> b.bind("0.0.0.0:70000")));
     }
 
+    private static final String NO_NODE_ZERO = "the peers list a node 0, but node ids begin at 1. For the pods of a"
+            + " StatefulSet, add 1 to each ordinal: 1=orders-0.orders:7101,2=orders-1.orders:7101";
+
     private static Stream<Row> peers() {
         return Stream.of(
                 row("the id of this node must be 1 or more, not 0", b -> b.node(0)),
+                row(NO_NODE_ZERO, b -> named("orders").peers("0=a:1,1=b:1")),
+                row(NO_NODE_ZERO, b -> named("orders").peers(Map.of(0, "a:1"))),
                 row("node 7 is not among the peers [1, 2, 3]: list this node too", b -> b.node(7)),
                 row("node 1 is listed twice", b -> b.peers("1=127.0.0.1:9")),
                 row("node 2 is listed twice", b -> named("orders").peers("1=a:1,2=b:1,2=c:1")),

@@ -105,7 +105,7 @@ class ElectionBuilderTest {
                 "''|'' is not a peer",
                 "1=127.0.0.1:7101,|'' is not a peer",
                 "x=127.0.0.1:7101|'x=127.0.0.1:7101' is not a peer",
-                "0=127.0.0.1:7101|is not a peer",
+                "0=127.0.0.1:7101|node ids begin at 1",
                 "1=127.0.0.1|'127.0.0.1' is not an address like 127.0.0.1:7101",
                 "1=127.0.0.1:99999|the port is a number from 1 to 65535",
                 "1=a:1,1=b:2|node 1 is listed twice",

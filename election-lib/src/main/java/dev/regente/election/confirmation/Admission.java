@@ -164,6 +164,14 @@ final class Admission {
                 + " knew another one";
     }
 
+    /** Returns the voters whose answers would admit this disk; empty if it is admitted, or needs an operator. */
+    List<NodeId> findAwaitedVoters() {
+        if (!isNonVoting() || (!replacing && !knowAnotherDisk.isEmpty())) {
+            return List.of();
+        }
+        return listOtherVotersExcept(replacing ? accepted.keySet() : knowThisDisk);
+    }
+
     /** Suspends voting because of {@code problem}. An empty string resumes voting. */
     void setDiskProblem(String problem) {
         diskProblem = problem;

@@ -21,6 +21,7 @@ import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.Stagger;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,21 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     /** Creates a kernel without some rules, for tests and labs that show what each rule is for. */
     public ElectionKernel(
             ElectionSettings settings, Function<Nominator.Confirmation, Nominator> algorithm, Set<Rule> removed) {
-        node = new LocalNode(settings, removed);
+        this(settings, algorithm, removed, false);
+    }
+
+    /**
+     * Creates a kernel for a simulation.
+     *
+     * @param statesLease whether the kernel adds its lease to each acknowledgement. Simulated nodes with different leases
+     *     need that, because their connections have no greetings; see {@link ElectionMessage.AckWithLease}
+     */
+    public ElectionKernel(
+            ElectionSettings settings,
+            Function<Nominator.Confirmation, Nominator> algorithm,
+            Set<Rule> removed,
+            boolean statesLease) {
+        node = new LocalNode(settings, removed, statesLease);
         outbox = new Outbox(node);
         voter = new Voter(node, outbox);
         peers = new Peers(node, voter, outbox);
@@ -162,6 +177,11 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         boolean isKnown =
                 node.isStarted() || (node.boot() > 0 && !node.otherVoters().isEmpty());
         return isKnown ? admission.findNonVotingReason() : null;
+    }
+
+    /** Returns the voters from which this node must hear before it may vote; empty if their answers are not the obstacle. */
+    public List<NodeId> findVotersAwaitedForAdmission() {
+        return admission.findAwaitedVoters();
     }
 
     /** Returns why this node may not be a candidate, or null if it may. */
@@ -340,7 +360,12 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
                 roles.candidate.onOwnVoteDurable(step.term());
                 roles.countVotes();
             }
-            case OWN_ACK -> roles.handleAck(node.self(), step.term(), step.stampNanos());
+            case OWN_ACK ->
+                roles.handleAck(
+                        node.self(),
+                        step.term(),
+                        step.stampNanos(),
+                        node.settings().times());
             case REPLY -> Invariant.check(false, "replies-are-sent-by-the-outbox", step);
         }
     }

@@ -6,6 +6,7 @@ import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.Release;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionNotice.Reason;
+import dev.regente.election.protocol.ElectionSettings.Times;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 import java.util.Arrays;
@@ -52,6 +53,8 @@ final class Leader {
 
     /** For each voter, the send time of the newest heartbeat that it has acknowledged. */
     private final TreeMap<NodeId, Long> acks = new TreeMap<>();
+    /** The lease that an entry of {@link #acks} gives, if it is shorter than this node's own. */
+    private final TreeMap<NodeId, Long> shorterLeases = new TreeMap<>();
     /** For each voter, the time since which it has acknowledged heartbeats without a gap of a whole timeout. */
     private final TreeMap<NodeId, Long> followingSince = new TreeMap<>();
     /** The node that gets the leadership once the application has finished its work, or null. */
@@ -132,9 +135,10 @@ final class Leader {
         release = previousRelease;
         followingSince.keySet().removeIf(each -> token == 0 || !hasRecentAck(each));
         acks.clear();
+        shorterLeases.clear();
         votersInHigherTerm.clear();
         if (!node.enforces(Rule.ACKS_BEFORE_ACTIVE)) {
-            activateLeadTerm(node.now() + leaseDurationNanos());
+            activateLeadTerm(node.now() + leaseDurationNanos(), leaseDurationNanos());
         }
         sendHeartbeats();
     }
@@ -167,9 +171,10 @@ final class Leader {
     /**
      * Counts an acknowledgement (R3, R4).
      *
+     * @param times this node's times, limited by the voter's lease and drift bound
      * @return whether the lead term became active
      */
-    boolean handleAck(NodeId from, long term, long stampNanos) {
+    boolean handleAck(NodeId from, long term, long stampNanos, Times times) {
         if (term != leadTerm) {
             return handleEarlierAck(from, term, stampNanos);
         }
@@ -182,7 +187,16 @@ final class Leader {
             followingSince.remove(from);
         }
         followingSince.putIfAbsent(from, node.now());
-        acks.merge(from, stamp, (a, b) -> a - b > 0 ? a : b);
+        Long newest = acks.get(from);
+        if (newest == null || stamp - newest >= 0) {
+            acks.put(from, stamp);
+            long lease = node.enforces(Rule.SHORTER_LEASE) ? leaseDurationNanos(times) : leaseDurationNanos();
+            if (lease < leaseDurationNanos()) {
+                shorterLeases.put(from, lease);
+            } else {
+                shorterLeases.remove(from);
+            }
+        }
         return updateLeaseFromAcks();
     }
 
@@ -202,7 +216,7 @@ final class Leader {
         leadTerm = term;
         ended = false;
         earlierTerm = 0;
-        activateLeadTerm(until);
+        activateLeadTerm(until, leaseDurationNanos());
         return true;
     }
 
@@ -232,6 +246,7 @@ final class Leader {
     /** Discards the acknowledgements of a peer whose data directory was replaced (rule R13). */
     void discardAcks(NodeId id) {
         acks.remove(id);
+        shorterLeases.remove(id);
         followingSince.remove(id);
         votersInHigherTerm.remove(id);
     }
@@ -239,8 +254,8 @@ final class Leader {
     // ------------------------------------------------------------------ the lease
 
     /**
-     * Extends the leadership until one lease after the send time of the newest heartbeat that a majority has
-     * acknowledged (rule R4).
+     * Extends the leadership for as long as the acknowledgements of a majority last. Each lasts for one lease after the
+     * send time of its heartbeat (rule R4).
      *
      * @return whether the lead term became active
      */
@@ -249,46 +264,62 @@ final class Leader {
             return false;
         }
         long now = node.now();
-        // Compare ages instead of timestamps, so that an overflow of the clock does no harm. After sorting, the newest
-        // heartbeat comes first.
-        long[] ages = new long[acks.size()];
+        long ownLease = leaseDurationNanos();
+        // Compare remaining times instead of timestamps, so that an overflow of the clock does no harm.
+        long[] remaining = new long[acks.size()];
         int counted = 0;
         for (Map.Entry<NodeId, Long> ack : acks.entrySet()) {
             if (peers.isCountable(ack.getKey())) {
-                ages[counted++] = now - ack.getValue();
+                remaining[counted++] = shorterLeases.getOrDefault(ack.getKey(), ownLease) - (now - ack.getValue());
             }
         }
         if (counted < node.quorum()) {
             return false;
         }
-        Arrays.sort(ages, 0, counted);
+        Arrays.sort(remaining, 0, counted);
         int position = node.enforces(Rule.QTH_NEWEST_STAMP) ? node.quorum() : 1;
-        long until = now - ages[position - 1] + leaseDurationNanos();
+        long until = now + remaining[counted - position];
         if (until - now <= 0) {
             return false;
         }
         if (token != leadTerm) {
-            activateLeadTerm(until);
+            activateLeadTerm(until, findLeaseThatEndsAt(until));
             return true;
         }
         // Never extend an expired lease: the application may have seen it expire, and LEAD_END is about to fire.
         boolean isOver = isLeaseExpired() && node.enforces(Rule.ENDED_LEAD_STAYS_ENDED);
         if (until - leadEndNanos > 0 && !isOver) {
-            extendLease(until);
+            extendLease(until, findLeaseThatEndsAt(until));
         }
         return false;
     }
 
+    /** Returns the whole length of the acknowledged lease that ends at {@code until}. */
+    private long findLeaseThatEndsAt(long until) {
+        for (Map.Entry<NodeId, Long> shorter : shorterLeases.entrySet()) {
+            if (acks.get(shorter.getKey()) + shorter.getValue() == until) {
+                return shorter.getValue();
+            }
+        }
+        return leaseDurationNanos();
+    }
+
     private long leaseDurationNanos() {
-        boolean isFullLease = node.settings().isLeased() && !node.enforces(Rule.DRIFT_OFF_THE_LEASE);
-        return isFullLease ? node.settings().barrierNanos() : node.settings().leadershipValidityNanos();
+        return leaseDurationNanos(node.settings().times());
+    }
+
+    private long leaseDurationNanos(Times times) {
+        if (!node.settings().isLeased()) {
+            return node.settings().leadershipValidityNanos();
+        }
+        return node.enforces(Rule.DRIFT_OFF_THE_LEASE) ? times.ownLeaseNanos() : times.leaseNanos();
     }
 
     /**
      * Makes the lead term active, with a lease that ends at {@code until}, and tells the application that it is
      * elected.
      */
-    private void activateLeadTerm(long until) {
+    private void activateLeadTerm(long until, long leaseNanos) {
         if (token > 0) {
             node.publish(new ElectionNotice.Revoked(token, Reason.RENEWED));
         } else {
@@ -299,16 +330,16 @@ final class Leader {
         release = null;
         handOffTarget = null;
         // LeadUntil is published before Elected, so that isLeader() is true for a listener of Elected.
-        extendLease(until);
+        extendLease(until, leaseNanos);
         node.publish(new ElectionNotice.Elected(token));
     }
 
-    private void extendLease(long until) {
+    private void extendLease(long until, long leaseNanos) {
         leadEndNanos = until;
         node.publish(new ElectionNotice.LeadUntil(token, until));
         long left = until - node.now();
         node.startTimer(LEAD_END, left);
-        node.startTimer(AT_RISK, Math.max(1, left - leaseDurationNanos() / 3));
+        node.startTimer(AT_RISK, Math.max(1, left - leaseNanos / 3));
     }
 
     void warnOfLeaseEnd() {
@@ -393,5 +424,11 @@ final class Leader {
         state.nodes("strays", votersInHigherTerm);
         state.byNode("followingSince", "at", "stampNanos", followingSince);
         state.byNode("acks", "at", "stampNanos", acks);
+        // This field is saved only if it is not empty, so that the hashes of recorded simulations do not change.
+        if (state.optional("shorterLeases", !shorterLeases.isEmpty())) {
+            state.byNode("shorterLeases", "of", "leaseNanos", shorterLeases);
+        } else {
+            shorterLeases.clear();
+        }
     }
 }

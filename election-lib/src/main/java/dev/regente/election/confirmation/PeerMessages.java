@@ -139,7 +139,7 @@ final class PeerMessages {
                 roles.members.recordAck(from, ack.term(), message.configuration());
             }
             if (newer >= 0 || !refuseIfOlderConfiguration(from, message.boot(), body)) {
-                dispatchByType(from, message.boot(), body);
+                dispatchByType(from, message);
             }
         }
     }
@@ -186,12 +186,18 @@ final class PeerMessages {
         return false;
     }
 
-    private void dispatchByType(NodeId from, int boot, Body body) {
+    private void dispatchByType(NodeId from, ElectionMessage message) {
+        int boot = message.boot();
+        Body body = message.body();
         if (body instanceof Heartbeat beat) {
             handleHeartbeat(from, boot, beat);
         } else if (body instanceof HeartbeatAck ack) {
             transfers.setEligible(from, ack.mayLead());
-            roles.handleAck(from, ack.term(), ack.stampNanos());
+            roles.handleAck(
+                    from,
+                    ack.term(),
+                    ack.stampNanos(),
+                    message.limitBySenderLease(node.settings().times()));
         } else if (body instanceof HeartbeatNack nack) {
             handleHeartbeatNack(from, nack);
         } else if (body instanceof PreCheck preVote) {

@@ -12,6 +12,7 @@ import dev.regente.election.protocol.ElectionMessage.Release;
 import dev.regente.election.protocol.ElectionMessage.Resigned;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionNotice.Reason;
+import dev.regente.election.protocol.ElectionSettings.Times;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.Rule;
@@ -398,8 +399,8 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    void handleAck(NodeId from, long term, long stampNanos) {
-        if (leader.handleAck(from, term, stampNanos)) {
+    void handleAck(NodeId from, long term, long stampNanos, Times times) {
+        if (leader.handleAck(from, term, stampNanos, times)) {
             handleActivation();
         }
     }

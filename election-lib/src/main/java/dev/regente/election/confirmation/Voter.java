@@ -120,11 +120,14 @@ final class Voter {
         return barsAll ? Math.max(0, barrierUntilNanos - nowNanos) : 0;
     }
 
+    /** Starts a barrier. One that runs longer keeps its end: it may stand for a longer lease before a restart (R5). */
     private void startBarrier(NodeId leader, long term, long nanos) {
+        boolean keepsEnd =
+                hasBarrier && barrierUntilNanos - node.now() > nanos && node.enforces(Rule.BARRIER_NEVER_SHORTENED);
         hasBarrier = true;
         barrierLeader = leader;
         barrierTerm = term;
-        barrierUntilNanos = node.now() + nanos;
+        barrierUntilNanos = keepsEnd ? barrierUntilNanos : node.now() + nanos;
     }
 
     /** Returns how long a barrier still prevents this voter from supporting the given node; 0 if none does. */
@@ -359,8 +362,9 @@ final class Voter {
      */
     void admitWithVotesAboveTerm(long term, long leaseNanos) {
         Kind kind = record.disk().returned() ? Kind.UP_TO_DATE : Kind.REPLACED;
-        record = record.asReplacementOfLostDisk(Math.max(term, promisedTerm()), leaseNanos);
-        startQuarantine(leaseNanos, null);
+        long longest = Math.max(leaseNanos, longestBarrierNanos());
+        record = record.asReplacementOfLostDisk(Math.max(term, promisedTerm()), longest);
+        startQuarantine(longest, null);
         outbox.write(record, FollowUp.ofStep(kind, 0, 0));
     }
 

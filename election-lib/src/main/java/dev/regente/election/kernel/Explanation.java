@@ -48,6 +48,11 @@ public record Explanation(String key, List<Detail> details) {
      * directory.
      */
     public static final String NOTHING_TO_REPLACE = "nothing-to-replace";
+    /**
+     * The name of a detail of a named election that waits for other voters to open it. The detail lists these voters,
+     * which are connected. Such an election does not make the node unready.
+     */
+    public static final String NOT_OPEN_ON = "notOpenOn";
 
     /** One named value. If the value is a duration, the name ends in its unit, as in {@code remainingMillis}. */
     public record Detail(String name, String value) {

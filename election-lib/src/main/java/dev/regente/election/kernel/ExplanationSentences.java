@@ -46,6 +46,8 @@ final class ExplanationSentences {
         addIfPresent(sentences, "It cannot be elected again: ", describeReason(getDetail("mayNotLeadAgain")));
         addIfPresent(sentences, "It is not a candidate: ", describeReason(getDetail("mayNotLead")));
         addIfPresent(sentences, "It is not a candidate yet: ", getDetail("waits"));
+        addIfPresent(sentences, "This election waits to be opened on ", formatNodeDetail(Explanation.NOT_OPEN_ON));
+        addIfPresent(sentences, "Waiting to be opened on other nodes: ", getDetail("notOpenElsewhere"));
         addIfPresent(sentences, "Unavailable: ", describeMissingPeers());
         addIfPresent(sentences, "", getDetail("tooSlow"));
         addIfPresent(sentences, "", getDetail("clocks"));

@@ -68,6 +68,7 @@ public final class MemberClient {
         Set<String> asked = new HashSet<>();
         Deque<NodeId> nodes = new ArrayDeque<>(addresses.keySet());
         Optional.ofNullable(lastLeader).ifPresent(nodes::addFirst);
+        Set<MemberAnswer> refusals = new HashSet<>();
         Listing best = null;
         while (!nodes.isEmpty()) {
             NodeId node = nodes.remove();
@@ -95,10 +96,16 @@ public final class MemberClient {
                 nodes.addAll(outside.addresses().keySet());
                 problems.append("; " + place + ": it is not a member");
             } else {
+                if (answer instanceof Refused) {
+                    refusals.add(answer);
+                }
                 problems.append("; " + place + ": " + extractReason(answer));
             }
         }
         lastLeader = null;
+        if (best == null && refusals.size() == 1) {
+            return refusals.iterator().next();
+        }
         return best == null ? new Refused("no node answers" + problems) : best;
     }
 

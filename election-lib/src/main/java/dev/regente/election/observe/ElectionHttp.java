@@ -208,7 +208,10 @@ public final class ElectionHttp implements AutoCloseable {
                 .flatMap(each -> Health.whyNotReady(each).stream())
                 .findFirst()
                 .map(why -> new Answer(503, TEXT, prefix + why + "\n"))
-                .orElse(new Answer(200, TEXT, "a leader is known\n"));
+                .orElse(new Answer(
+                        200,
+                        TEXT,
+                        namesElections ? prefix + "They wait to be opened on other nodes.\n" : "a leader is known\n"));
     }
 
     private static Answer answerToken(Election election) {

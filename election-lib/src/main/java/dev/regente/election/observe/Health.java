@@ -32,11 +32,18 @@ public final class Health {
 
     /**
      * Checks readiness. Returns empty if this node is ready. Otherwise returns a sentence with the reason: the node
-     * cannot vote, knows no leader or is not live, or a callback of the application is stuck.
+     * cannot vote, knows no leader or is not live, or a callback of the application is stuck. A named election that only
+     * {@linkplain Explanation#NOT_OPEN_ON waits for other nodes to open it} needs neither a vote nor a leader, so that a
+     * rolling deployment can add and remove elections.
      */
     public static Optional<String> whyNotReady(Election election) {
         Explanation state = election.explain();
         boolean knowsLeader = election.leadership().leader().isPresent();
+        if (state.detail(Explanation.NOT_OPEN_ON).isPresent()
+                && !NOT_ALIVE.contains(state.key())
+                && state.detail("callbackStuck").isEmpty()) {
+            return Optional.empty();
+        }
         if (NOT_ALIVE.contains(state.key())
                 || (!knowsLeader && state.key().equals(Explanation.NO_LEADER))
                 || state.detail(Explanation.NON_VOTING).isPresent()

@@ -39,9 +39,29 @@ public record ElectionMessage(long identity, int boot, Body content) {
         }
     }
 
-    /** Returns the content without the {@link Marked} wrapper. */
+    /** Returns the content without the wrappers {@link Marked} and {@link AckWithLease}. */
     public Body body() {
+        Body unmarked = unmarked();
+        return unmarked instanceof AckWithLease it ? it.ack() : unmarked;
+    }
+
+    private Body unmarked() {
         return content instanceof Marked marked ? marked.body() : content;
+    }
+
+    /** Returns this message with the lease of its sender, if it is an acknowledgement; otherwise unchanged. */
+    public ElectionMessage withSenderLease(long leaseNanos, long driftPpm) {
+        if (!(body() instanceof HeartbeatAck ack)) {
+            return this;
+        }
+        Body stated = new AckWithLease(ack, leaseNanos, driftPpm);
+        return new ElectionMessage(
+                identity, boot, content instanceof Marked ? new Marked(configuration(), stated) : stated);
+    }
+
+    /** Returns the times with which a leader that has {@code own} may count this acknowledgement (rule R4). */
+    public ElectionSettings.Times limitBySenderLease(ElectionSettings.Times own) {
+        return unmarked() instanceof AckWithLease it ? own.limitedBy(it.leaseNanos(), it.driftPpm()) : own;
     }
 
     /** Returns the configuration that the sender has stored (rule R14). */
@@ -84,6 +104,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
     static {
         TYPES.put(Greeting.class, "GREETING");
         TYPES.put(HeartbeatAck.class, "ACK");
+        TYPES.put(AckWithLease.class, "ACK");
         TYPES.put(HeartbeatNack.class, "NACK");
         TYPES.put(PreCheck.class, "PRECHECK");
         TYPES.put(PreCheckAnswer.class, "PRECHECK-ANSWER");
@@ -182,6 +203,12 @@ public record ElectionMessage(long identity, int boot, Body content) {
      * @param mayLead whether the voter could take over the leadership
      */
     public record HeartbeatAck(int toBoot, long term, long stampNanos, boolean mayLead) implements VoterAnswer {}
+
+    /**
+     * Wraps the acknowledgement of a voter whose lease or drift bound may differ from the leader's (rule R4). It is not
+     * sent over TCP: the receiving host adds it from the greeting of the connection on which the acknowledgement came.
+     */
+    public record AckWithLease(HeartbeatAck ack, long leaseNanos, long driftPpm) implements Body {}
 
     /**
      * A voter's refusal of a heartbeat, because it has voted in a higher term (rule R12), or has a barrier for another

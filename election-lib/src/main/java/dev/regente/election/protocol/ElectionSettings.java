@@ -38,8 +38,8 @@ public record ElectionSettings(
      *
      * @param heartbeatNanos the time between two heartbeats of a leader
      * @param timeoutNanos how long a leader may be silent before it is suspected
-     * @param leaseNanos how long a voter supports the leader that it acknowledged (D in rule R4); equal on all voters,
-     *     and used only at {@link SafetyLevel#LEASED}
+     * @param leaseNanos how long a voter supports the leader that it acknowledged (D in rule R4); used only at
+     *     {@link SafetyLevel#LEASED}
      * @param driftPpm how much faster or slower than real time a clock may run, in parts per million (rho in rule R4)
      * @param marginNanos a fixed safety margin, subtracted from the leader's lease in addition to the drift
      */
@@ -53,6 +53,16 @@ public record ElectionSettings(
          */
         public long ownLeaseNanos() {
             return leaseNanos / (1_000_000 + driftPpm) * (1_000_000 - driftPpm) - marginNanos;
+        }
+
+        /** Returns these times with the shorter of both leases and the larger of both drift bounds (rule R4). */
+        public Times limitedBy(long otherLeaseNanos, long otherDriftPpm) {
+            return new Times(
+                    heartbeatNanos,
+                    timeoutNanos,
+                    Math.min(leaseNanos, otherLeaseNanos),
+                    Math.max(driftPpm, otherDriftPpm),
+                    marginNanos);
         }
     }
 

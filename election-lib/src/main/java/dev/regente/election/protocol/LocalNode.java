@@ -24,6 +24,7 @@ public final class LocalNode {
     private final ElectionSettings settings;
     private final NodeId self;
     private final Set<Rule> removed;
+    private final boolean statesLease;
     private List<NodeId> others;
     private List<NodeId> otherVoters;
     private int quorum;
@@ -41,6 +42,12 @@ public final class LocalNode {
 
     /** Creates a node that enforces all rules except those in {@code removed}. */
     public LocalNode(ElectionSettings settings, Set<Rule> removed) {
+        this(settings, removed, false);
+    }
+
+    /** Creates a node that adds its lease to each acknowledgement if {@code statesLease} is true. */
+    public LocalNode(ElectionSettings settings, Set<Rule> removed, boolean statesLease) {
+        this.statesLease = statesLease;
         this.settings = settings;
         this.self = settings.self();
         this.removed = EnumSet.noneOf(Rule.class);
@@ -192,7 +199,10 @@ public final class LocalNode {
     /** Sends a message to a peer. */
     public void send(NodeId to, ElectionMessage.Body body) {
         boolean isFirst = stored.equals(Configuration.Id.FIRST);
-        host.send(to, new ElectionMessage(identity, boot, isFirst ? body : new ElectionMessage.Marked(stored, body)));
+        ElectionMessage message =
+                new ElectionMessage(identity, boot, isFirst ? body : new ElectionMessage.Marked(stored, body));
+        ElectionSettings.Times times = settings.times();
+        host.send(to, statesLease ? message.withSenderLease(times.leaseNanos(), times.driftPpm()) : message);
     }
 
     /** Sends a message to all other nodes. */

@@ -48,8 +48,15 @@ public enum Rule {
     QTH_NEWEST_STAMP(4),
     /** R4: the leader's lease is shorter than the barriers, by the drift of the clocks and by a fixed safety margin. */
     DRIFT_OFF_THE_LEASE(4),
+    /**
+     * R4: an acknowledgement counts with the shorter of the leader's and the voter's lease, and with the larger of their
+     * drift bounds.
+     */
+    SHORTER_LEASE(4),
     /** R5: a restarted voter waits for the end of any barrier that may have been running before the restart. */
     QUARANTINE(5),
+    /** R5: only a release shortens a running barrier or quarantine, even if the voter's lease is shorter now. */
+    BARRIER_NEVER_SHORTENED(5),
     /**
      * R6: whether a node leads is computed from the clock at each query, instead of being read from a flag that a timer
      * clears.

@@ -176,7 +176,13 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         if (message instanceof ElectionMessage election && election.body() instanceof ElectionMessage.Heartbeat beat) {
             node.watch.onHeartbeat(from, beat.stampNanos());
         }
-        deliverEvent(new Event.Received<>(from, message));
+        receive(from, message);
+    }
+
+    @SuppressWarnings("unchecked") // it delivers a message of the type that it gets
+    void receive(NodeId from, M message) {
+        deliverEvent(new Event.Received<>(
+                from, message instanceof ElectionMessage it ? (M) node.addSenderLease(from, it) : message));
     }
 
     private void warnOfMalformed(NodeId from, String reason) {

@@ -19,6 +19,9 @@ import java.util.TreeSet;
  * SharedChannel}, which is a single stream of messages to each peer.
  */
 public final class NamedElectionHost extends KernelHost<ElectionMessage> {
+    /** The state of the link to a peer that is connected, but has not opened this election. */
+    public static final String NOT_OPEN = "connected, but the election is not open there";
+
     private final SharedChannel channel;
     private final String profile;
     private int number;
@@ -88,9 +91,10 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     @Override
     public Map<NodeId, String> describeLinks() {
         Map<NodeId, String> states = new TreeMap<>(super.describeLinks());
-        states.replaceAll((peer, state) -> node.mesh.isConnected(peer) && channel.isOpen(this) && !isLinked(peer)
-                ? "connected, but the election is not open there"
-                : state);
+        states.replaceAll(
+                (peer, state) -> node.mesh.isConnected(peer) && channel.isOpen(this) && !channel.isOpenOn(peer, name())
+                        ? NOT_OPEN
+                        : state);
         return states;
     }
 

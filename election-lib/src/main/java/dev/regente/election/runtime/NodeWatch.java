@@ -11,6 +11,7 @@ import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
+import dev.regente.election.loop.ReplacementAdvice;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.tcp.MeshConfig;
@@ -218,7 +219,8 @@ final class NodeWatch implements LeaderLog.NodeStateView {
         for (KernelHost<?> host : node.hosts()) {
             ElectionKernel election = host.setup().election();
             if (election != null && election.findNonVotingReason() != null) {
-                return LogPhrases.describeNonVotingReason(election.findNonVotingReason());
+                String reason = LogPhrases.describeNonVotingReason(election.findNonVotingReason());
+                return node.shared == null ? reason : ReplacementAdvice.forNamedElections(reason);
             }
         }
         return null;

@@ -4,13 +4,17 @@ import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.loop.EventLoop;
+import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.tcp.Mesh;
 import dev.regente.election.tcp.MeshConfig;
+import dev.regente.election.wire.LeaseTimes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +53,8 @@ final class RunningNode implements Mesh.Listener {
     private final Consumer<String> onBroken;
     /** The kernels with a channel of their own. The index is the channel number minus 1. */
     private final List<KernelHost<?>> hosts = new ArrayList<>();
+    /** The times of the peers whose lease or drift bound differed from this node's when they last connected. */
+    private final Map<NodeId, LeaseTimes> otherLeases = new HashMap<>();
 
     /**
      * Creates the hosts of the kernels, and starts nothing.
@@ -143,6 +149,19 @@ final class RunningNode implements Mesh.Listener {
 
     // --- the network
 
+    /** Adds the sender's lease to an acknowledgement, if the greeting of its connection stated another one. */
+    ElectionMessage addSenderLease(NodeId from, ElectionMessage message) {
+        LeaseTimes theirs = otherLeases.get(from);
+        return theirs == null ? message : message.withSenderLease(theirs.leaseNanos(), theirs.driftPpm());
+    }
+
+    private void recordLease(NodeId peer, String profile) {
+        otherLeases.remove(peer);
+        LeaseTimes.parse(config.profile())
+                .flatMap(own -> LeaseTimes.parse(profile).filter(theirs -> !theirs.hasSameLeaseAs(own)))
+                .ifPresent(theirs -> otherLeases.put(peer, theirs));
+    }
+
     @Override
     public void onCloneDetected(NodeId toldBy) {
         List.copyOf(hosts()).forEach(host -> host.setup().listener().onCloneDetected(toldBy));
@@ -203,13 +222,14 @@ final class RunningNode implements Mesh.Listener {
     @Override
     public void onLinkUp(NodeId peer, String profile) {
         if (isRunning()) {
+            recordLease(peer, profile);
             // Compare clocks first, so that this node knows whether its clock is wrong before the peer's vote can make
             // it the leader.
             watch.onLinkUp(peer);
             hosts.forEach(host -> host.setup().listener().onPeerConnected(peer, profile));
             hosts.forEach(host -> host.onLinkUp(peer));
             if (shared != null) {
-                shared.onLinkUp(peer);
+                shared.onLinkUp(peer, profile);
             }
         }
     }
@@ -221,6 +241,10 @@ final class RunningNode implements Mesh.Listener {
             if (!answer.isEmpty()) {
                 return answer;
             }
+        }
+        if (shared != null && config.facts().containsKey("voters")) {
+            return "refused the members of a cluster with named elections (buildNode()) are fixed by its list of peers: to"
+                    + " change them, stop all nodes, and start them with the new list";
         }
         return "refused " + self + " does not support this admin request, or is shutting down";
     }

@@ -1,6 +1,5 @@
 package dev.regente.election.runtime;
 
-import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionMessage;
@@ -54,6 +53,12 @@ final class SharedChannel implements Mesh.Receiver {
 
     boolean isOpen(NamedElectionHost election) {
         return elections.get(election.name()) == election;
+    }
+
+    /** Returns whether a connected peer has announced this election, even if it has not started on this node yet. */
+    boolean isOpenOn(NodeId peer, String election) {
+        Connection connection = connections.get(peer);
+        return connection != null && connection.opened.containsKey(election);
     }
 
     Collection<NamedElectionHost> elections() {
@@ -116,10 +121,11 @@ final class SharedChannel implements Mesh.Receiver {
 
     // --- the network
 
-    void onLinkUp(NodeId peer) {
+    void onLinkUp(NodeId peer, String profile) {
         // Peers may join while the node runs.
         Connection connection = connections.computeIfAbsent(peer, Connection::new);
         connection.reset(true);
+        connection.nodeProfile = profile;
         elections.values().stream().filter(NamedElectionHost::isStarted).forEach(connection::announceElection);
     }
 
@@ -188,6 +194,9 @@ final class SharedChannel implements Mesh.Receiver {
     private final class Connection implements BundleReader.Listener {
         private final NodeId peer;
         private boolean up;
+        /** The profile of the peer's greeting, which has the service that it advertises for all its elections. */
+        private String nodeProfile = "";
+
         private BundleWriter out = new BundleWriter();
         private BundleReader in = new BundleReader();
 
@@ -221,7 +230,8 @@ final class SharedChannel implements Mesh.Receiver {
             Opened peerElection = opened.get(host.name());
             if (peerElection != null) {
                 byNumber.put(peerElection.number(), host);
-                host.onLinkUp(peer, peerElection.profile());
+                // The role and priority come first, so those of the election apply.
+                host.onLinkUp(peer, peerElection.profile() + " " + nodeProfile);
             }
         }
 
@@ -262,7 +272,7 @@ final class SharedChannel implements Mesh.Receiver {
         public void onMessage(int number, ElectionMessage message) {
             NamedElectionHost host = byNumber.get(number);
             if (host != null) {
-                host.deliverEvent(new Event.Received<>(peer, message));
+                host.receive(peer, message);
             }
         }
     }

@@ -195,6 +195,10 @@ public final class DataDirectory implements AutoCloseable {
         return store;
     }
 
+    boolean hasStore(String name) {
+        return meta.stores().containsKey(name);
+    }
+
     /** Returns whether a record was ever written to the {@link RecordStore} called {@code name}. */
     public boolean wasWritten(String name) throws StorageException {
         Path file = directory.resolve(name + "." + RECORD);

@@ -61,6 +61,11 @@ public final class NodeStorage implements AutoCloseable {
         return identity;
     }
 
+    /** Returns whether the data directory has a store of this name; false without a directory. */
+    public boolean hasStore(String name) {
+        return directory != null && directory.hasStore(name);
+    }
+
     /** Opens a store that keeps its last record. */
     public Store openRecordStore(String name) throws StorageException {
         return directory == null ? inMemory(name) : registerForClosing(directory.openRecordStore(name));

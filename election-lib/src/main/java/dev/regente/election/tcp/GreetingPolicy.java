@@ -99,7 +99,7 @@ final class GreetingPolicy {
             return "both nodes have the id " + self + ": give each node its own";
         }
         if (peersChange) {
-            return describeDifferences(hello.from(), hello.facts());
+            return describeDifferences(hello);
         }
         if (!config.peers().containsKey(hello.from())) {
             return hello.from() + " is not among the configured nodes of " + self;
@@ -107,7 +107,7 @@ final class GreetingPolicy {
         if (dialled == null && hello.from().compareTo(self) < 0) {
             return "the node with the higher id must open the connection, which is " + self;
         }
-        return describeDifferences(hello.from(), hello.facts());
+        return describeDifferences(hello);
     }
 
     /** Returns why a node or admin client of the given cluster is refused; null if that is this node's cluster. */
@@ -120,7 +120,10 @@ final class GreetingPolicy {
     }
 
     /** Lists the settings that differ, in a line of limited length; null if there are none. */
-    private String describeDifferences(NodeId peer, Map<String, String> theirs) {
+    private String describeDifferences(Hello hello) {
+        NodeId peer = hello.from();
+        Map<String, String> theirs = hello.facts();
+        SettingChanges changes = new SettingChanges(config, hello);
         TreeSet<String> names = new TreeSet<>(config.facts().keySet());
         names.addAll(theirs.keySet());
         if (membersChanged || theirs.containsKey(MEMBERS)) {
@@ -130,6 +133,9 @@ final class GreetingPolicy {
         if (config.facts().containsKey("register")) {
             // The lease durations may differ, because the lease store records the duration of the current holder.
             names.remove("lease");
+        }
+        if (changes.mayLeasesDiffer()) {
+            names.removeAll(SettingChanges.LEASE_FACTS);
         }
         List<String> found = new ArrayList<>();
         for (String name : names) {
@@ -141,11 +147,12 @@ final class GreetingPolicy {
             }
         }
         if (found.isEmpty()) {
-            return null;
+            return changes.findTooShortLease();
         }
         String rest = found.size() > MAX_SHOWN ? "; and " + (found.size() - MAX_SHOWN) + " more" : "";
         return "all nodes must use the same settings: "
-                + String.join("; ", found.subList(0, Math.min(found.size(), MAX_SHOWN))) + rest;
+                + String.join("; ", found.subList(0, Math.min(found.size(), MAX_SHOWN))) + rest
+                + changes.adviseOnDifferences();
     }
 
     private static String shorten(String text) {

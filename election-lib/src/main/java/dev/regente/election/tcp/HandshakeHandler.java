@@ -3,6 +3,7 @@ package dev.regente.election.tcp;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LogPhrases;
+import dev.regente.election.loop.ReplacementAdvice;
 import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.FrameFormat;
 import dev.regente.election.wire.Hello;
@@ -76,12 +77,13 @@ final class HandshakeHandler {
         link.markEstablished();
         peer.onConnected(link);
         if (mesh.compareDataDirectory(hello) == Mesh.Disk.UNKNOWN) {
+            String warning = "the data directory of " + LogPhrases.formatNode(peer.id)
+                    + " was wiped or replaced, so that node cannot vote."
+                    + " Restore the old directory, or run 'regente node replace' there. If neither happened,"
+                    + " the two nodes belong to different clusters";
             mesh.warnings.warn(
                     peer.id,
-                    "the data directory of " + LogPhrases.formatNode(peer.id)
-                            + " was wiped or replaced, so that node cannot vote."
-                            + " Restore the old directory, or run 'regente node replace' there. If neither happened,"
-                            + " the two nodes belong to different clusters");
+                    hello.facts().containsKey("elections") ? ReplacementAdvice.forNamedElections(warning) : warning);
         }
         mesh.listener.onLinkUp(peer.id, hello.profile());
     }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param session a random number that identifies the sender's process, so that the receiver can notice a restart or a
  *     clone
  * @param facts the settings that must be equal on all nodes, by name
- * @param profile the role and priority of the sender, as a text
+ * @param profile the role and priority of the sender, its advertised service and its {@link LeaseTimes}, as a text
  * @param channels the names of the sender's channels (streams of messages within the connection); the first one has
  *     number 1
  */

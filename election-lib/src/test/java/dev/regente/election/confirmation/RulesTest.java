@@ -1,6 +1,7 @@
 package dev.regente.election.confirmation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.kernel.Event;
@@ -33,12 +34,15 @@ import dev.regente.election.protocol.SafetyLevel;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The rules of {@code docs/internals/protocol/confirmation.md} on the kernel of node 3, which outranks nodes 1 and 2. The lease is 500 ms, and the
  * leader's own part of it 489 ms.
  */
 class RulesTest {
+    private static final long MILLI = 1_000_000;
     private static final NodeId N1 = NodeId.of(1);
     private static final NodeId N2 = NodeId.of(2);
     private static final NodeId N3 = NodeId.of(3);
@@ -209,6 +213,62 @@ class RulesTest {
         long lease = SETTINGS.leadershipValidityNanos();
         assertThat(lease).isLessThan(500_000_000L * 99 / 101);
         assertThat(effects.published()).contains(new LeadUntil(1, sent + lease));
+    }
+
+    /** The own lease is 500 ms with a drift of 1 %, which leaves 489 ms. */
+    @ParameterizedTest
+    @CsvSource({
+        "400, 10000, 391",
+        "900, 10000, 489",
+        "500, 100000, 407",
+        "500, 0, 489",
+        "400, 100000, 325",
+        "900, 100000, 407"
+    })
+    void r4AcknowledgementCountsWithShorterLeaseAndLargerDrift(long leaseMillis, long driftPpm, long countedMillis) {
+        winTerm1();
+        writesAreDurable();
+        long sent = effects.now();
+        receiveAck(sent, leaseMillis, driftPpm);
+
+        assertThat(kernel.isLeader(sent + countedMillis * MILLI)).isTrue();
+        assertThat(kernel.isLeader(sent + (countedMillis + 1) * MILLI)).isFalse();
+        assertThat(effects.timers().get(Leader.AT_RISK))
+                .as("the warning comes after two thirds of the counted lease")
+                .isCloseTo(countedMillis * 2 / 3, within(1L));
+    }
+
+    @Test
+    void r4LateAcknowledgementDoesNotLendItsLeaseToANewerOne() {
+        winTerm1();
+        writesAreDurable();
+        long first = effects.now();
+        effects.pass(200);
+        fire(Leader.HEARTBEAT);
+        receiveAck(effects.now(), 400, 10_000);
+        receiveAck(first, 500, 10_000);
+
+        assertThat(kernel.isLeader(effects.now() + 391 * MILLI)).isTrue();
+        assertThat(kernel.isLeader(effects.now() + 392 * MILLI)).isFalse();
+    }
+
+    private void receiveAck(long stampNanos, long leaseMillis, long driftPpm) {
+        ElectionMessage ack = new ElectionMessage(1, 1, new HeartbeatAck(1, 1, stampNanos, true));
+        kernel.on(new Event.Received<>(N1, ack.withSenderLease(leaseMillis * MILLI, driftPpm)), effects);
+    }
+
+    @Test
+    void r5HeartbeatDoesNotShortenTheQuarantineOfALongerLeaseButAReleaseEndsIt() {
+        kernel = started(record().withAck(4, N2, 3_000 * MILLI));
+        receive(2, new Heartbeat(4, 11, true, null));
+        effects.pass(1_000);
+        clear();
+        receive(1, new Vote(5, null));
+        assertThat(effects.sent()).containsExactly(new Sent(1, new VoteRefused(1, 5, 4, N2, 2_000 * MILLI)));
+
+        receive(1, new Vote(5, new Release(N2, 4)));
+        writesAreDurable();
+        assertThat(effects.sent()).contains(new Sent(1, new VoteGranted(1, 5)));
     }
 
     @Test

@@ -77,6 +77,16 @@ final class ElectionLibrarySystemRun implements SystemRun {
                 node -> ElectionSystem.createSettings(scenario, node),
                 rules,
                 NominationAlgorithm.fromScenarioName(cluster.algorithm()));
+        if (safety == SafetyLevel.LEASED && cluster.restartLeaseNanos() != cluster.leaseNanos()) {
+            Scenario changed = scenario.with(
+                    cluster.withTimes(cluster.heartbeatNanos(), cluster.timeoutNanos(), cluster.restartLeaseNanos()));
+            // Refuse a lease that is too short now, and not at the first restart.
+            ElectionSystem.createSettings(changed, cluster.ids().get(0));
+            return new LeaseChangeProgram(
+                    elections,
+                    new ElectionProgram(
+                            node -> ElectionSystem.createSettings(changed, node), rules, elections.nomination()));
+        }
         if (safety != SafetyLevel.CLASSIC) {
             return elections;
         }
@@ -134,7 +144,7 @@ final class ElectionLibrarySystemRun implements SystemRun {
         if (!hasFixedMembers) {
             return List.of(new ElectionChecks(leased), new SplitBrainCheck(bound));
         }
-        long grace = 4 * cluster.timeoutNanos() + 2 * cluster.leaseNanos();
+        long grace = 4 * cluster.timeoutNanos() + 2 * Math.max(cluster.leaseNanos(), cluster.restartLeaseNanos());
         return List.of(
                 disturbances,
                 new ElectionChecks(leased),

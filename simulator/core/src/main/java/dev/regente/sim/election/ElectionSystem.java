@@ -117,7 +117,8 @@ public final class ElectionSystem implements SystemUnderTest {
 
     /** Returns the time after the last fault within which all nodes must agree on a leader. */
     public static long agreementBoundNanos(Scenario scenario) {
-        return 16 * scenario.cluster().timeoutNanos() + 2 * scenario.cluster().leaseNanos();
+        Scenario.Cluster cluster = scenario.cluster();
+        return 16 * cluster.timeoutNanos() + 2 * Math.max(cluster.leaseNanos(), cluster.restartLeaseNanos());
     }
 
     /** Returns the rules of the given type that the scenario disables in {@code cluster.without}. */

@@ -54,6 +54,7 @@ public final class KnownRecords implements RecordReader {
                 ElectionMessage.Heartbeat.class, r -> arrayOf(r.term(), r.stampNanos(), r.active(), r.release()));
         registerReader(
                 ElectionMessage.HeartbeatAck.class, r -> arrayOf(r.toBoot(), r.term(), r.stampNanos(), r.mayLead()));
+        registerReader(ElectionMessage.AckWithLease.class, r -> arrayOf(r.ack(), r.leaseNanos(), r.driftPpm()));
         registerReader(
                 ElectionMessage.HeartbeatNack.class,
                 r -> arrayOf(r.toBoot(), r.term(), r.promisedTerm(), r.barredNanos()));

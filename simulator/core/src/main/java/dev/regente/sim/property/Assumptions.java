@@ -84,7 +84,9 @@ public final class Assumptions implements Checker {
         if (answeredNanos > cluster.timeoutNanos()) {
             markBroken(Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the timeout");
         }
-        long lease = cluster.safety().equals("leased") ? scenario.times().ownLeaseNanos() : Long.MAX_VALUE;
+        long lease = cluster.safety().equals("leased")
+                ? scenario.times().limitedBy(cluster.restartLeaseNanos(), 0).ownLeaseNanos()
+                : Long.MAX_VALUE;
         if (answeredNanos >= lease) {
             markBroken(
                     Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the leader's lease");

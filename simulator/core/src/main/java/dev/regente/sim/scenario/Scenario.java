@@ -41,6 +41,9 @@ public record Scenario(
     /** The maximum number of nodes in a cluster. */
     public static final int MAX_NODES = 1_000_000;
 
+    /** The entry of {@link Cluster#settings} that changes the lease of a node when it restarts. */
+    public static final String RESTART_LEASE = "restart-lease";
+
     private static final int MAX_FAULTS = 100_000;
 
     /**
@@ -335,6 +338,26 @@ public record Scenario(
         public boolean hasTextbookRules() {
             boolean ownKernel = algorithm.contains(":");
             return heartbeatNanos == 0 && !legacyTextbook && !ownKernel;
+        }
+
+        /**
+         * Returns the lease that a node of the library's election has after a restart: the entry {@value
+         * Scenario#RESTART_LEASE} of the {@link #settings}, or else the same as before.
+         */
+        public long restartLeaseNanos() {
+            String changed = settings.get(RESTART_LEASE);
+            try {
+                return changed == null ? leaseNanos : ValueFormats.parsePositiveNanos(changed);
+            } catch (IllegalArgumentException e) {
+                throw new ScenarioException("cluster.settings." + RESTART_LEASE + ": " + e.getMessage());
+            }
+        }
+
+        /** Returns a copy with another {@link #restartLeaseNanos}. */
+        public Cluster withRestartLease(long nanos) {
+            Map<String, String> changed = new TreeMap<>(settings);
+            changed.put(RESTART_LEASE, nanos + "ns");
+            return copyWith("settings", List.copyOf(changed.entrySet()));
         }
 
         /** Returns a copy with another value of {@link #legacyTextbook}. */

@@ -27,6 +27,8 @@ public enum Mutant {
     NEWEST_STAMP(MutantSchedules.LINKS, Checks.S2, Rule.QTH_NEWEST_STAMP),
     WHOLE_LEASE(MutantSchedules.DRIFT, Checks.S2, Rule.DRIFT_OFF_THE_LEASE),
     NO_QUARANTINE(MutantSchedules.LINKS, Checks.S2, Rule.QUARANTINE),
+    COUNTS_THE_LONGER_LEASE(MutantSchedules.ROLLING_LEASE, Checks.S2, Rule.SHORTER_LEASE),
+    HEARTBEAT_SHORTENS_QUARANTINE(MutantSchedules.ROLLING_LEASE, Checks.S2, Rule.BARRIER_NEVER_SHORTENED),
     CACHED_ANSWER(MutantSchedules.LINKS, Checks.S2, Rule.COMPUTED_ANSWER),
     BEATS_ON(MutantSchedules.DEAF_LEADER, Checks.L1, Rule.HEARTBEATS_STOP),
     NO_WARNING(MutantSchedules.DEAF_LEADER, List.of("warned-before-loss"), Rule.EARLY_WARNING),

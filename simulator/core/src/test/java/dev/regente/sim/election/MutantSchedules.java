@@ -307,6 +307,32 @@ public enum MutantSchedules {
                     .until(20 * S);
         }
     },
+    /**
+     * Leased; each node restarts with a shorter or a longer lease. The leader 3 loses 1, and then 2, which restarts at about that
+     * time.
+     */
+    ROLLING_LEASE {
+        @Override
+        Scenario draw(String name, long seed, Choices.Stream draw) {
+            boolean shrinks = draw.choose(3) > 0;
+            long shorter = 400 * MS + draw.between(0, 200 * MS);
+            long longer = 1_500 * MS + draw.between(0, S);
+            List<Fault> faults = new ArrayList<>();
+            cut(faults, 1 * S, NodeId.of(1), NodeId.of(3), 9 * S);
+            long restart = 4 * S + draw.between(0, 100 * MS);
+            faults.add(new Fault.Crash(restart, Target.of(NodeId.of(2)), false, 5 * MS));
+            long lost = restart + draw.between(0, draw.choose(2) == 0 ? 300 * MS : 3 * S);
+            cut(faults, lost, NodeId.of(2), NodeId.of(3), 3 * S);
+            for (int node = 1; node <= 3; node++) {
+                faults.add(new Fault.Crash(draw.between(9 * S, 14 * S), Target.of(NodeId.of(node)), false, 50 * MS));
+            }
+            Scenario scenario = cluster(name, 3, "leased", shrinks ? longer : shorter, 0);
+            return scenario.with(scenario.cluster().withRestartLease(shrinks ? shorter : longer))
+                    .with(late(draw, 200 * MS), SLOW_CLOCKS, Conditions.Storage.NORMAL)
+                    .withFaults(faults)
+                    .until(26 * S);
+        }
+    },
     /** Leased; frequent hand-offs, late messages and cut links. */
     HAND_OFFS {
         @Override

@@ -158,13 +158,18 @@ public record ScenarioSource(String name, String text, ScenarioDataFolder files)
         boolean onlyForm = cluster.algorithm().equals("bully")
                 && cluster.heartbeatNanos() == 0
                 && cluster.settings().keySet().equals(Set.of(TextbookBully.FORM));
+        boolean onlyRestartLease = Set.of("bully", "ring", "random").contains(cluster.algorithm())
+                && cluster.safety().equals("leased")
+                && cluster.settings().keySet().equals(Set.of(Scenario.RESTART_LEASE));
         if (!cluster.settings().isEmpty()
                 && !onlyForm
+                && !onlyRestartLease
                 && !cluster.algorithm().equals("raft-like")
                 && !AlgorithmCatalog.usesUserKernel(cluster)) {
-            warnings.add(name
-                    + " ignores the key \"cluster.settings\"; only raft-like and kernels of your own (class:..., process:...) read it,"
-                    + " and bully without heartbeat reads its entry \"form\"");
+            warnings.add(
+                    name
+                            + " ignores the key \"cluster.settings\"; only raft-like and kernels of your own (class:..., process:...) read it,"
+                            + " and bully without heartbeat reads its entry \"form\". At the level leased, a majority reads \"restart-lease\"");
         }
         return warnings;
     }

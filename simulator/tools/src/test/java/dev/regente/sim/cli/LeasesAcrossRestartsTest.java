@@ -69,4 +69,47 @@ class LeasesAcrossRestartsTest extends CommandTest {
         assertThat(result).as("%s%s", out, err).isEqualTo(status);
         assertThat(out.toString()).contains(verdict);
     }
+
+    @ParameterizedTest
+    @CsvSource({"200ms, [], 0", "3s, [], 0", "200ms, [shorter-lease], 1", "3s, [shorter-lease], 1"})
+    void sweepOfARollingChange(String lease, String without, int status) throws IOException {
+        int result = sim(
+                "sweep",
+                scenario("rolling"),
+                "--vary=cluster.algorithm=bully,ring",
+                "--vary=cluster.settings.restart-lease=" + lease,
+                "--vary=cluster.without=" + without,
+                "--seeds=" + (Boolean.getBoolean("regente.long") ? "1..1000" : "1..60"),
+                "--out=" + folder);
+
+        assertThat(result).as("%s%s", out, err).isEqualTo(status);
+    }
+
+    /** A voter has restarted with a shorter lease: a moment ago, or so long ago that its quarantine is over. */
+    @ParameterizedTest
+    @CsvSource({
+        "2.1s, [], 0, all held",
+        "2.1s, [barrier-never-shortened], 1, VIOLATED: one-leader-at-a-time",
+        "4s, [], 0, all held",
+        "4s, [shorter-lease], 1, VIOLATED: one-leader-at-a-time"
+    })
+    void searchAfterAChangeOfTheLease(String moment, String without, int status, String verdict) throws IOException {
+        Path run = folder.resolve("shorter.run");
+        sim("run", scenario("shorter"), "--set=cluster.without=" + without, "--record=" + run);
+
+        int result = sim(
+                "explore",
+                "--explore-from=" + run + "@" + moment,
+                "--network=fifo",
+                "--slow-disk=0",
+                "--timers=2",
+                "--crashes=0",
+                "--ticks=1",
+                "--tick-millis=500",
+                "--require-complete",
+                "--failures=" + folder);
+
+        assertThat(result).as("%s%s", out, err).isEqualTo(status);
+        assertThat(out.toString()).contains(verdict);
+    }
 }

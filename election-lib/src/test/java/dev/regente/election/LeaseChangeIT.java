@@ -1,0 +1,111 @@
+package dev.regente.election;
+
+import static dev.regente.election.AwaitElection.awaitExplanation;
+import static dev.regente.election.AwaitElection.awaitState;
+import static dev.regente.election.AwaitElection.awaitVoters;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.tcp.LoopbackPorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The lease and the drift bound change node by node, over real connections. */
+class LeaseChangeIT {
+    @TempDir
+    Path directory;
+
+    private final Map<Integer, Election> elections = new TreeMap<>();
+    private final Map<Integer, Runnable> closers = new TreeMap<>();
+    private String peers;
+    private boolean isNamed;
+
+    @BeforeEach
+    void chooseAddresses() throws IOException {
+        peers = LoopbackPorts.peers(3);
+    }
+
+    @AfterEach
+    void closeAll() {
+        closers.values().forEach(Runnable::run);
+    }
+
+    /** Starts a node, or restarts it. */
+    private Election start(int id, UnaryOperator<ElectionBuilder> settings) throws ElectionStartException {
+        closers.getOrDefault(id, () -> {}).run();
+        ElectionBuilder builder = settings.apply(
+                Election.builder("orders").node(id).peers(peers).withoutWarmUp().data(directory.resolve("n" + id)));
+        if (isNamed) {
+            ElectionNode node = builder.buildNode().start();
+            closers.put(id, node::close);
+            elections.put(id, node.election("shard").open());
+        } else {
+            elections.put(id, builder.build().start());
+            closers.put(id, elections.get(id)::close);
+        }
+        return elections.get(id);
+    }
+
+    private void awaitAll() {
+        awaitVoters(List.copyOf(elections.values()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BULLY, false", "RING, true"})
+    void leaseGoesUpAndDownNodeByNode(Algorithm algorithm, boolean named) throws Exception {
+        isNamed = named;
+        for (int id = 1; id <= 3; id++) {
+            start(id, b -> b.algorithm(algorithm).lease(Duration.ofSeconds(2)));
+        }
+        awaitAll();
+        for (int seconds : new int[] {3, 1}) {
+            for (int id = 3; id >= 1; id--) {
+                start(id, b -> b.algorithm(algorithm)
+                        .lease(Duration.ofSeconds(seconds))
+                        .maxClockDriftPpm(seconds * 20_000L));
+                awaitAll();
+            }
+        }
+        assertThat(elections.values()).allMatch(each -> each.config().lease().equals(Duration.ofSeconds(1)));
+    }
+
+    /** The leader's own lease is an hour. Of 10 minutes, a drift of 20 % leaves two thirds. */
+    @ParameterizedTest
+    @CsvSource({"false, 10000, 589", "true, 10000, 589", "false, 200000, 400"})
+    void leaderCountsTheLeaseOfItsVoters(boolean named, long driftPpm, long seconds) throws Exception {
+        isNamed = named;
+        Election leader = start(3, b -> b.lease(Duration.ofHours(1)));
+        for (int id = 1; id <= 2; id++) {
+            start(id, b -> b.lease(Duration.ofMinutes(10))
+                    .maxClockDriftPpm(driftPpm)
+                    .priority(ElectionBuilder.NEVER));
+        }
+        awaitState(leader, Election::isLeader);
+
+        assertThat(leader.lead().orElseThrow().remaining())
+                .isBetween(Duration.ofSeconds(seconds - 300), Duration.ofSeconds(seconds));
+    }
+
+    @Test
+    void leaseThatIsTooShortForTheHeartbeatOfAPeerIsRefusedOnBothSides() throws Exception {
+        start(1, b -> b.heartbeat(Duration.ofSeconds(1))
+                .timeout(Duration.ofSeconds(5))
+                .lease(Duration.ofSeconds(5)));
+        start(2, b -> b);
+
+        for (Election each : elections.values()) {
+            awaitExplanation(each, "is too short for the heartbeat of node 1");
+            assertThat(each.leadership().leader()).isEmpty();
+        }
+    }
+}
