@@ -319,6 +319,13 @@ class ElectionDriver implements KernelSetup.Listener {
         return Optional.empty();
     }
 
+    /** Returns how long this voter cannot support the leader that it knows; empty if it can, or has no vote. */
+    final Optional<String> findEarlierLeaseMillis() {
+        long nanos =
+                setup.election() == null ? 0 : setup.election().remainingBarrierAgainstLeaderNanos(NanoClock.nanos());
+        return nanos == 0 ? Optional.empty() : Optional.of(Long.toString(nanos / 1_000_000));
+    }
+
     /** Returns whether this node has left the election because its votes cannot be written. */
     boolean isHalted() {
         return false;
@@ -342,6 +349,7 @@ class ElectionDriver implements KernelSetup.Listener {
     Explanation explain() {
         Map<NodeId, String> links = host.describeLinks();
         Explanation answer = addConfirmationDetails(kernelState.apply(NanoClock.nanos()), links);
+        answer = addIfPresent(answer, Explanation.EARLIER_LEASE_MILLIS, findEarlierLeaseMillis());
         answer = addIfPresent(
                 answer, "clocks", loop.compareClocks(config.clockTolerance()).problem());
         answer = addIfPresent(answer, "tooSlow", describeTimingProblem());

@@ -98,7 +98,10 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
 
     @Override
     Optional<String> nonVotingReason() {
-        return Optional.ofNullable(kernel.findNonVotingReason()).map(LogPhrases::describeNonVotingReason);
+        return Optional.ofNullable(kernel.findNonVotingReason())
+                .map(LogPhrases::describeNonVotingReason)
+                .or(() -> findEarlierLeaseMillis()
+                        .map(any -> "it waits for an earlier lease to end, as is normal after a restart"));
     }
 
     @Override

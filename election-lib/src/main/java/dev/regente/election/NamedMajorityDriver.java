@@ -3,7 +3,6 @@ package dev.regente.election;
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.loop.ReplacementAdvice;
 import dev.regente.election.runtime.NamedElectionHost;
 import dev.regente.election.tcp.Mesh;
@@ -64,22 +63,16 @@ final class NamedMajorityDriver extends MajorityDriver {
         super.onExplanation(adaptAdvice(explanation), nanos);
     }
 
-    /** Replaces the kernel's reason for not voting, wherever a detail gives it, if that reason advises a command. */
+    /** Adapts the kernel's reason for not voting, wherever a detail gives it. */
     private Explanation adaptAdvice(Explanation explanation) {
-        String reason = kernel.findNonVotingReason();
-        if (reason == null) {
-            return explanation;
-        }
-        String plain = LogPhrases.describeNonVotingReason(reason);
-        String adapted = ReplacementAdvice.forNamedElections(plain);
-        if (adapted.equals(plain)) {
+        if (kernel.isAdmitted()) {
             return explanation;
         }
         return new Explanation(
                 explanation.key(),
                 explanation.details().stream()
                         .map(each ->
-                                new Explanation.Detail(each.name(), each.value().replace(reason, adapted)))
+                                new Explanation.Detail(each.name(), ReplacementAdvice.forNamedElections(each.value())))
                         .toList());
     }
 }

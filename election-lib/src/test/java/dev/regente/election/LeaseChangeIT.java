@@ -3,8 +3,11 @@ package dev.regente.election;
 import static dev.regente.election.AwaitElection.awaitExplanation;
 import static dev.regente.election.AwaitElection.awaitState;
 import static dev.regente.election.AwaitElection.awaitVoters;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.observe.Health;
 import dev.regente.election.tcp.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,6 +97,25 @@ class LeaseChangeIT {
 
         assertThat(leader.lead().orElseThrow().remaining())
                 .isBetween(Duration.ofSeconds(seconds - 300), Duration.ofSeconds(seconds));
+    }
+
+    /** Otherwise a deployment would stop the next node, and the leader would lose its majority. */
+    @Test
+    void formerLeaderIsNotReadyWhileItsQuarantineKeepsItFromSupportingTheNextOne() throws Exception {
+        for (int id = 1; id <= 3; id++) {
+            start(id, b -> b.lease(Duration.ofSeconds(10)));
+        }
+        awaitAll();
+        int former = elections.get(1).leadership().leader().orElseThrow().number();
+        closers.get(former).run();
+        await(() -> elections.values().stream().anyMatch(Election::isLeader));
+
+        Election restarted = start(former, b -> b.lease(Duration.ofHours(1)));
+        awaitState(restarted, each -> each.leadership().leader().isPresent());
+
+        awaitExplanation(restarted, Explanation.EARLIER_LEASE_MILLIS);
+        assertThat(Health.whyNotReady(restarted)).isPresent();
+        assertThat(restarted.whyMute()).isPresent();
     }
 
     @Test

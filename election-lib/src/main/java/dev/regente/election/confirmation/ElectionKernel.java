@@ -157,6 +157,15 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return voter.termRecord();
     }
 
+    /**
+     * Returns how long a barrier still keeps this voter from acknowledging the leader that it knows; 0 if none does. That
+     * happens in the quarantine after a restart, if the leader has changed meanwhile (R5).
+     */
+    public long remainingBarrierAgainstLeaderNanos(long nowNanos) {
+        NodeId known = follower.knownLeader();
+        return known == null || !node.hasVote() ? 0 : voter.remainingBarrierNanosAt(known, nowNanos);
+    }
+
     /** Returns whether a write has failed. This node then gives no vote until it is restarted (R1). */
     public boolean hasStorageFailed() {
         return voter.hasWriteFailed();

@@ -132,7 +132,11 @@ final class Voter {
 
     /** Returns how long a barrier still prevents this voter from supporting the given node; 0 if none does. */
     long remainingBarrierNanos(NodeId who) {
-        return !hasBarrier || who.equals(barrierLeader) ? 0 : Math.max(0, barrierUntilNanos - node.now());
+        return remainingBarrierNanosAt(who, node.now());
+    }
+
+    long remainingBarrierNanosAt(NodeId who, long nowNanos) {
+        return !hasBarrier || who.equals(barrierLeader) ? 0 : Math.max(0, barrierUntilNanos - nowNanos);
     }
 
     /**

@@ -49,6 +49,11 @@ public record Explanation(String key, List<Detail> details) {
      */
     public static final String NOTHING_TO_REPLACE = "nothing-to-replace";
     /**
+     * The name of a detail that says for how many milliseconds a voter still honours an earlier lease, and so cannot
+     * support the leader that it knows. The node is not ready meanwhile.
+     */
+    public static final String EARLIER_LEASE_MILLIS = "earlierLeaseMillis";
+    /**
      * The name of a detail of a named election that waits for other voters to open it. The detail lists these voters,
      * which are connected. Such an election does not make the node unready.
      */

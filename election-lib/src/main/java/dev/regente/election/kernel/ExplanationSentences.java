@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
  */
 final class ExplanationSentences {
     private static final String NEW_DISK = "a new disk: ";
-    private static final String REPLACE = "'regente node replace'";
 
     /**
      * The known details of an election without a leader. Any other detail that does not name a peer is taken to be an
@@ -42,6 +41,11 @@ final class ExplanationSentences {
         // A new node that lacks a majority is only waiting for its peers, which the first sentence says already.
         if (!nonVoting.isEmpty() && !(nonVoting.startsWith(NEW_DISK) && lacksMajority())) {
             sentences.add(describeNonVoting(nonVoting));
+        }
+        if (hasDetail(Explanation.EARLIER_LEASE_MILLIS)) {
+            sentences.add(
+                    "This node cannot support the leader for another " + getDetail(Explanation.EARLIER_LEASE_MILLIS)
+                            + " ms, because an earlier lease may still be running. This is normal after a restart");
         }
         addIfPresent(sentences, "It cannot be elected again: ", describeReason(getDetail("mayNotLeadAgain")));
         addIfPresent(sentences, "It is not a candidate: ", describeReason(getDetail("mayNotLead")));
@@ -238,9 +242,9 @@ final class ExplanationSentences {
                 "its data directory is new, and it is waiting to hear from $1. This is normal on a first start"
             },
             {
-                "another disk was node \\d+ before \\(known to (.*)\\): .*",
+                "another disk was node \\d+ before \\(known to (.*)\\): run (.*)",
                 "its data directory was wiped or replaced (the old one is known to $1). Restore the old "
-                        + "directory, or run " + REPLACE + " on this node"
+                        + "directory, or run $2 on this node"
             },
             {
                 "its data directory returned from a copy .* records of (\\[.*]);.*",
@@ -252,7 +256,7 @@ final class ExplanationSentences {
                 "its data directory is stale. It was old or empty when the node started, and $1 has a newer list of"
                         + " members. Writes that this node has accepted since then, with tokens up to $2, exist "
                         + "only here."
-                        + " Save them, move the data directory away, and run " + REPLACE
+                        + " Save them, move the data directory away, and run node replace"
             },
             {
                 "replaces a lost disk, and its peers list it as (.*?): .*",
@@ -262,14 +266,13 @@ final class ExplanationSentences {
                         + " directory without 'replace'"
             },
             {
-                "replaces a lost disk: waits for the records of (.*), which are lost too.*",
+                "replaces a lost disk: waits for the records of (.*), which are lost too.*: run (.*) on one of them",
                 "it is replacing a lost disk, but the disks of $1 are lost too, so some votes may be unknown. To accept"
-                        + " that risk, run 'regente node replace --force' on one of these nodes"
+                        + " that risk, run $2 on one of these nodes"
             },
             {
-                "replaces a lost disk: waits for the records of (.*); (.*) has a new disk too.*",
-                "it is replacing a lost disk, and is waiting to hear from $1. Run " + REPLACE
-                        + " also on $2, where the disk is new too"
+                "replaces a lost disk: waits for the records of (.*); (.*) has a new disk too: run (.*) there as well",
+                "it is replacing a lost disk, and is waiting to hear from $1. Run $3 also on $2, where the disk is new too"
             },
             {
                 "replaces a lost disk: waits for the records of (.*)",
@@ -283,7 +286,8 @@ final class ExplanationSentences {
         for (String[] translation : translations) {
             Matcher matcher = Pattern.compile(translation[0]).matcher(reason);
             if (matcher.matches()) {
-                return spellOutNodes(matcher.replaceFirst(translation[1]));
+                return spellOutNodes(matcher.replaceFirst(translation[1]))
+                        .replaceAll("node replace( --force)?", "'regente $0'");
             }
         }
         return reason;

@@ -9,9 +9,7 @@ public final class ReplacementAdvice {
 
     /** Returns the message with the builder's method in place of the command. */
     public static String forNamedElections(String message) {
-        return message.replace("'regente node replace --force'", "the application with replacesLostDisk(true)")
-                .replace("'regente node replace'", "the application with replacesLostDisk(false)")
-                .replace("without 'replace'", "without replacesLostDisk")
-                .replace("--peers", "peers()");
+        return message.replaceAll("('regente )?node replace --force'?", "the application with replacesLostDisk(true)")
+                .replaceAll("('regente )?node replace\\b'?", "the application with replacesLostDisk(false)");
     }
 }

@@ -47,6 +47,7 @@ public final class Health {
         if (NOT_ALIVE.contains(state.key())
                 || (!knowsLeader && state.key().equals(Explanation.NO_LEADER))
                 || state.detail(Explanation.NON_VOTING).isPresent()
+                || state.detail(Explanation.EARLIER_LEASE_MILLIS).isPresent()
                 || state.detail("callbackStuck").isPresent()) {
             return Optional.of(state.toSentence());
         }
