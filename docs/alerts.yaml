@@ -62,6 +62,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.instance }} can neither serve nor answer: "regente sales status" says why'
+      - alert: RegenteSplitBrain
+        expr: regente_foreign_nodes > 0
+        for: 10s
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} has met a second cluster of the same name: its log says what to do'
       - alert: RegenteNoVote
         expr: regente_mute == 1
         for: 5m

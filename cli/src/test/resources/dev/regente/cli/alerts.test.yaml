@@ -125,6 +125,8 @@ tests:
       - {series: 'regente_replication_lag_entries{job="regente",instance="a",node="n2"}', values: '200000x30'}
       - {series: 'regente_trouble{job="regente",instance="b"}', values: '1x30'}
       - {series: 'regente_mute{job="regente",instance="c"}', values: '1x30'}
+      - {series: 'regente_foreign_nodes{job="regente",instance="b"}', values: '0x30'}
+      - {series: 'regente_foreign_nodes{job="regente",instance="c"}', values: '2x30'}
       - {series: 'regente_https_certificate_expiry_seconds{job="regente",instance="d"}', values: '86400x30'}
       - {series: 'regente_node_certificate_expiry_seconds{job="regente",instance="e"}', values: '86400x30'}
       - {series: 'regente_refusals_total{job="regente",instance="f",reason="database"}', values: '0x17 1x12'}
@@ -136,6 +138,7 @@ tests:
           - {labels: '{alertname="RegenteNodeBehind",severity="warning",job="regente",instance="a",node="n2"}', value: 1}
           - {labels: '{alertname="RegenteTrouble",severity="critical",job="regente",instance="b"}', value: 1}
           - {labels: '{alertname="RegenteNoVote",severity="warning",job="regente",instance="c"}', value: 1}
+          - {labels: '{alertname="RegenteSplitBrain",severity="critical",job="regente",instance="c"}', value: 1}
           - {labels: '{alertname="RegenteCertificateEnds",severity="warning",job="regente",instance="d"}', value: 1}
           - {labels: '{alertname="RegenteCertificateEnds",severity="warning",job="regente",instance="e"}', value: 1}
           - {labels: '{alertname="RegenteFailures",severity="warning",job="regente",instance="f",reason="database"}', value: 1}

@@ -50,6 +50,8 @@ final class Callbacks {
 
     /** Decides which clients may change the cluster's member list. */
     MembershipPermissions memberRights = MembershipPermissions.ALL;
+    /** See {@link ElectionBuilder#joinIfRunning}. */
+    boolean joins;
     /** The requests that the election's state machine receives at each start, before any network message. */
     final List<ElectionAsk> firstRequests = new ArrayList<>();
 
@@ -92,6 +94,7 @@ final class Callbacks {
         copy.trace = trace;
         copy.service = service;
         copy.memberRights = memberRights;
+        copy.joins = joins;
         copy.firstRequests.addAll(firstRequests);
         return copy;
     }

@@ -122,10 +122,10 @@ public final class ElectionBuilder {
 
     /**
      * Sets the addresses of all nodes, including this one, by node number. The iteration order of the map is the order
-     * of the ring.
+     * of the ring. A map whose order may differ between JVMs, such as one of {@link Map#of}, is sorted by number.
      */
     public ElectionBuilder peers(Map<Integer, String> addresses) {
-        addresses.forEach((id, address) -> member(id, address, Role.VOTER, 0));
+        PeerSettings.withStableOrder(addresses).forEach((id, address) -> member(id, address, Role.VOTER, 0));
         return this;
     }
 
@@ -326,6 +326,19 @@ public final class ElectionBuilder {
     }
 
     /**
+     * Makes this node ask a running cluster to add it, if its settings list it as a voter and that cluster does not. It
+     * does so with its own key or certificate, by the rules of {@link Members#add}. If no cluster runs, it founds one as
+     * usual, so all nodes can have this setting. A node that was removed does not return by itself.
+     *
+     * <p>Without this setting, such a node waits until an operator adds it. {@link #build} refuses the setting if the
+     * voters cannot change while the cluster runs.
+     */
+    public ElectionBuilder joinIfRunning() {
+        callbacks.joins = true;
+        return this;
+    }
+
+    /**
      * Restricts who may change the {@linkplain Members member list}: only a client whose certificate names one of these
      * node numbers. By default every certificate is allowed to, except the certificates of removed nodes. The numbers
      * need not belong to members of the cluster. The leader enforces this setting, so set it on all nodes. Needs {@link
@@ -487,6 +500,7 @@ public final class ElectionBuilder {
             throw new IllegalArgumentException("--members-changed-by (membersChangedBy() in code) needs certificates:"
                     + " a shared key does not identify who requests a change");
         }
+        checkJoinIsPossible(false);
         LocalElection single = new LocalElection("", createConfig(), callbacks.copy(), List.copyOf(attachments));
         return new Election(new SingleElectionNode(single, createWarmUpAction()), single);
     }
@@ -518,9 +532,33 @@ public final class ElectionBuilder {
                     + ": cannot be used with buildNode(). Set callbacks on node.election(name);"
                     + " for attachments and other single-election settings, use build()");
         }
+        checkJoinIsPossible(true);
         ElectionConfig config = createConfig();
         callbacks.checkSupportedAtSafetyLevel(config.safety());
         return new ElectionNode(new NamedElectionsNode<>(config, callbacks.copy(), createWarmUpAction()));
+    }
+
+    private void checkJoinIsPossible(boolean hasNamedElections) {
+        if (!callbacks.joins) {
+            return;
+        }
+        String option = "--join (joinIfRunning() in code): ";
+        checkArgument(store == null, option + "with a lease store, instances join by themselves; remove this setting");
+        String obstacle = hasNamedElections
+                ? "named elections"
+                : volatileData
+                        ? "nodes without a data directory"
+                        : safety == Safety.CLASSIC
+                                ? "the safety level classic"
+                                : attachments.stream()
+                                        .filter(each -> !each.followsMembers())
+                                        .map(each -> "the attached kernel '" + each.name() + "'")
+                                        .findFirst()
+                                        .orElse(null);
+        checkArgument(
+                obstacle == null,
+                option + "with " + obstacle + ", the voters cannot change while the cluster runs. Remove this setting;"
+                        + " to change the voters, stop all nodes, and start them with the new peers");
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.regente.election;
 
 import dev.regente.election.kernel.Ask;
+import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.storage.DataDirectory;
 import dev.regente.election.storage.StorageException;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -93,6 +95,14 @@ public final class ElectionControl {
                 .forEach(each ->
                         members.put(new Roster.Member(each.id(), each.role(), each.priority()), each.address()));
         return members;
+    }
+
+    /**
+     * Returns the reachable nodes that belong to a second cluster of this name, which was founded apart from this node's.
+     * Any such node means a split brain that an operator must resolve. Does not block.
+     */
+    public Set<NodeId> foreignNodes() {
+        return local.last instanceof MajorityDriver driver ? driver.listForeignNodes() : Set.of();
     }
 
     /** Sends a request to the election. Returns false if the node does not run. */

@@ -2,6 +2,8 @@ package dev.regente.election;
 
 import dev.regente.election.eligibility.EligibilityCheckPool;
 import dev.regente.election.eligibility.EligibilityWatch;
+import dev.regente.election.founding.FoundingKernel;
+import dev.regente.election.founding.FoundingSettings;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.runtime.CandidateRegistration;
@@ -16,6 +18,7 @@ import dev.regente.election.runtime.KernelSetup;
 import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.storage.NodeStorage;
 import dev.regente.election.storage.StorageException;
+import dev.regente.election.storage.Store;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
 import java.nio.file.Files;
@@ -64,6 +67,7 @@ final class Generation implements NodeLoop.Owner {
 
     private LeaseStoreLink store = LeaseStoreLink.NONE;
     private EligibilityCheckPool checkThreads;
+    private @Nullable FoundingDriver founding;
     /** The port on which the failed previous generation listened; 0 to use the configured port. */
     private int port;
 
@@ -140,6 +144,20 @@ final class Generation implements NodeLoop.Owner {
         loop.listen();
     }
 
+    /**
+     * Makes the node look for a running cluster before it founds one, if a majority confirms its leaders. Call it after
+     * {@link #listen}. Blocks.
+     */
+    void enableFounding(FoundingSettings settings) throws StorageException {
+        if (config.leaseStore() == null
+                && config.safety() != Safety.CLASSIC
+                && !config.cluster().equals(MeshConfig.WARM_UP)) {
+            boolean hasEarlierRows = storage.hasRows() && !storage.hasStore(FoundingKernel.STORE);
+            Store voters = storage.openJournal(FoundingKernel.STORE, record -> false);
+            founding = new FoundingDriver(config, settings, voters, hasEarlierRows, loop);
+        }
+    }
+
     /** Adds an eligibility check that applies to all elections. */
     void addSharedCheck(EligibilityWatch.Check check) {
         sharedChecks.add(createEligibilityWatch(config.self().toString(), check));
@@ -158,6 +176,9 @@ final class Generation implements NodeLoop.Owner {
             }
         }
         driver.bindToHost(loop, host, checks, node::onLeaderChanged, election.last);
+        if (founding != null) {
+            ((MajorityDriver) driver).bindToFounding(founding);
+        }
         election.last = driver;
         election.state.resetForStart(config.self(), callbacks);
     }
@@ -216,6 +237,9 @@ final class Generation implements NodeLoop.Owner {
     public void onEnded(boolean hasFailed) {
         // From here on the elections belong to the next generation, even if something fails on this thread.
         drivers.clear();
+        if (founding != null) {
+            founding.stop();
+        }
         checkThreads.shutDown();
         node.onGenerationEnded(this, hasFailed);
     }

@@ -1,6 +1,9 @@
 package dev.regente.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.founding.FoundingAsk;
+import dev.regente.election.founding.Voters;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
@@ -19,6 +22,7 @@ import dev.regente.election.tcp.Mesh;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,17 +32,108 @@ import org.jspecify.annotations.Nullable;
  * network and to the attached kernels (the application's own state machines).
  */
 class MajorityDriver extends ElectionDriver implements MemberService.Host {
+    /** Decides with which voters the elections of a node run. Called on the event loop. */
+    interface Founding {
+        /** Makes an election that is starting {@linkplain #participate follow the decisions}. */
+        void add(MajorityDriver election);
+
+        void remove(MajorityDriver election);
+
+        /** Called when the leader or the members of an election have changed. */
+        void onElectionProgress();
+
+        /** Returns the reachable nodes of another cluster of this name. Thread-safe. */
+        Set<NodeId> listForeignNodes();
+    }
+
     private final ElectionKernel kernel;
+    /** Empty for a node of the JVM warm-up. Set before other threads see this object. */
+    private Optional<Founding> founding = Optional.empty();
     /** Handles operators' requests to show and change the member list; null if the list cannot change. */
     private @Nullable MemberService memberService;
     /** The membership that the latest change produced; null if the member list has never changed. */
     private volatile @Nullable Configuration changed;
+
+    /** The members with which this node runs until a leader changes them. */
+    private volatile List<Member> planned;
+
+    private ElectionAsk.Participate participation;
+    /** The promised term when this election was first asked for its progress after its start; negative before that. */
+    private long firstTerm = -1;
 
     private List<String> warnings = List.of();
 
     MajorityDriver(Dependencies parts, ElectionKernel kernel) {
         super(parts, kernel, kernel::explainState, kernel);
         this.kernel = kernel;
+        this.planned = config.members();
+        this.participation = new ElectionAsk.Participate(config.roster(), "", true);
+    }
+
+    // --- the founding of the cluster
+
+    void bindToFounding(Founding decider) {
+        founding = Optional.of(decider);
+    }
+
+    @Override
+    void onOpened() {
+        super.onOpened();
+        founding.ifPresent(it -> it.add(this));
+    }
+
+    @Override
+    void leaveElection() {
+        super.leaveElection();
+        founding.ifPresent(it -> it.remove(this));
+    }
+
+    Set<NodeId> listForeignNodes() {
+        return founding.map(Founding::listForeignNodes).orElse(Set.of());
+    }
+
+    /** Returns what this election had stored before this start, if it has voted. */
+    Optional<FoundingAsk.VotedBefore> findEarlierVotes() {
+        TermRecord stored = kernel.termRecord();
+        return stored.promisedTerm() == 0
+                ? Optional.empty()
+                : Optional.of(new FoundingAsk.VotedBefore(
+                        Set.copyOf(stored.disk().peers().listNodes())));
+    }
+
+    FoundingAsk.Progress readProgress() {
+        TermRecord stored = kernel.termRecord();
+        if (stored.boot() > 0 && firstTerm < 0) {
+            firstTerm = stored.promisedTerm();
+        }
+        return new FoundingAsk.Progress(
+                kernel.leader(),
+                firstTerm >= 0 && stored.promisedTerm() > firstTerm,
+                changed == null ? Voters.UNKNOWN : new Voters(changed.members()));
+    }
+
+    boolean wasRemoved() {
+        return changed != null && changed.history().removed().contains(config.self());
+    }
+
+    /** Passes an {@link ElectionAsk.Participate} to the kernel, and tells the attached kernels of other voters. */
+    void participate(List<Member> members, String whyHeld, boolean mayFound) {
+        Roster roster = new Configuration(0, 0, members).toRoster(config.self());
+        // This node's priority, and whether it is a witness, may differ between its elections.
+        Roster.Member own = config.roster().member(config.self());
+        if (roster.votes(own.id()) && config.roster().votes(own.id()) && roster.couldBeLedWith(own)) {
+            roster = roster.with(own);
+        }
+        ElectionAsk.Participate next = new ElectionAsk.Participate(roster, whyHeld, mayFound);
+        boolean hasOtherVoters = !roster.voters().equals(participation.members().voters());
+        if (!next.equals(participation)) {
+            planned = members;
+            participation = next;
+            ask(next);
+        }
+        if (hasOtherVoters && changed == null) {
+            attachments.forEach(attachment -> attachment.notifyMembersChanged(next.members(), false));
+        }
     }
 
     // --- this voter
@@ -46,6 +141,7 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
     @Override
     void onStarted() {
         super.onStarted();
+        founding.ifPresent(it -> it.add(this));
         // If the data directory was restored from a copy, tell the attached kernels again. The previous process may
         // have crashed after the election had recorded that fact, but before they had.
         loop().runOnLoop(() -> {
@@ -161,6 +257,9 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
         } else if (notice instanceof ElectionNotice.MembersChanged it) {
             onMembersChanged(it);
         }
+        if (notice instanceof ElectionNotice.LeaderChanged || notice instanceof ElectionNotice.MembersChanged) {
+            founding.ifPresent(Founding::onElectionProgress);
+        }
     }
 
     /** Passes the new list of members to the network and the attached kernels. */
@@ -183,15 +282,15 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
     }
 
     /** Returns the members that this node knows, without their addresses. */
-    private Roster roster() {
+    final Roster roster() {
         Configuration known = changed;
-        return known == null ? config.roster() : known.toRoster(config.self());
+        return known == null ? participation.members() : known.toRoster(config.self());
     }
 
     @Override
     public List<Member> members() {
         Configuration known = changed;
-        return known != null ? known.members() : config.members();
+        return known != null ? known.members() : planned;
     }
 
     @Override

@@ -8,18 +8,11 @@ import dev.regente.election.members.MemberAnswer;
 import dev.regente.election.members.MemberClient;
 import dev.regente.election.members.MemberRequest;
 import dev.regente.election.members.StoredMembersFormatter;
-import dev.regente.election.security.CredentialException;
-import dev.regente.election.security.CredentialSource;
-import dev.regente.election.security.Credentials;
 import dev.regente.election.storage.RecordStore;
-import dev.regente.election.tcp.Address;
-import dev.regente.election.tcp.AdminRequest;
-import dev.regente.election.tcp.MeshConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -65,53 +58,12 @@ public final class Members {
      * @param node the node whose credentials are used to authenticate
      */
     Members(ElectionConfig config, NodeId node) {
-        Optional<CredentialSource> credentials =
-                new NetworkSettings(config).createCredentialSource().map(source -> new NodeCredentials(source, node));
-        client = new MemberClient(
-                config.addresses(),
-                (asked, address, question) ->
-                        AdminRequest.send(createMeshConfig(config, credentials, asked, address), question));
-        force = false;
+        this(new MemberClient(config.addresses(), new NetworkSettings(config).createAdminTransport(node)), false);
     }
 
     private Members(MemberClient client, boolean force) {
         this.client = client;
         this.force = force;
-    }
-
-    private static MeshConfig createMeshConfig(
-            ElectionConfig config, Optional<CredentialSource> credentials, NodeId node, String address) {
-        return new MeshConfig(
-                config.cluster(),
-                AdminRequest.ASKER,
-                Address.parse("127.0.0.1:0"),
-                Map.of(node, Address.parse(address)),
-                1,
-                1,
-                Map.of(),
-                "",
-                List.of(),
-                config.insecure() || credentials.isPresent(),
-                credentials,
-                MeshConfig.Times.forRoundTrip(config.timeout().toNanos()));
-    }
-
-    /** Loads the credentials of a node for an admin client that authenticates as that node. */
-    private record NodeCredentials(CredentialSource source, NodeId node) implements CredentialSource {
-        @Override
-        public boolean encrypts() {
-            return source.encrypts();
-        }
-
-        @Override
-        public List<Path> files() {
-            return source.files();
-        }
-
-        @Override
-        public Credentials load(String itsCluster, NodeId asker) throws CredentialException {
-            return source.load(itsCluster, node);
-        }
     }
 
     /**

@@ -73,6 +73,7 @@ final class NamedElectionsNode<E> extends Node {
                 List.of(),
                 new NodeLoop.SharedChannelSettings(
                         SHARED, next.config.heartbeat().toNanos()));
+        next.enableFounding(FoundingDriver.createSettings(next.config, true, List.of(), shared));
         if (shared.check != null) {
             next.addSharedCheck(shared.check);
         }

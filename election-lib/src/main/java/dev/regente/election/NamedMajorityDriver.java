@@ -37,8 +37,8 @@ final class NamedMajorityDriver extends MajorityDriver {
 
     private boolean waitsToBeOpened(Map<NodeId, String> links) {
         List<NodeId> notOpen = findVoters(links, NamedElectionHost.NOT_OPEN);
-        int open = findVoters(links, Mesh.CONNECTED).size() + (config.roster().votes(config.self()) ? 1 : 0);
-        int needed = config.roster().quorum();
+        int open = findVoters(links, Mesh.CONNECTED).size() + (roster().votes(config.self()) ? 1 : 0);
+        int needed = roster().quorum();
         List<NodeId> awaited = kernel.findVotersAwaitedForAdmission();
         // Missing voters or a lost disk are problems of the node, which opening the election elsewhere would not solve.
         if (open + notOpen.size() < needed || (kernel.findNonVotingReason() != null && awaited.isEmpty())) {
@@ -48,7 +48,7 @@ final class NamedMajorityDriver extends MajorityDriver {
     }
 
     private List<NodeId> findVoters(Map<NodeId, String> links, String state) {
-        return config.roster().voters().stream()
+        return roster().voters().stream()
                 .filter(id -> state.equals(links.get(id)))
                 .toList();
     }

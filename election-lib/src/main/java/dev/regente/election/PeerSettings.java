@@ -6,9 +6,13 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.tcp.Address;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Spliterator;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +25,19 @@ final class PeerSettings {
     private record Member(String address, Roster.Role role, int priority) {}
 
     private final Map<Integer, Member> members = new LinkedHashMap<>();
+
+    /**
+     * Returns the map itself if equal code gives it the same order in every JVM, and otherwise a sorted copy. A hash
+     * table of numbers has such an order, and must keep it, because nodes of release 0.6 compare the order.
+     */
+    static Map<Integer, String> withStableOrder(Map<Integer, String> addresses) {
+        Spliterator<Integer> keys = addresses.keySet().spliterator();
+        Class<?> owner = keys.getClass().getEnclosingClass();
+        boolean isStable = keys.hasCharacteristics(Spliterator.ORDERED)
+                || owner == HashMap.class
+                || owner == ConcurrentHashMap.class;
+        return isStable ? addresses : new TreeMap<>(addresses);
+    }
 
     void parseAndAddPeers(String list) {
         for (String entry : list.split(",", -1)) {

@@ -54,6 +54,8 @@ final class SingleElectionNode extends Node {
                         Map.of(),
                         election.state.callbacks.service);
         next.listen(network, kernels, null);
+        next.enableFounding(
+                FoundingDriver.createSettings(next.config, false, election.attachments, election.state.callbacks));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.ReplaceAccepted;
 import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
@@ -90,6 +91,10 @@ final class Admission {
 
     /** Why this disk cannot be written for now; empty if it can. */
     private String diskProblem = "";
+    /** See {@link ElectionAsk.Participate}. */
+    private String whyHeld = "";
+
+    private boolean mayFound = true;
 
     Admission(LocalNode node, Voter voter, Outbox outbox, Peers peers, Follower follower, Listener listener) {
         this.node = node;
@@ -127,6 +132,10 @@ final class Admission {
         }
         if (!diskProblem.isEmpty() && node.hasVote()) {
             return diskProblem;
+        }
+        // A new disk waits for its peers anyway, which says more than that it is looking for them.
+        if (!whyHeld.isEmpty() && !(whyHeld.equals(ElectionAsk.Participate.LOOKING) && isNonVoting())) {
+            return whyHeld;
         }
         if (replacing && needsMemberList()) {
             return "replaces a lost disk, and its peers list it as "
@@ -166,7 +175,7 @@ final class Admission {
 
     /** Returns the voters whose answers would admit this disk; empty if it is admitted, or needs an operator. */
     List<NodeId> findAwaitedVoters() {
-        if (!isNonVoting() || (!replacing && !knowAnotherDisk.isEmpty())) {
+        if (!isNonVoting() || isHeld() || (!replacing && !knowAnotherDisk.isEmpty())) {
             return List.of();
         }
         return listOtherVotersExcept(replacing ? accepted.keySet() : knowThisDisk);
@@ -175,6 +184,33 @@ final class Admission {
     /** Suspends voting because of {@code problem}. An empty string resumes voting. */
     void setDiskProblem(String problem) {
         diskProblem = problem;
+    }
+
+    boolean isHeld() {
+        return !whyHeld.isEmpty();
+    }
+
+    /** Applies the restrictions of {@link ElectionAsk.Participate}. */
+    void restrict(String reason, boolean foundsCluster) {
+        boolean becomesNew = foundsCluster && !mayFound;
+        whyHeld = reason;
+        mayFound = foundsCluster;
+        if (node.isStarted() && isNonVoting()) {
+            if (becomesNew) {
+                node.connectedPeers().forEach(this::sendGreeting);
+            }
+            admitIfPeersKnowThisDisk();
+            scheduleRetry();
+        }
+    }
+
+    /** Forgets what the previous voters have said about this disk. */
+    void onVotersReplaced() {
+        knowThisDisk.clear();
+        alsoNew.clear();
+        knowAnotherDisk.clear();
+        accepted.clear();
+        alsoLost.clear();
     }
 
     /**
@@ -257,8 +293,8 @@ final class Admission {
     private void sendGreeting(NodeId peer, boolean wantsAnswer) {
         boolean follows = follower.isFollowing();
         long known = voter.termRecord().disk().peers().findIdentity(peer);
-        boolean isNew =
-                (isNonVoting() && !isRestoredFromCopy()) || (known != 0 && known == founders.getOrDefault(peer, 0L));
+        boolean isNew = (mayFound && isNonVoting() && !isRestoredFromCopy())
+                || (known != 0 && known == founders.getOrDefault(peer, 0L));
         node.send(
                 peer,
                 new Greeting(
@@ -295,7 +331,10 @@ final class Admission {
     }
 
     private void admitIfPeersKnowThisDisk() {
-        boolean canFormCluster = alsoNew.size() + 1 >= node.quorum() && !(replacing && needsMemberList());
+        if (isHeld()) {
+            return;
+        }
+        boolean canFormCluster = mayFound && alsoNew.size() + 1 >= node.quorum() && !(replacing && needsMemberList());
         boolean knownToAll = !replacing && knowThisDisk.containsAll(node.otherVoters());
         if (isNonVoting() && !isRestoredFromCopy() && knowAnotherDisk.isEmpty() && (canFormCluster || knownToAll)) {
             if (canFormCluster) {
@@ -460,7 +499,7 @@ final class Admission {
     }
 
     private void completeReplacementIfAccepted() {
-        if (!isNonVoting() || needsMemberList()) {
+        if (!isNonVoting() || needsMemberList() || isHeld()) {
             return;
         }
         if (replacing && (knowsEveryTerm() || (forced && accepted.size() + 1 >= node.quorum()))) {
@@ -532,6 +571,8 @@ final class Admission {
         } else {
             alsoLost.clear();
         }
+        whyHeld = state.optional("held", isHeld()) ? state.text("held", whyHeld) : "";
+        mayFound = !state.optional("mayFound", !mayFound) || state.flag("mayFound", mayFound);
         diskProblem =
                 state.optional("diskProblem", !diskProblem.isEmpty()) ? state.text("diskProblem", diskProblem) : "";
     }

@@ -252,7 +252,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         if (voter.hasWriteFailed()) {
             return Explanation.of(Explanation.HALTED, "storage", "failed");
         }
-        if (roles.members.isRemoved() && !historyCheck.isStale()) {
+        if (roles.members.isRemoved() && !historyCheck.isStale() && !admission.isHeld()) {
             return Explanation.of("no-member-any-more", "voters", node.roster().voters());
         }
         String mute = admission.findNonVotingReason();
@@ -488,6 +488,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             admission.handleRunningClone(clone.toldBy());
         } else if (ask instanceof ElectionAsk.DiskProblem problem) {
             setDiskProblem(problem.reason());
+        } else if (ask instanceof ElectionAsk.Participate participate) {
+            participate(participate);
         } else if (ask instanceof ElectionAsk.NewCluster) {
             historyCheck.markRestored();
         } else if (ask instanceof ElectionAsk.Close) {
@@ -495,6 +497,32 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             closed = true;
         } else {
             node.explain("ignored-request", "request", ask);
+        }
+    }
+
+    private void participate(ElectionAsk.Participate request) {
+        boolean wasHeld = admission.isHeld();
+        if (roles.members.current() == null
+                && !request.members().voters().equals(node.roster().voters())) {
+            roles.resign(Reason.SUPERSEDED);
+            roles.endCandidacy();
+            node.setMembers(request.members());
+            admission.onVotersReplaced();
+            if (node.isStarted()) {
+                // The greetings of the new voters bring their terms, so that the next token is above all of them.
+                roles.follower.restartStartGrace();
+            }
+        }
+        admission.restrict(request.whyHeld(), request.mayFound());
+        if (admission.isHeld()) {
+            roles.resign(Reason.SUPERSEDED);
+            roles.endCandidacy();
+        } else if (wasHeld && node.isStarted()) {
+            roles.endStartGraceIfAllGreeted();
+            if (roles.maySeekLeader()) {
+                roles.preVotes.sendDelayedYes();
+                roles.startNomination();
+            }
         }
     }
 

@@ -97,6 +97,13 @@ public final class Follower {
         inStartGrace = false;
     }
 
+    /** Listens for a leader again, as at the start. */
+    void restartStartGrace() {
+        inStartGrace = true;
+        nodesWithoutLeader.clear();
+        node.startTimer(START_GRACE, node.settings().timeoutNanos());
+    }
+
     Set<NodeId> nodesWithoutLeader() {
         return nodesWithoutLeader;
     }

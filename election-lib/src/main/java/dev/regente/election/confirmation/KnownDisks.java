@@ -37,7 +37,7 @@ public final class KnownDisks {
     }
 
     /** Returns the nodes whose disks are known. */
-    List<NodeId> listNodes() {
+    public List<NodeId> listNodes() {
         return Arrays.stream(nodes).mapToObj(number -> NodeId.of((int) number)).toList();
     }
 

@@ -158,7 +158,7 @@ public final class MemberClient {
                 lastReported = wait.reason();
                 progress.accept(lastReported);
             }
-            pause();
+            pause(PAUSE_NANOS);
         }
     }
 
@@ -228,8 +228,8 @@ public final class MemberClient {
         return answer instanceof Refused refused ? refused.reason() : MemberCodec.encode(answer);
     }
 
-    private static void pause() throws InterruptedException {
-        LockSupport.parkNanos(PAUSE_NANOS);
+    static void pause(long nanos) throws InterruptedException {
+        LockSupport.parkNanos(nanos);
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }

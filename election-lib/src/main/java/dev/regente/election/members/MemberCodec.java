@@ -28,12 +28,16 @@ final class MemberCodec {
     /** The flag for a forced change. It is the last word of a request, where release 0.3 ignores it. */
     private static final String FORCE = "force";
 
+    /** The flag of a node that asks to be added by itself. Release 0.6 ignores it. */
+    private static final String JOIN = "join";
+
     private MemberCodec() {}
 
     static String encode(MemberRequest request) {
         if (request instanceof Add add) {
-            String role = add.role() == Roster.Role.VOTER && !add.force() ? "" : " " + formatRole(add.role());
-            return "add " + formatNodeAddress(add.id(), add.address()) + role + (add.force() ? " " + FORCE : "");
+            String flags = (add.unlessRemoved() ? " " + JOIN : "") + (add.force() ? " " + FORCE : "");
+            String role = add.role() == Roster.Role.VOTER && flags.isEmpty() ? "" : " " + formatRole(add.role());
+            return "add " + formatNodeAddress(add.id(), add.address()) + role + flags;
         } else if (request instanceof Remove remove) {
             return "remove " + remove.id().number() + (remove.force() ? " " + FORCE : "");
         } else if (request instanceof Move move) {
@@ -53,7 +57,8 @@ final class MemberCodec {
                         parseNode(target),
                         parseAddress(target),
                         words.length > 2 ? parseRole(words[2]) : Roster.Role.VOTER,
-                        force);
+                        force,
+                        words.length > 3 && words[3].equals(JOIN));
             case "remove" -> new Remove(parseNode(target), force);
             case "move" -> new Move(parseNode(target), parseAddress(target));
             default ->

@@ -23,11 +23,17 @@ public sealed interface MemberRequest {
      *
      * @param force whether to add the node even if the cluster would lose its majority, or knows a different data
      *     directory under this node's number
+     * @param unlessRemoved whether to refuse a node that was removed before, because it asks without an operator
      */
-    record Add(NodeId id, String address, Roster.Role role, boolean force) implements Change {
+    record Add(NodeId id, String address, Roster.Role role, boolean force, boolean unlessRemoved) implements Change {
         /** Refuses an address that others cannot connect to. */
         public Add {
             checkAddress(address);
+        }
+
+        /** Creates an operator's request. */
+        public Add(NodeId id, String address, Roster.Role role, boolean force) {
+            this(id, address, role, force, false);
         }
     }
 

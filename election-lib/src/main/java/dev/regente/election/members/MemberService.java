@@ -208,6 +208,12 @@ public final class MemberService {
     private MemberAnswer addMember(Add add) {
         NodeId id = add.id();
         Member present = findMember(id).orElse(null);
+        if (present == null
+                && add.unlessRemoved()
+                && kernel.configuration().history().removed().contains(id)) {
+            return new Refused(id + " was removed, so it does not return by itself: give this machine a new number, or"
+                    + " add it with 'regente node add'");
+        }
         if (present == null) {
             List<Member> members = new ArrayList<>(host.members());
             members.add(new Member(id, Roster.Role.OBSERVER, 0, add.address(), 0));

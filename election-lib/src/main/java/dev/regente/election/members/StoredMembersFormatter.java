@@ -26,7 +26,7 @@ public final class StoredMembersFormatter {
     }
 
     /**
-     * Compares a node's configured address and role with the stored member list, and returns a warning for each setting
+     * Compares a node's configured address with the stored member list, and returns a warning for each setting
      * that the list overrides. Each warning includes the command that fixes the mismatch.
      *
      * @param settings the node's configured number, role and address
@@ -43,11 +43,6 @@ public final class StoredMembersFormatter {
                     + ": nodes without the new address in their settings cannot connect. To store the new "
                     + "address, run: regente node move "
                     + place);
-        }
-        if (settings.votes() && !own.map(Member::votes).orElse(false)) {
-            warnings.add(
-                    "this node is configured as a voter, but the stored list of members gives it no vote. To make it a"
-                            + " voter, run: regente node add " + place);
         }
         return warnings;
     }

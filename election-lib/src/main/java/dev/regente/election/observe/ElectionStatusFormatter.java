@@ -75,6 +75,10 @@ final class ElectionStatusFormatter {
                         + " does not respond or was deleted.",
                 mapByElection(all, it -> it.whyMute().isPresent() ? 1 : 0));
         text.writeGauge(
+                "regente_foreign_nodes",
+                "Reachable nodes of a second cluster of this name. Above 0 means a split brain.",
+                mapByElection(all, it -> it.control().foreignNodes().size()));
+        text.writeGauge(
                 "regente_lead_remaining_seconds",
                 "Time until the leadership of this node ends, unless its lease is renewed.",
                 mapByElection(all, it -> it.lead()

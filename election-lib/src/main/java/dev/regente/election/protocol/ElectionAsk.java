@@ -115,6 +115,20 @@ public sealed interface ElectionAsk extends Ask {
     /** Reports that this node has started a new cluster from a backup (rule R15). Sent before the first message. */
     record NewCluster() implements ElectionAsk {}
 
+    /**
+     * Says how this node takes part, according to the rules for founding a cluster. Without this request, it runs with
+     * the members in its settings.
+     *
+     * @param members the members, unless a leader has changed them. They may differ from the previous ones only while
+     *     this node has neither voted nor known a leader since its start
+     * @param whyHeld why this node may neither vote nor lead; empty if it may
+     * @param mayFound whether this node's new disk may found a cluster with other new disks (rule R13)
+     */
+    record Participate(Roster members, String whyHeld, boolean mayFound) implements ElectionAsk {
+        /** The reason of a node that is held only for the first moments after its start. */
+        public static final String LOOKING = "it is looking for a running cluster";
+    }
+
     /** Ends this node's part in the election, and releases its leadership. No further event follows. */
     record Close() implements ElectionAsk {}
 }

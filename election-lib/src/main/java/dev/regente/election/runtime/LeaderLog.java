@@ -162,7 +162,8 @@ final class LeaderLog {
     /** Switches to a new list of members. {@code isMember} says whether this node is one of them. */
     void changeMembers(Roster members, boolean isMember) {
         isOutside = !isMember;
-        if (isOutside) {
+        // A node that waits to be added has said so already.
+        if (isOutside && view.nonVotingReason() == null) {
             warn.accept(" is not a member of the cluster, whose voters are " + LogPhrases.formatNodes(members.voters())
                     + ". Add it with 'regente node add', or stop it.");
         } else if (!members.voters().equals(roster.voters())) {

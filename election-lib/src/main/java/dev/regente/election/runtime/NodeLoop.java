@@ -1,6 +1,7 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.clocks.ClockComparison;
+import dev.regente.election.founding.NodeReport;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
@@ -169,6 +170,12 @@ public final class NodeLoop {
      */
     public void enableLeaderLog(Roster roster, boolean needsMajority, long driftPpm, Duration tolerance) {
         node.watch.enableLeaderLog(roster, needsMajority, driftPpm, tolerance);
+    }
+
+    /** Adds the kernel that chooses this node's voters, and returns its host. Call it before the start. */
+    public FoundingHost enableFounding(KernelSetup<NodeReport> kernel, FoundingHost.Owner owner) {
+        node.founding = new FoundingHost(node, kernel, owner);
+        return node.founding;
     }
 
     /**

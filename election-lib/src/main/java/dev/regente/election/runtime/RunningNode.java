@@ -1,6 +1,7 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.founding.FoundingAsk;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.loop.EventLoop;
@@ -47,6 +48,9 @@ final class RunningNode implements Mesh.Listener {
     final SharedChannel shared;
     /** Completes when the node has ended. */
     final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    /** Runs the kernel that chooses the node's voters; null if no majority confirms the node's leaders. */
+    FoundingHost founding;
 
     private final MeshConfig config;
     private final CallbackThread callbacks;
@@ -100,6 +104,10 @@ final class RunningNode implements Mesh.Listener {
     void start() {
         watch.onStarted();
         hosts.forEach(host -> host.start(config.identity()));
+        // No election can vote before its first write is durable, so the first decision reaches it in time.
+        if (founding != null) {
+            founding.start(config.identity());
+        }
     }
 
     boolean isRunning() {
@@ -110,6 +118,9 @@ final class RunningNode implements Mesh.Listener {
     void stop() {
         events.shutDown();
         hosts.forEach(KernelHost::stopTimers);
+        if (founding != null) {
+            founding.stopTimers();
+        }
         if (shared != null) {
             shared.stop();
         }
@@ -228,6 +239,9 @@ final class RunningNode implements Mesh.Listener {
             watch.onLinkUp(peer);
             hosts.forEach(host -> host.setup().listener().onPeerConnected(peer, profile));
             hosts.forEach(host -> host.onLinkUp(peer));
+            if (founding != null) {
+                loop.execute(() -> founding.onLinkUp(peer));
+            }
             if (shared != null) {
                 shared.onLinkUp(peer, profile);
             }
@@ -235,7 +249,17 @@ final class RunningNode implements Mesh.Listener {
     }
 
     @Override
+    public void onGreetedWithOtherVoters(NodeId peer) {
+        if (founding != null) {
+            founding.requestNow(new FoundingAsk.GreetedWithOtherVoters(peer));
+        }
+    }
+
+    @Override
     public String answerAdminRequest(String question, AdminRequest.AdminClientIdentity asker) {
+        if (question.startsWith(FoundingHost.REQUEST)) {
+            return founding != null && isRunning() ? founding.answerReport(question, asker) : FoundingHost.NO_REPORT;
+        }
         for (KernelHost<?> host : List.copyOf(hosts())) {
             String answer = isRunning() ? host.setup().listener().answerAdminRequest(question, asker) : "";
             if (!answer.isEmpty()) {
@@ -260,6 +284,9 @@ final class RunningNode implements Mesh.Listener {
                 shared.onLinkDown(peer);
             }
             watch.onLinkDown(peer);
+            if (founding != null) {
+                loop.execute(() -> founding.onLinkDown(peer));
+            }
         }
     }
 }

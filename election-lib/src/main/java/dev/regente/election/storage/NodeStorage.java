@@ -92,6 +92,11 @@ public final class NodeStorage implements AutoCloseable {
         }
     }
 
+    /** Returns whether the {@linkplain #openTable table} of the data directory has rows. */
+    public boolean hasRows() {
+        return table != null && !table.takeRestored().isEmpty();
+    }
+
     /** Opens one row of the {@linkplain #openTable table} as a store that keeps its last record. Thread-safe. */
     public Store openRow(String name) throws StorageException {
         return table == null ? inMemory(name) : table.openRow(name);

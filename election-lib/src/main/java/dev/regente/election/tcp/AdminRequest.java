@@ -2,7 +2,6 @@ package dev.regente.election.tcp;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.EventLoop;
-import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.security.CredentialException;
 import java.io.IOException;
 import java.util.Set;
@@ -20,7 +19,6 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
     /** The node id that admin clients use. No real node has it. */
     public static final NodeId ASKER = NodeId.of(Integer.MAX_VALUE - 1);
 
-    private static final long CHECK_NANOS = 10_000_000;
     private static final long TIMEOUT_SECONDS = 4;
 
     /**
@@ -36,12 +34,9 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
         }
     }
 
-    private final String text;
     private final CompletableFuture<String> answer = new CompletableFuture<>();
 
-    private AdminRequest(String text) {
-        this.text = text;
-    }
+    private AdminRequest() {}
 
     /**
      * Sends a request to the only peer in this configuration, and waits for the answer.
@@ -50,14 +45,20 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
      * @throws MeshException if no answer arrives; the message says why
      */
     public static String send(MeshConfig config, String text) throws MeshException, InterruptedException {
-        AdminRequest question = new AdminRequest(text);
+        AdminRequest question = new AdminRequest();
         try {
             EventLoop loop = new EventLoop("regente-question", question);
             try {
                 Mesh mesh = new Mesh(loop, config, new SplittableRandom(), question);
                 mesh.keyring.load();
                 loop.start();
-                loop.execute(() -> question.dial(mesh));
+                loop.execute(() -> config.peers()
+                        .forEach((node, address) -> mesh.ask(
+                                node,
+                                address,
+                                text,
+                                question.answer::complete,
+                                problem -> question.onFailure(new IOException(problem)))));
                 return question.answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } finally {
                 loop.stop();
@@ -69,34 +70,6 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
         } catch (TimeoutException e) {
             throw new MeshException("no answer within " + TIMEOUT_SECONDS + " s");
         }
-    }
-
-    /**
-     * Connects to the node, and checks regularly whether the attempt has ended. If it ends without an answer, the
-     * request fails.
-     */
-    private void dial(Mesh mesh) {
-        Peer peer = mesh.peers().iterator().next();
-        mesh.dialler().dial(peer);
-        LoopTimer[] check = new LoopTimer[1];
-        check[0] = mesh.loop.createTimer(() -> {
-            if (peer.attempt == null && !peer.isResolving()) {
-                answer.completeExceptionally(new IOException(peer.problem));
-            } else {
-                check[0].start(CHECK_NANOS);
-            }
-        });
-        check[0].start(CHECK_NANOS);
-    }
-
-    @Override
-    public String adminRequest() {
-        return text;
-    }
-
-    @Override
-    public void onAdminAnswer(String received) {
-        answer.complete(received);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.regente.election.wire.Hello;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +31,63 @@ final class GreetingPolicy {
 
     private static final String VOTERS = "voters";
 
+    /**
+     * The beginning of the name of a channel that carries no messages. The rest of the name is the sender's lineage. A
+     * node of release 0.6 ignores an unknown channel, but would refuse an unknown fact.
+     */
+    private static final String LINEAGE = "regente-lineage=";
+
     private final MeshConfig config;
+    private final Map<String, String> facts;
+    private Set<NodeId> listed;
     private boolean membersChanged;
+    /** Empty if the lineage is not known; null if this node has none, because no majority confirms its leaders. */
+    private @Nullable String lineage;
 
     GreetingPolicy(MeshConfig config) {
         this.config = config;
+        this.facts = new TreeMap<>(config.facts());
+        this.listed = config.peers().keySet();
+    }
+
+    void setVoters(String voters, Set<NodeId> peers) {
+        listed = Set.copyOf(peers);
+        facts.put(VOTERS, voters);
+    }
+
+    /** Sets the lineage, and returns whether peers with the previous one are refused from now on. */
+    boolean replaceLineage(String id) {
+        boolean conflicts = conflictsWithLineage(id);
+        lineage = id;
+        return conflicts;
+    }
+
+    private boolean conflictsWithLineage(@Nullable String other) {
+        return lineage != null && other != null && !lineage.isEmpty() && !other.isEmpty() && !lineage.equals(other);
+    }
+
+    private static @Nullable String findLineage(Hello hello) {
+        return hello.channels().stream()
+                .filter(name -> name.startsWith(LINEAGE))
+                .map(name -> name.substring(LINEAGE.length()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    boolean isOfEarlierReleaseWithOtherVoters(Hello hello) {
+        return findClusterMismatch(hello.cluster()) == null
+                && findLineage(hello) == null
+                && hello.facts().containsKey(VOTERS)
+                && !hasSameVoters(hello.facts());
+    }
+
+    /** Only Ring uses the order of the voters. */
+    private boolean hasSameVoters(Map<String, String> theirs) {
+        List<String> own = List.of(facts.getOrDefault(VOTERS, "").split(", "));
+        List<String> other = List.of(theirs.getOrDefault(VOTERS, "").split(", "));
+        return "ring".equals(facts.get("algorithm"))
+                ? own.equals(other)
+                : Set.copyOf(own).equals(Set.copyOf(other));
     }
 
     /** Records that the member list has been changed, so that the configured voters are no longer compared. */
@@ -49,15 +102,19 @@ final class GreetingPolicy {
 
     private Map<String, String> collectSharedSettings() {
         if (!membersChanged) {
-            return config.facts();
+            return facts;
         }
-        Map<String, String> facts = new TreeMap<>(config.facts());
-        facts.remove(VOTERS);
-        facts.put(MEMBERS, "changed");
-        return facts;
+        Map<String, String> sent = new TreeMap<>(facts);
+        sent.remove(VOTERS);
+        sent.put(MEMBERS, "changed");
+        return sent;
     }
 
     Hello createGreeting(NodeId peer) {
+        List<String> channels = new ArrayList<>(config.channels());
+        if (lineage != null) {
+            channels.add(LINEAGE + lineage);
+        }
         return new Hello(
                 FrameFormat.PROTOCOL_VERSION,
                 config.cluster(),
@@ -67,7 +124,7 @@ final class GreetingPolicy {
                 config.session(),
                 collectSharedSettings(),
                 config.profile(),
-                config.channels());
+                channels);
     }
 
     /**
@@ -98,10 +155,13 @@ final class GreetingPolicy {
         if (hello.from().equals(self)) {
             return "both nodes have the id " + self + ": give each node its own";
         }
+        if (conflictsWithLineage(findLineage(hello))) {
+            return hello.from() + " and " + self + " belong to two clusters of the same name, which share no data";
+        }
         if (peersChange) {
             return describeDifferences(hello);
         }
-        if (!config.peers().containsKey(hello.from())) {
+        if (!listed.contains(hello.from())) {
             return hello.from() + " is not among the configured nodes of " + self;
         }
         if (dialled == null && hello.from().compareTo(self) < 0) {
@@ -124,9 +184,9 @@ final class GreetingPolicy {
         NodeId peer = hello.from();
         Map<String, String> theirs = hello.facts();
         SettingChanges changes = new SettingChanges(config, hello);
-        TreeSet<String> names = new TreeSet<>(config.facts().keySet());
+        TreeSet<String> names = new TreeSet<>(facts.keySet());
         names.addAll(theirs.keySet());
-        if (membersChanged || theirs.containsKey(MEMBERS)) {
+        if (membersChanged || theirs.containsKey(MEMBERS) || hasSameVoters(theirs)) {
             names.remove(VOTERS);
             names.remove(MEMBERS);
         }
@@ -139,7 +199,7 @@ final class GreetingPolicy {
         }
         List<String> found = new ArrayList<>();
         for (String name : names) {
-            String ours = config.facts().getOrDefault(name, "not set");
+            String ours = facts.getOrDefault(name, "not set");
             String other = theirs.getOrDefault(name, "not set");
             if (!ours.equals(other)) {
                 found.add(shorten(name) + " is " + shorten(other) + " on " + LogPhrases.formatNode(peer) + ", but "

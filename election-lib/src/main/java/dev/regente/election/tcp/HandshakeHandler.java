@@ -40,9 +40,10 @@ final class HandshakeHandler {
         }
         boolean mayBeUnknown = peers.allowsUnlistedPeers() || GreetingPolicy.hasChangedMembers(hello);
         String refusal = mesh.greeting.findRefusalReason(hello, link.isOutgoing() ? link.peer() : null, mayBeUnknown);
-        if (refusal == null
-                && link.authentication().provenNodes() != null
-                && !link.authentication().provenNodes().contains(hello.from())) {
+        boolean isImpostor = link.authentication().provenNodes() != null
+                && hello.from() != null
+                && !link.authentication().provenNodes().contains(hello.from());
+        if (refusal == null && isImpostor) {
             refusal = "its key or certificate identifies it as "
                     + link.authentication().provenNodes() + ", but it claims to be " + hello.from();
         }
@@ -55,6 +56,9 @@ final class HandshakeHandler {
         }
         if (refusal != null) {
             refuseConnection(link, hello.from(), refusal);
+            if (!isImpostor && mesh.greeting.isOfEarlierReleaseWithOtherVoters(hello)) {
+                mesh.listener.onGreetedWithOtherVoters(hello.from());
+            }
             return;
         }
         Peer peer = peers.find(hello.from());
@@ -71,6 +75,9 @@ final class HandshakeHandler {
             if (mesh.isClosing()) {
                 // When the old connection closed, the listener stopped this node, so the new connection is already
                 // closing.
+                return;
+            } else if (peer.isForgotten || link.state() == Link.State.CLOSED) {
+                mesh.closeLink(link, "the listener has changed the peers");
                 return;
             }
         }
@@ -177,8 +184,8 @@ final class HandshakeHandler {
     }
 
     void handleRefusal(Link link, String reason) {
-        Peer peer = peers.find(link.peer());
-        if (peer != null && mesh.listener.adminRequest() == null && !reason.equals(peer.loggedRefusal)) {
+        Peer peer = link.inquiry == null ? peers.find(link.peer()) : null;
+        if (peer != null && !reason.equals(peer.loggedRefusal)) {
             peer.loggedRefusal = reason;
             LOG.warn(
                     "{}: {} refused the connection: {}",

@@ -22,6 +22,7 @@ import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One TCP connection to a peer or an admin client, from connecting through authentication to closing. It belongs to a
@@ -64,6 +65,9 @@ final class Link implements EventLoop.ChannelHandler {
      * The node at the other end. For an accepted connection, this is null until the node's greeting has been accepted.
      */
     private NodeId peer;
+
+    /** Set if this connection carries an admin request of this node instead of a greeting. */
+    PeerInquiries.@Nullable Inquiry inquiry;
 
     private final boolean dialled;
     private State state;
@@ -235,12 +239,11 @@ final class Link implements EventLoop.ChannelHandler {
 
     /** Sends the greeting of this node. An admin client sends its request instead. */
     private void sendHello() {
-        String question = mesh.listener.adminRequest();
         send(
                 FrameFormat.CONTROL,
-                question == null
+                inquiry == null
                         ? ControlFrames.encodeHello(mesh.greeting.createGreeting(peer))
-                        : ControlFrames.encodeAdminRequest(mesh.config.cluster(), question));
+                        : ControlFrames.encodeAdminRequest(mesh.config.cluster(), inquiry.text()));
     }
 
     /** Sets the operations that the selector reports during the authentication. */
@@ -356,7 +359,7 @@ final class Link implements EventLoop.ChannelHandler {
                 if (refuseIfUnauthenticated()) {
                     return;
                 }
-                if (state != State.GREETING || hello != null) {
+                if (state != State.GREETING || hello != null || inquiry != null) {
                     throw new MalformedMessage("a second greeting");
                 }
                 hello = Hello.decode(reader);
@@ -373,10 +376,10 @@ final class Link implements EventLoop.ChannelHandler {
                         this, reader.readText(ControlFrames.MAX_REASON), reader.readText(ControlFrames.MAX_ANSWER));
             }
             case ControlFrames.ANSWER -> {
-                if (mesh.listener.adminRequest() == null) {
+                if (inquiry == null) {
                     throw new MalformedMessage("an admin response although no request was sent");
                 }
-                mesh.listener.onAdminAnswer(reader.readText(ControlFrames.MAX_ANSWER));
+                inquiry.onAnswer(reader.readText(ControlFrames.MAX_ANSWER));
             }
             case ControlFrames.REFUSED ->
                 mesh.handshakes.handleRefusal(this, reader.readText(ControlFrames.MAX_REASON));

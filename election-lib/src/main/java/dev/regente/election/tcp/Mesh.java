@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Manages all TCP connections of a node. There is one connection with each peer, which the node with the higher id
@@ -81,13 +81,8 @@ public final class Mesh {
             return "";
         }
 
-        /** Returns the admin request to send instead of a greeting; null if this side is a node. */
-        default @Nullable String adminRequest() {
-            return null;
-        }
-
-        /** Receives the answer to the admin request that {@link #adminRequest} returned. */
-        default void onAdminAnswer(String answer) {}
+        /** Called when a node of release 0.6 or earlier was refused, and its greeting named other voters. */
+        default void onGreetedWithOtherVoters(NodeId peer) {}
     }
 
     /** Receives the messages of one channel. Called on the event loop. */
@@ -110,6 +105,7 @@ public final class Mesh {
     private final PeerDialler dialler;
     private final ConnectionAcceptor acceptor;
     private final PeerList peers;
+    private final PeerInquiries inquiries = new PeerInquiries(this);
     private final Map<String, Receiver> receivers = new HashMap<>();
     /** All connections, in the order of their creation. */
     private final Set<Link> links = new LinkedHashSet<>();
@@ -238,6 +234,45 @@ public final class Mesh {
         if (!closing) {
             peers.replace(listed);
         }
+    }
+
+    /**
+     * Replaces the configured voters and peers, and connects anew.
+     *
+     * @param voters the text that greetings compare
+     */
+    public void changeVoters(String voters, Map<NodeId, Address> listed) {
+        greeting.setVoters(voters, listed.keySet());
+        if (!closing) {
+            disconnectPeers("this node now runs with other voters");
+            peers.reset(listed);
+        }
+    }
+
+    /** Sets the text that tells this node's cluster from others of its name; empty if it is not known. */
+    public void setLineage(String id) {
+        if (greeting.replaceLineage(id) && !closing) {
+            disconnectPeers("this node now belongs to another cluster");
+        }
+    }
+
+    private void disconnectPeers(String reason) {
+        for (Link link : List.copyOf(links)) {
+            if (link.inquiry == null && !link.isHalfOpen()) {
+                closeLink(link, reason);
+            }
+        }
+    }
+
+    /**
+     * Sends an admin request to a node, over a connection of its own. One of the two functions is called later, or at
+     * once, unless this mesh closes or a newer request to the node replaces this one while it waits for its turn.
+     *
+     * @param onFailure gets the reason why no answer has arrived
+     */
+    public void ask(
+            NodeId node, Address address, String request, Consumer<String> onAnswer, Consumer<String> onFailure) {
+        inquiries.ask(node, address, request, onAnswer, onFailure);
     }
 
     /**
@@ -456,7 +491,9 @@ public final class Mesh {
      */
     void endConnectionAttempt(Link link, String reason) {
         Peer peer = peers.find(link.peer());
-        if (peer != null && peer.attempt == link) {
+        if (link.inquiry != null) {
+            link.inquiry.onLinkEnded(link, reason);
+        } else if (peer != null && peer.attempt == link) {
             peer.attempt = null;
             dialler.retryLater(peer, reason);
         }

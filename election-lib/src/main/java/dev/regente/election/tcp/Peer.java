@@ -31,7 +31,10 @@ final class Peer {
      */
     final List<PeerAddress> addresses;
 
-    /** Whether this peer has been removed from the list of peers. */
+    /** Set if this object stands for the admin requests to a node, and is not in the list of peers. */
+    PeerInquiries.@Nullable Inquiry inquiry;
+
+    /** Whether this peer has been removed from the list of peers, or no admin request to it is pending. */
     boolean isForgotten;
 
     /**

@@ -154,6 +154,7 @@ final class PeerDialler {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             boolean connected = channel.connect(destination);
             Link link = new Link(mesh, channel, peer.id);
+            link.inquiry = peer.inquiry;
             mesh.addLink(link);
             peer.attempt = link;
             if (connected) {
@@ -174,6 +175,9 @@ final class PeerDialler {
      */
     void retryLater(Peer peer, String reason) {
         peer.problem = peer.keepsProblem ? peer.problem : reason;
+        if (peer.inquiry != null && !peer.isResolving()) {
+            peer.inquiry.fail(reason);
+        }
         if (!paused && !peer.isForgotten && peer.redial != null) {
             peer.redial.start(peer.advanceBackOff(random));
         }

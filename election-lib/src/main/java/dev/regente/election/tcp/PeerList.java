@@ -92,6 +92,15 @@ final class PeerList {
         });
     }
 
+    /** Starts again with other peers, as if they had been configured. No peer may be connected. */
+    void reset(Map<NodeId, Address> listed) {
+        List<Peer> before = List.copyOf(byId.values());
+        byId.clear();
+        before.forEach(this::forget);
+        listed.forEach(this::add);
+        byId.values().stream().filter(peer -> peer.redial != null).forEach(peer -> peer.redial.start(0));
+    }
+
     /** Forgets the peers that have left the list and are no longer connected. */
     void removeUnlisted() {
         if (isChanging

@@ -25,6 +25,7 @@ class MemberCodecTest {
                 arguments("members", new MemberRequest.Show()),
                 arguments("add 4=h:7101", new MemberRequest.Add(FOUR, "h:7101", Role.VOTER, false)),
                 arguments("add 4=h:7101 witness", new MemberRequest.Add(FOUR, "h:7101", Role.WITNESS, false)),
+                arguments("add 4=h:7101 voter join", new MemberRequest.Add(FOUR, "h:7101", Role.VOTER, false, true)),
                 arguments("add 4=h:7101 voter force", new MemberRequest.Add(FOUR, "h:7101", Role.VOTER, true)),
                 arguments("remove 4", new MemberRequest.Remove(FOUR, false)),
                 arguments("remove 4 force", new MemberRequest.Remove(FOUR, true)),

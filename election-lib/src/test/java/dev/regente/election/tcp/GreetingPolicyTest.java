@@ -68,6 +68,11 @@ class GreetingPolicyTest {
     }
 
     @Test
+    void orderOfTheVotersDoesNotMatterToBully() {
+        assertThat(refusal(factsWith("voters", "3, 1, 2"))).isNull();
+    }
+
+    @Test
     void refusalNamesAllDifferences() {
         assertThat(refusal(factsWith("lease", "400 ms", "voters", "1, 2")))
                 .isEqualTo("all nodes must use the same settings: lease is 400 ms on node 2, but 500 ms on node 1;"

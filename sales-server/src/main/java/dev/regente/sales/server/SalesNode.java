@@ -283,6 +283,12 @@ public final class SalesNode implements AutoCloseable {
             }
 
             @Override
+            public int foreignNodes() {
+                Election running = runningElection;
+                return running == null ? 0 : running.control().foreignNodes().size();
+            }
+
+            @Override
             public Optional<Instant> nodeCertificateExpiry() {
                 // The election may still be null, because the HTTP server starts first.
                 return Optional.ofNullable(runningElection)

@@ -89,6 +89,11 @@ public final class ElectionMeters implements ElectionMetrics {
                 "1 if this node cannot vote, for example because its disk was lost",
                 name,
                 each -> each.whyMute().isPresent() ? 1 : 0);
+        registerGauge(
+                "regente.foreign.nodes",
+                "Reachable nodes of a second cluster of this name; above 0 means a split brain",
+                name,
+                each -> each.control().foreignNodes().size());
         registerGauge("regente.term", "The term of the known leader, 0 if none", name, each -> each.leadership()
                 .term());
         if (watched.size() == 1) {

@@ -5,7 +5,7 @@ import picocli.CommandLine.Option;
 
 /**
  * A picocli mixin for commands that run a node. Its option {@code --members-changed-by} restricts which nodes'
- * certificates may be used to change the members of the cluster.
+ * certificates may be used to change the members of the cluster, and {@code --join} lets a new node add itself.
  */
 public final class MemberOptions {
     @Option(
@@ -18,8 +18,17 @@ public final class MemberOptions {
             })
     private int[] changedBy;
 
-    /** Applies the option to the builder. */
+    @Option(
+            names = "--join",
+            description = "If a cluster runs without this node, ask its leader to add it. All nodes may have this"
+                    + " option.")
+    private boolean joins;
+
+    /** Applies the options to the builder. */
     public void describe(ElectionBuilder builder) {
+        if (joins) {
+            builder.joinIfRunning();
+        }
         if (changedBy != null) {
             builder.membersChangedBy(changedBy);
         }

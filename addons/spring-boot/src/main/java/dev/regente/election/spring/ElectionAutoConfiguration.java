@@ -202,6 +202,16 @@ public class ElectionAutoConfiguration {
         } else {
             builder.data(data);
         }
+        if (settings.read("regente.join-if-running", Boolean.class).orElse(false)) {
+            if (data == null || settings.usesLeaseStore()) {
+                throw new SettingException(
+                        "regente.join-if-running needs regente.peers and regente.data, because a node must store the"
+                                + " change of members",
+                        "remove it. With a database or Kubernetes, instances join by themselves; without regente.data,"
+                                + " stop all nodes to change regente.peers");
+            }
+            builder.joinIfRunning();
+        }
         if (properties.bind() != null) {
             builder.bind(properties.bind());
         }

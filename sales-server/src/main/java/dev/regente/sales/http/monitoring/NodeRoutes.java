@@ -179,10 +179,13 @@ public final class NodeRoutes {
                             .map(why -> ", and this node cannot vote: " + why)
                             .orElse("");
         }
-        if (detail.isEmpty() && !status.serving() && !isObserver(status)) {
-            detail = health.nonVotingReason()
-                    .or(health::ineligibleReason)
+        if (detail.isEmpty() && !status.serving()) {
+            // An observer has a reason not to vote only while it waits for the vote that its settings give it.
+            Optional<String> behind = health.ineligibleReason()
                     .or(() -> status.ageMillis().isEmpty() ? Optional.of("it has not caught up") : Optional.empty())
+                    .filter(why -> !isObserver(status));
+            detail = health.nonVotingReason()
+                    .or(() -> behind)
                     .map(why -> "the node does not count towards a majority yet: " + why)
                     .orElse("");
         }

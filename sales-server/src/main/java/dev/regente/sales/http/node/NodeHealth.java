@@ -21,6 +21,11 @@ public interface NodeHealth {
         return Optional.empty();
     }
 
+    /** Returns the number of {@linkplain dev.regente.election.ElectionControl#foreignNodes foreign nodes}. */
+    default int foreignNodes() {
+        return 0;
+    }
+
     /** Returns when the certificate for connections between nodes expires; empty if there is none. */
     default Optional<Instant> nodeCertificateExpiry() {
         return Optional.empty();

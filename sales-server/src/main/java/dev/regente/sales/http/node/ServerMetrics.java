@@ -105,6 +105,10 @@ public final class ServerMetrics {
                 "1 if this node currently cannot vote in elections, otherwise 0",
                 () -> health.nonVotingReason().isPresent() ? 1 : 0);
         registerGauge(
+                "regente.foreign.nodes",
+                "Reachable nodes of a second cluster of this name; above 0 means a split brain",
+                health::foreignNodes);
+        registerGauge(
                 "regente.node.certificate.expiry.seconds",
                 "When the certificate for connections between nodes expires, in seconds since 1970",
                 () -> health.nodeCertificateExpiry()

@@ -1,0 +1,273 @@
+package dev.regente.election;
+
+import dev.regente.election.founding.Decision;
+import dev.regente.election.founding.FoundingAsk;
+import dev.regente.election.founding.FoundingKernel;
+import dev.regente.election.founding.FoundingSettings;
+import dev.regente.election.founding.NodeReport;
+import dev.regente.election.founding.Plan;
+import dev.regente.election.founding.Voters;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.loop.Log;
+import dev.regente.election.members.AutomaticMemberChanges;
+import dev.regente.election.members.EarlierReports;
+import dev.regente.election.members.MemberRequest;
+import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.Configuration.Member;
+import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.runtime.FoundingHost;
+import dev.regente.election.runtime.KernelSetup;
+import dev.regente.election.runtime.NodeLoop;
+import dev.regente.election.storage.Store;
+import dev.regente.election.tcp.Address;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects a node's {@link FoundingKernel} to its elections, its connections and its log. Used on the event loop only,
+ * except for {@link #listForeignNodes}.
+ */
+final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, MajorityDriver.Founding {
+    private static final Log LOG = ElectionDriver.LOG;
+    private static final long MIN_LOOK_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final long MAX_LOOK_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final ElectionConfig config;
+    private final FoundingSettings settings;
+    private final FoundingMessages messages;
+    private final AutomaticMemberChanges changes;
+    private final Set<MajorityDriver> elections = new LinkedHashSet<>();
+    private final NodeLoop loop;
+    private final FoundingHost host;
+    /** Whether the node has named elections whose votes were stored by a release that did not store the voters. */
+    private final boolean hasEarlierRows;
+
+    private volatile @Nullable Decision decision;
+    /** The members with which the elections run, until a leader changes them. */
+    private List<Member> members;
+
+    private final Map<String, String> lastLogged = new TreeMap<>();
+
+    /** Creates the driver, and adds its kernel to a node that has not started. */
+    FoundingDriver(
+            ElectionConfig config, FoundingSettings settings, Store store, boolean hasEarlierRows, NodeLoop loop) {
+        this.config = config;
+        this.settings = settings;
+        this.messages = new FoundingMessages(config, settings);
+        this.changes = new AutomaticMemberChanges(
+                config.self(), new NetworkSettings(config).createAdminTransport(config.self()));
+        this.hasEarlierRows = hasEarlierRows;
+        this.loop = loop;
+        this.members = config.members();
+        Map<String, Store> stores = Map.of(FoundingKernel.STORE, store);
+        this.host = loop.enableFounding(
+                new KernelSetup<>("founding", new FoundingKernel(settings), null, stores, this, null, null), this);
+    }
+
+    /** Returns the settings for a node with these attached kernels and these settings of its builder. */
+    static FoundingSettings createSettings(
+            ElectionConfig config, boolean hasNamedElections, List<Attachment<?>> attachments, Callbacks builder) {
+        FoundingSettings.Changes changes = FoundingSettings.Changes.BY_LEADER;
+        if (!attachments.stream().allMatch(Attachment::followsMembers)) {
+            changes = FoundingSettings.Changes.SETTINGS_ONLY;
+        } else if (hasNamedElections || config.data().isEmpty()) {
+            changes = FoundingSettings.Changes.AT_FULL_STOP;
+        }
+        FoundingSettings.Disk disk = FoundingSettings.Disk.ORDINARY;
+        if (builder.firstRequests.contains(new ElectionAsk.NewCluster())) {
+            disk = FoundingSettings.Disk.RESTORED;
+        } else if (builder.firstRequests.stream().anyMatch(ElectionAsk.Replace.class::isInstance)) {
+            disk = FoundingSettings.Disk.REPLACEMENT;
+        }
+        long lookNanos = Math.max(MIN_LOOK_NANOS, 2 * config.timeout().toNanos());
+        return new FoundingSettings(
+                config.self(),
+                config.members(),
+                config.algorithm() == Algorithm.RING,
+                changes,
+                !attachments.isEmpty(),
+                disk,
+                builder.joins,
+                Math.min(lookNanos, MAX_LOOK_NANOS));
+    }
+
+    @Override
+    public Set<NodeId> listForeignNodes() {
+        Decision last = decision;
+        return last == null ? Set.of() : Set.copyOf(last.foreign().keySet());
+    }
+
+    /** Ends a change of members that this node has begun by itself. */
+    void stop() {
+        changes.pursue(null, Map.of());
+    }
+
+    // --- from the elections to the kernel
+
+    @Override
+    public void add(MajorityDriver election) {
+        elections.add(election);
+        applyTo(election);
+    }
+
+    @Override
+    public void remove(MajorityDriver election) {
+        elections.remove(election);
+    }
+
+    @Override
+    public void onElectionProgress() {
+        // Later, so that the messages of a failover are sent first.
+        loop.runOnLoop(host::refreshProgress);
+    }
+
+    @Override
+    public void beforeStart() {
+        Optional<FoundingAsk.VotedBefore> earlier = hasEarlierRows
+                ? Optional.of(new FoundingAsk.VotedBefore(Set.of()))
+                : elections.stream().findFirst().flatMap(MajorityDriver::findEarlierVotes);
+        earlier.ifPresent(host::requestNow);
+    }
+
+    @Override
+    public FoundingAsk.Progress readProgress() {
+        boolean hasVoted = false;
+        for (MajorityDriver each : elections) {
+            FoundingAsk.Progress progress = each.readProgress();
+            // Only a node's single election can have changed members.
+            if (progress.leader() != null || !progress.changed().isUnknown()) {
+                return progress;
+            }
+            hasVoted |= progress.hasVoted();
+        }
+        return new FoundingAsk.Progress(null, hasVoted, Voters.UNKNOWN);
+    }
+
+    @Override
+    public Optional<NodeReport> readEarlierAnswer(NodeId peer, String answer) {
+        return EarlierReports.read(peer, answer);
+    }
+
+    // --- from the kernel to the node
+
+    @Override
+    public void onExplanation(Explanation explanation, long nanos) {
+        // The kernel explains itself by its decisions.
+    }
+
+    @Override
+    public void onNotice(Notice notice, long nanos) {
+        Decision next = (Decision) notice;
+        decision = next;
+        Plan plan = next.plan();
+        // A sole voter that has lost its changes of members must meet its cluster, to learn that it is stale (R15).
+        boolean isAlone = !next.hasChangedMembers() && plan.voters().members().size() == 1;
+        host.setLineage(isAlone ? "" : plan.lineage().id());
+        List<Member> planned = listMembers(plan.voters());
+        if (!next.hasChangedMembers() && !planned.equals(members)) {
+            members = planned;
+            host.changeVoters(
+                    new Configuration(0, 0, planned).toRoster(config.self()),
+                    ElectionConfig.formatNodeNumbers(plan.voters().order()),
+                    settings.mayConnectWith(plan.voters()) ? collectPeers(planned) : Map.of());
+        }
+        List.copyOf(elections).forEach(this::applyTo);
+        Map<NodeId, String> voters = new TreeMap<>();
+        plan.voters().members().forEach(each -> voters.put(each.id(), each.address()));
+        changes.pursue(chooseChange(next), voters);
+        log(next);
+    }
+
+    private void applyTo(MajorityDriver election) {
+        Decision last = decision;
+        if (last != null) {
+            boolean mayFound =
+                    last.plan().hold() == Plan.Hold.NONE && last.plan().basis() != Plan.Basis.SEEN;
+            election.participate(members, messages.describeHold(last, wasRemoved()), mayFound);
+        }
+    }
+
+    /** Returns these voters, followed by this node and the settings' observers as far as they are not among them. */
+    private List<Member> listMembers(Voters voters) {
+        if (settings.hasVoters(voters)) {
+            return config.members();
+        }
+        List<Member> all = new ArrayList<>(voters.members());
+        for (Member each : config.members()) {
+            if (!voters.contains(each.id()) && (!each.votes() || each.id().equals(config.self()))) {
+                all.add(new Member(each.id(), Roster.Role.OBSERVER, each.priority(), each.address(), 0));
+            }
+        }
+        return all;
+    }
+
+    private Map<NodeId, Address> collectPeers(List<Member> all) {
+        Map<NodeId, Address> peers = new TreeMap<>();
+        all.forEach(each -> peers.put(each.id(), Address.parse(each.address())));
+        peers.remove(config.self());
+        return peers;
+    }
+
+    private MemberRequest.@Nullable Change chooseChange(Decision next) {
+        if (!next.toRemove().isEmpty()) {
+            return new MemberRequest.Remove(next.toRemove().iterator().next(), false);
+        }
+        boolean unlessRemoved = next.join() == Decision.Join.UNLESS_REMOVED;
+        // The leader checks this too, unless it runs release 0.6.
+        if (next.join() == Decision.Join.NO || (unlessRemoved && wasRemoved())) {
+            return null;
+        }
+        Member self = config.toMemberWithAddress(config.roster().member(config.self()));
+        return new MemberRequest.Add(self.id(), self.address(), self.role(), false, unlessRemoved);
+    }
+
+    private boolean wasRemoved() {
+        return settings.changes() == FoundingSettings.Changes.BY_LEADER
+                && elections.stream().anyMatch(MajorityDriver::wasRemoved);
+    }
+
+    private void log(Decision next) {
+        int self = config.self().number();
+        Plan.Hold hold = next.plan().hold();
+        String held = hold == Plan.Hold.LOOKING ? "" : messages.describeHold(next, wasRemoved());
+        logIfNew("hold", held, line -> {
+            if (hold == Plan.Hold.FOUNDED_APART || hold == Plan.Hold.LEFT_BEHIND) {
+                LOG.error("Node {} neither leads nor votes: {}.", self, line);
+            } else if (chooseChange(next) != null) {
+                LOG.info("Node {} does not vote yet: {}.", self, line);
+            } else {
+                LOG.warn("Node {} does not vote: {}.", self, line);
+            }
+        });
+        logIfNew("settings", messages.describeUnusedSettings(next), line -> LOG.warn("Node {}: {}.", self, line));
+        logIfNew("foreign", messages.describeForeignCluster(next), line -> LOG.error("Node {}: {}.", self, line));
+        logIfNew(
+                "changes",
+                ElectionConfig.formatNodeNumbers(
+                        next.unfinished().isEmpty()
+                                ? List.of()
+                                : settings.voters().order()),
+                line -> LOG.info(
+                        "Node {}: the peers were edited while the cluster was stopped, so its leader changes the voters"
+                                + " to {}, one at a time.",
+                        self,
+                        line));
+    }
+
+    private void logIfNew(String topic, String line, Consumer<String> log) {
+        if (!line.equals(lastLogged.put(topic, line)) && !line.isEmpty()) {
+            log.accept(line);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package dev.regente.election.founding;
+
+import dev.regente.election.kernel.Ask;
+import dev.regente.election.kernel.NodeId;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What the {@link FoundingKernel} is told by the rest of its node. */
+public sealed interface FoundingAsk extends Ask {
+    /**
+     * The elections' stores show that this node has voted before. Sent before the start.
+     *
+     * @param met the peers whose disks the elections have recorded
+     */
+    record VotedBefore(Set<NodeId> met) implements FoundingAsk {}
+
+    /**
+     * The state of the elections. It must be up to date whenever the kernel gets another event.
+     *
+     * @param leader a leader that this node knows, or null
+     * @param hasVoted whether this node has voted since its start
+     * @param changed the voters that a leader has set, or {@link Voters#UNKNOWN} if the members were never changed
+     */
+    record Progress(@Nullable NodeId leader, boolean hasVoted, Voters changed) implements FoundingAsk {}
+
+    /** A peer has not answered this node's report. */
+    record NoAnswer(NodeId peer) implements FoundingAsk {}
+
+    /** A node of an earlier release, whose settings name other voters, has tried to connect. */
+    record GreetedWithOtherVoters(NodeId peer) implements FoundingAsk {}
+}

@@ -1,0 +1,81 @@
+package dev.regente.election.founding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tells clusters of the same name apart, even when their settings have become equal (rule F5).
+ *
+ * <p>The first step is a checksum of the voters that founded the cluster. Two clusters cannot be founded with the same
+ * voters, because their majorities would overlap. Each replacement of the voters by an edit of the settings adds a
+ * step; a change of members by a leader does not.
+ *
+ * @param steps the latest steps, oldest first; empty if the lineage is unknown, as after an upgrade from release 0.6
+ */
+public record Lineage(List<Long> steps) {
+    public static final Lineage UNKNOWN = new Lineage(List.of());
+
+    private static final int MAX_STEPS = 16;
+
+    /** Copies the list. */
+    public Lineage {
+        steps = List.copyOf(steps.subList(Math.max(0, steps.size() - MAX_STEPS), steps.size()));
+    }
+
+    public boolean isUnknown() {
+        return steps.isEmpty();
+    }
+
+    /** Returns the text that greetings compare; empty if the lineage is unknown. */
+    public String id() {
+        return isUnknown() ? "" : Long.toHexString(lastStep());
+    }
+
+    private long lastStep() {
+        return steps.get(steps.size() - 1);
+    }
+
+    static Lineage foundedBy(Voters voters) {
+        return UNKNOWN.continuedBy(voters);
+    }
+
+    /** Returns the lineage after these voters took over. It is stored and sent, so the formula must not change. */
+    Lineage continuedBy(Voters voters) {
+        long step = isUnknown() ? 0 : lastStep();
+        for (var id : voters.ids()) {
+            step = Long.rotateLeft((step ^ id.number()) * 0x9E3779B97F4A7C15L, 29);
+        }
+        List<Long> longer = new ArrayList<>(steps);
+        longer.add(step);
+        return new Lineage(longer);
+    }
+
+    /** Returns whether both lineages are known, and differ. */
+    boolean differsFrom(Lineage other) {
+        return !isUnknown() && !other.isUnknown() && lastStep() != other.lastStep();
+    }
+
+    /** Returns whether this lineage continues {@code earlier} by one or more steps. */
+    boolean descendsFrom(Lineage earlier) {
+        return differsFrom(earlier) && steps.contains(earlier.lastStep());
+    }
+
+    /** Returns whether both lineages are known, and neither is or continues the other. */
+    boolean isForeignTo(Lineage other) {
+        return differsFrom(other) && !descendsFrom(other) && !other.descendsFrom(this);
+    }
+
+    String encode() {
+        return steps.stream().map(Long::toHexString).collect(Collectors.joining(","));
+    }
+
+    static Lineage decode(String text) {
+        return text.isEmpty()
+                ? UNKNOWN
+                : new Lineage(Stream.of(text.split(",", -1))
+                        .map(step -> Long.parseUnsignedLong(step, 16))
+                        .toList());
+    }
+}

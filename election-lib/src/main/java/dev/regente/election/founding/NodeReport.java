@@ -1,0 +1,129 @@
+package dev.regente.election.founding;
+
+import dev.regente.election.kernel.NodeId;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node tells another about its cluster. Nodes exchange reports even if they refuse each other's greeting.
+ *
+ * @param voters the voters with which the node runs, or will run if nothing intervenes
+ * @param lineage the lineage that goes with these voters
+ * @param ranAs the lineage with which a former member has run; unknown for a new node
+ * @param leader the leader that the node knows, or null
+ * @param hasChangedMembers whether a leader has changed the members, so that the settings no longer count
+ * @param isRestored whether the node belongs to a cluster that was restored from a backup
+ * @param wanted the voters in the node's settings
+ * @param unfinished the nodes that are still to be added or removed after an edit at a full stop (rule F4)
+ */
+public record NodeReport(
+        NodeId node,
+        Stage stage,
+        Voters voters,
+        Lineage lineage,
+        Lineage ranAs,
+        @Nullable NodeId leader,
+        boolean hasChangedMembers,
+        boolean isRestored,
+        Set<NodeId> wanted,
+        Set<NodeId> unfinished) {
+
+    /** Where a node stands. */
+    public enum Stage {
+        /** Its data directory has taken part in no cluster. */
+        NEW,
+        /** It is a former member with edited settings, and has neither voted nor known a leader since its start. */
+        EDITED,
+        /** It runs with the voters that it has stored. */
+        RUNNING,
+        /** It is a former member that has given way to another cluster. */
+        STOPPED,
+        /** It runs release 0.6 or earlier, which reports at most its members and its leader. */
+        EARLIER_RELEASE
+    }
+
+    /** Copies the sets. */
+    public NodeReport {
+        wanted = new TreeSet<>(wanted);
+        unfinished = new TreeSet<>(unfinished);
+    }
+
+    /** Creates the report for a node of an earlier release. */
+    public static NodeReport ofEarlierRelease(NodeId node, Voters voters, @Nullable NodeId leader) {
+        return new NodeReport(
+                node,
+                Stage.EARLIER_RELEASE,
+                voters,
+                Lineage.UNKNOWN,
+                Lineage.UNKNOWN,
+                leader,
+                false,
+                false,
+                voters.ids(),
+                Set.of());
+    }
+
+    /** Returns whether the node counts as a running cluster. */
+    boolean isRunning() {
+        return stage == Stage.RUNNING || stage == Stage.EARLIER_RELEASE;
+    }
+
+    boolean hasLeader() {
+        return isRunning() && leader != null;
+    }
+
+    /** Returns this report as lines of a name and a value. */
+    public String encode() {
+        return "node " + node.number()
+                + "\nstage " + stage
+                + "\nvoters " + voters.encode()
+                + "\nlineage " + lineage.encode()
+                + "\nran " + ranAs.encode()
+                + "\nleader " + (leader == null ? 0 : leader.number())
+                + "\nchanged " + hasChangedMembers
+                + "\nrestored " + isRestored
+                + "\nwanted " + encodeIds(wanted)
+                + "\nunfinished " + encodeIds(unfinished);
+    }
+
+    /**
+     * Reads a text of {@link #encode}, and ignores lines that a later release may add.
+     *
+     * @throws IllegalArgumentException if it is no valid report
+     */
+    public static NodeReport decode(String text) {
+        Map<String, String> fields = new TreeMap<>();
+        for (String line : text.split("\n", -1)) {
+            String[] nameAndValue = line.split(" ", 2);
+            fields.put(nameAndValue[0], nameAndValue.length == 2 ? nameAndValue[1] : "");
+        }
+        int leader = Integer.parseInt(fields.getOrDefault("leader", ""));
+        return new NodeReport(
+                NodeId.of(Integer.parseInt(fields.getOrDefault("node", ""))),
+                Stage.valueOf(fields.getOrDefault("stage", "")),
+                Voters.decode(fields.getOrDefault("voters", "")),
+                Lineage.decode(fields.getOrDefault("lineage", "")),
+                Lineage.decode(fields.getOrDefault("ran", "")),
+                leader == 0 ? null : NodeId.of(leader),
+                "true".equals(fields.get("changed")),
+                "true".equals(fields.get("restored")),
+                decodeIds(fields.getOrDefault("wanted", "")),
+                decodeIds(fields.getOrDefault("unfinished", "")));
+    }
+
+    private static String encodeIds(Set<NodeId> ids) {
+        return ids.stream().map(id -> Integer.toString(id.number())).collect(Collectors.joining(","));
+    }
+
+    private static Set<NodeId> decodeIds(String text) {
+        Set<NodeId> ids = new TreeSet<>();
+        for (String number : text.isEmpty() ? new String[0] : text.split(",", -1)) {
+            ids.add(NodeId.of(Integer.parseInt(number)));
+        }
+        return ids;
+    }
+}

@@ -1,0 +1,120 @@
+package dev.regente.election.runtime;
+
+import dev.regente.election.founding.FoundingAsk;
+import dev.regente.election.founding.FoundingKernel;
+import dev.regente.election.founding.NodeReport;
+import dev.regente.election.kernel.Ask;
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.tcp.Address;
+import dev.regente.election.tcp.AdminRequest;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Runs a node's {@link FoundingKernel}. Reports travel as admin requests, which a node answers even if it refuses the
+ * sender's greeting. Used on the event loop only.
+ */
+public final class FoundingHost extends KernelHost<NodeReport> {
+    /** A node of an earlier release reads only the first word, and answers with its members. */
+    static final String REQUEST = "members report\n";
+
+    static final String NO_REPORT = "wait this node has no report";
+
+    private static final String ANSWER = "report\n";
+
+    /** The parts of the node that the host needs. */
+    public interface Owner {
+        /** Tells the kernel what the elections have stored. Called after they have started, and before it does. */
+        void beforeStart();
+
+        /** Returns the present state of the elections. */
+        FoundingAsk.Progress readProgress();
+
+        /** Returns the report that follows from the answer of a node of an earlier release; empty if it tells nothing. */
+        Optional<NodeReport> readEarlierAnswer(NodeId peer, String answer);
+    }
+
+    private final FoundingKernel kernel;
+    private final Owner owner;
+    private Ask lastProgress;
+
+    FoundingHost(RunningNode node, KernelSetup<NodeReport> setup, Owner owner) {
+        super(node, setup, 0, "election");
+        this.kernel = (FoundingKernel) setup.kernel();
+        this.owner = owner;
+    }
+
+    @Override
+    void start(long identity) {
+        owner.beforeStart();
+        super.start(identity);
+    }
+
+    /** Tells the kernel the state of the elections, if that has changed. */
+    public void refreshProgress() {
+        FoundingAsk.Progress progress = owner.readProgress();
+        if (!progress.equals(lastProgress)) {
+            lastProgress = progress;
+            super.deliverEvent(new Event.Asked<>(progress));
+        }
+    }
+
+    @Override
+    void deliverEvent(Event<NodeReport> event) {
+        refreshProgress();
+        super.deliverEvent(event);
+    }
+
+    /** Makes the node's connections follow a plan; see {@link dev.regente.election.tcp.Mesh#changeVoters}. */
+    public void changeVoters(Roster members, String voters, Map<NodeId, Address> peers) {
+        node.watch.changeMembers(members, true);
+        node.mesh.changeVoters(voters, peers);
+    }
+
+    /** Sets the lineage that greetings compare. */
+    public void setLineage(String id) {
+        node.mesh.setLineage(id);
+    }
+
+    @Override
+    void sendToPeer(NodeId to, NodeReport own) {
+        node.mesh.ask(
+                to,
+                Address.parse(kernel.listPeers().get(to)),
+                REQUEST + own.encode(),
+                answer -> onAnswer(to, answer),
+                problem -> requestNow(new FoundingAsk.NoAnswer(to)));
+    }
+
+    private void onAnswer(NodeId peer, String answer) {
+        Optional<NodeReport> report = answer.startsWith(ANSWER)
+                ? decode(answer.substring(ANSWER.length()))
+                        .filter(it -> it.node().equals(peer))
+                : owner.readEarlierAnswer(peer, answer);
+        report.ifPresentOrElse(
+                it -> deliverEvent(new Event.Received<>(peer, it)), () -> requestNow(new FoundingAsk.NoAnswer(peer)));
+    }
+
+    /** Delivers a peer's report, and returns this node's. A certificate may report only for its own node. */
+    String answerReport(String request, AdminRequest.AdminClientIdentity asker) {
+        refreshProgress();
+        decode(request.substring(REQUEST.length()))
+                .filter(report -> !report.node().equals(node.self))
+                .filter(report ->
+                        asker.certified().isEmpty() || asker.certified().contains(report.node()))
+                .ifPresent(report -> deliverEvent(new Event.Received<>(report.node(), report)));
+        return ANSWER + kernel.report().encode();
+    }
+
+    private static Optional<NodeReport> decode(String text) {
+        try {
+            NodeReport report = NodeReport.decode(text);
+            report.voters().members().forEach(each -> Address.parse(each.address()));
+            return Optional.of(report);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,314 @@
+package dev.regente.election;
+
+import static dev.regente.support.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.observe.Health;
+import dev.regente.election.security.SharedKeyFile;
+import dev.regente.election.tcp.LoopbackPorts;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.Logger;
+
+/** Tests the rules for founding a cluster over real sockets and disks, also beside nodes of release 0.6. */
+class FoundingIT {
+    @TempDir
+    Path directory;
+
+    private final Map<Integer, AutoCloseable> running = new TreeMap<>();
+    private final Map<Integer, Election> elections = new TreeMap<>();
+    private final List<Long> tokens = new CopyOnWriteArrayList<>();
+    private final URLClassLoader release = new URLClassLoader(
+            new URL[] {
+                FoundingIT.class.getResource("/released/0.6/library.jar"),
+                ReleasedMember.class.getProtectionDomain().getCodeSource().getLocation(),
+                Logger.class.getProtectionDomain().getCodeSource().getLocation()
+            },
+            ClassLoader.getPlatformClassLoader());
+
+    private String[] places;
+
+    @BeforeEach
+    void chooseAddresses() throws Exception {
+        places = LoopbackPorts.peers(5).split(",");
+    }
+
+    @AfterEach
+    void closeAll() throws Exception {
+        stopAll();
+        release.close();
+    }
+
+    private String peers(int... ids) {
+        return IntStream.of(ids).mapToObj(id -> places[id - 1]).collect(Collectors.joining(","));
+    }
+
+    private Path data(int id) {
+        return directory.resolve("n" + id);
+    }
+
+    private ElectionBuilder node(int id, String peers) {
+        return Election.builder("mixed")
+                .node(id)
+                .peers(peers)
+                .heartbeat(Duration.ofMillis(50))
+                .withoutWarmUp();
+    }
+
+    private Election start(int id, String peers, UnaryOperator<ElectionBuilder> more) throws Exception {
+        Election node = more.apply(node(id, peers).data(data(id)))
+                .onElected(lead -> tokens.add(lead.token()))
+                .build()
+                .start();
+        running.put(id, node);
+        elections.put(id, node);
+        return node;
+    }
+
+    private Election start(int id, String peers) throws Exception {
+        return start(id, peers, UnaryOperator.identity());
+    }
+
+    private void startReleased(int id, String peers) throws Exception {
+        running.put(id, (AutoCloseable) release.loadClass(ReleasedMember.class.getName())
+                .getConstructor(int.class, String.class, Path.class)
+                .newInstance(id, peers, data(id)));
+    }
+
+    private void awaitReleasedVoters() {
+        running.values().stream().filter(Supplier.class::isInstance).forEach(node -> {
+            Supplier<?> state = (Supplier<?>) node;
+            await(() -> state.get().toString().matches("\\[.*] (leads|follows, leader).*"), state);
+        });
+    }
+
+    private void stop(int id) throws Exception {
+        elections.remove(id);
+        running.remove(id).close();
+    }
+
+    private void stopAll() throws Exception {
+        for (int id : List.copyOf(running.keySet())) {
+            stop(id);
+        }
+    }
+
+    /** Waits until all nodes of this build are ready, and have these voters. */
+    private void awaitReady(Integer... voters) {
+        await(
+                () -> elections.values().stream()
+                        .allMatch(node -> Health.whyNotReady(node).isEmpty()
+                                && listVoters(node).equals(List.of(voters))),
+                () -> elections.values().stream()
+                        .map(node -> listVoters(node) + " " + node.explain())
+                        .toList());
+    }
+
+    private static List<Integer> listVoters(Election node) {
+        return node.control().members().keySet().stream()
+                .filter(member -> !member.role().name().equals("OBSERVER"))
+                .map(member -> member.id().number())
+                .sorted()
+                .toList();
+    }
+
+    private static void awaitNotReady(Election node, String reason) {
+        await(() -> Health.whyNotReady(node).orElse("").contains(reason), node::explain);
+    }
+
+    @Test
+    void newNodesRememberTheClusterUntilTheirDirectoriesAreMoved() throws Exception {
+        start(1, peers(1));
+        awaitReady(1);
+        for (int id = 2; id <= 3; id++) {
+            awaitNotReady(
+                    start(id, peers(1, 2, 3)),
+                    "'regente node add " + peers(id) + " --cluster mixed --peers " + peers(1) + "'");
+        }
+        stopAll();
+        for (int id = 2; id <= 3; id++) {
+            Election waiting = start(id, peers(1, 2, 3));
+            awaitNotReady(waiting, "stop this node, and move " + data(id) + " away");
+            assertThat(listVoters(waiting)).containsExactly(1);
+        }
+        assertThat(tokens).containsExactly(1L);
+
+        stopAll();
+        for (int id = 2; id <= 3; id++) {
+            Files.move(data(id), directory.resolve("away" + id));
+            start(id, peers(1, 2, 3));
+        }
+        awaitReady(1, 2, 3);
+    }
+
+    @Test
+    void nodesJoinTogetherAndARemovedOneDoesNotReturn() throws Exception {
+        Members members = start(1, peers(1), ElectionBuilder::joinIfRunning).members();
+        awaitReady(1);
+        for (int id = 2; id <= 5; id++) {
+            start(id, peers(1, 2, 3, 4, 5), ElectionBuilder::joinIfRunning);
+        }
+        awaitReady(1, 2, 3, 4, 5);
+        assertThat(tokens).doesNotHaveDuplicates();
+
+        members.remove(5, step -> {});
+        stop(5);
+        Files.move(data(5), directory.resolve("removed"));
+        Election removed = start(5, peers(1, 2, 3, 4, 5), ElectionBuilder::joinIfRunning);
+        awaitNotReady(removed, "was removed");
+        assertThat(members.list()).extracting(Members.Member::id).containsExactlyInAnyOrder(1, 2, 3, 4);
+        members.forced().add(5, places[4].substring(2), step -> {});
+        awaitReady(1, 2, 3, 4, 5);
+    }
+
+    /** The nodes whose voters cannot change while they run. */
+    enum Fixed {
+        NAMED_ELECTIONS,
+        NO_DATA_DIRECTORY,
+        ATTACHED_KERNEL
+    }
+
+    private Election start(Fixed kind, int id, String peers) throws Exception {
+        ElectionBuilder builder = node(id, peers);
+        if (kind == Fixed.NAMED_ELECTIONS) {
+            ElectionNode many = builder.data(data(id)).buildNode().start();
+            running.put(id, many);
+            elections.put(
+                    id,
+                    many.election("duty")
+                            .onElected(lead -> tokens.add(lead.token()))
+                            .open());
+        } else if (kind == Fixed.ATTACHED_KERNEL) {
+            start(id, peers, it -> it.attach(new AttachedStore().attachment.followsMembers(null)));
+        } else {
+            elections.put(id, builder.volatileData().build().start());
+            running.put(id, elections.get(id));
+        }
+        return elections.get(id);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Fixed.class)
+    void fixedVotersChangeAtTheFullStopThatTheyAdvise(Fixed kind) throws Exception {
+        start(kind, 1, peers(1));
+        awaitReady(1);
+        for (int id = 2; id <= 3; id++) {
+            awaitNotReady(start(kind, id, peers(1, 2, 3)), "stop all its nodes, and start them with the same peers");
+        }
+        for (Integer[] voters : new Integer[][] {{1, 2, 3}, {1, 2, 4, 5}}) {
+            stopAll();
+            for (int id : voters) {
+                start(kind, id, peers(List.of(voters).stream().mapToInt(n -> n).toArray()));
+            }
+            awaitReady(voters);
+            await(() -> elections.values().stream().anyMatch(Election::isLeader));
+        }
+        assertThat(tokens).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void peersInAnotherOrderSurviveAnUpgrade() throws Exception {
+        for (int id = 1; id <= 3; id++) {
+            startReleased(id, peers(3, 1, 2));
+        }
+        for (int id = 1; id <= 3; id++) {
+            awaitReleasedVoters();
+            stop(id);
+            start(id, peers(3, 1, 2));
+            awaitReady(1, 2, 3);
+        }
+        stop(2);
+        start(2, peers(2, 3, 1));
+        stop(3);
+        awaitReady(1, 2, 3);
+    }
+
+    @Test
+    void releasedNodeCountsAsARunningClusterThatNewNodesJoin() throws Exception {
+        startReleased(3, peers(3));
+        awaitReleasedVoters();
+        awaitNotReady(start(1, peers(1, 2, 3)), "runs with the voters 3");
+        awaitNotReady(start(2, peers(1, 2, 3)), "runs with the voters 3");
+        for (int id = 1; id <= 2; id++) {
+            stop(id);
+            start(id, peers(1, 2, 3), ElectionBuilder::joinIfRunning);
+        }
+        awaitReady(1, 2, 3);
+        assertThat(tokens).doesNotContain(1L);
+    }
+
+    @Test
+    void releasedNodeWithNamedElectionsCountsAsARunningCluster() throws Exception {
+        Path key = directory.resolve("key");
+        new SharedKeyFile(key).create();
+        Object old = release.loadClass(ReleasedNode.class.getName())
+                .getConstructor(int.class, String.class, Path.class, Path.class)
+                .newInstance(3, peers(3), data(3), key);
+        running.put(3, (AutoCloseable) old);
+        await(() -> ((IntSupplier) old).getAsInt() == 3);
+        for (int id = 1; id <= 2; id++) {
+            ElectionNode many = node(id, peers(1, 2, 3))
+                    .data(data(id))
+                    .security(Security.key(key))
+                    .buildNode()
+                    .start();
+            running.put(id, many);
+            elections.put(id, many.election("duty").open());
+        }
+        elections.values().forEach(node -> awaitNotReady(node, "runs with other settings (node 3)"));
+    }
+
+    @Test
+    void releasedDirectoriesThatAreEditedGoOnWithTheRunningCluster() throws Exception {
+        for (int id = 1; id <= 5; id++) {
+            startReleased(id, peers(1, 2, 3, 4, 5));
+        }
+        awaitReleasedVoters();
+        for (int id = 1; id <= 2; id++) {
+            stop(id);
+            start(id, peers(1, 2, 3));
+            awaitReady(1, 2, 3, 4, 5);
+        }
+    }
+
+    @Test
+    void releasedDirectoryGrowsAtAFullStopWithoutReusingItsToken() throws Exception {
+        startReleased(1, peers(1));
+        awaitReleasedVoters();
+        stop(1);
+        for (int id = 1; id <= 3; id++) {
+            start(id, peers(1, 2, 3));
+        }
+        awaitReady(1, 2, 3);
+        assertThat(tokens).isNotEmpty().doesNotContain(1L);
+    }
+
+    @Test
+    void restoredNodesTakeCorrectedPeers() throws Exception {
+        start(1, peers(1), ElectionBuilder::restored);
+        awaitReady(1);
+        stop(1);
+        for (int id = 3; id >= 1; id--) {
+            start(id, peers(1, 2, 3), ElectionBuilder::restored);
+        }
+        awaitReady(1, 2, 3);
+    }
+}
