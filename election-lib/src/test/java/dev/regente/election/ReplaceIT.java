@@ -255,7 +255,7 @@ class ReplaceIT {
         nodes.put(1, open(1, names));
         for (String name : names) {
             Election lost = nodes.get(1).find(name).orElseThrow();
-            await(() -> mute(lost).startsWith("its data directory was wiped or replaced"), lost::explain);
+            await(() -> mute(lost).startsWith("another disk was node 1 before"), lost::explain);
         }
         assertThat(nodes.get(1).request(new ElectionRequest.Replace(false))).isTrue();
         for (String name : names) {
