@@ -89,6 +89,7 @@
     <hikari.version>7.0.2</hikari.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jetty.version>12.1.16</jetty.version>
+    <jimfs.version>1.3.2</jimfs.version>
     <jline.version>3.30.17</jline.version>
     <jqwik.version>1.9.3</jqwik.version>
     <mariadb.version>3.5.6</mariadb.version>
@@ -267,6 +268,11 @@
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
         <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>${jimfs.version}</version>
       </dependency>
       <dependency>
         <groupId>org.xerial</groupId>

@@ -103,7 +103,6 @@ public final class FileGuard implements FencingGuard {
                 TokenFile.write(record, 0);
             }
             AtomicFiles.replace(fresh, file);
-            AtomicFiles.makeDurable(file.getParent());
         } finally {
             lock.close();
         }

@@ -1,5 +1,6 @@
 package dev.regente.election.fencing;
 
+import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.files.FileBytes;
 import dev.regente.election.files.JvmLock;
 import dev.regente.election.files.ProcessLock;
@@ -77,6 +78,10 @@ final class GuardLock {
             TokenFile.Copies seen = TokenFile.read(tokenFile);
             if (token < seen.highest()) {
                 throw new StaleTokenException(file.toString(), token, seen.highest());
+            }
+            if (seen.highest() == 0) {
+                // Sync here and not when the file is created, because its creator may have crashed before that.
+                AtomicFiles.makePathDurable(file.getParent());
             }
             // If the copies differ, a write was interrupted: repeat it before anything depends on it.
             if (token > seen.highest() || !seen.agree()) {

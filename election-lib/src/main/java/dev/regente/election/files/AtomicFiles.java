@@ -128,6 +128,22 @@ public final class AtomicFiles {
         }
     }
 
+    /**
+     * Calls fsync on a directory and on all directories above it. Call it before the first data is stored there: any of
+     * them may be new, also if another program has created it, and would then vanish in a power failure with all that it
+     * holds. Directories above it that this process may not read are skipped.
+     */
+    public static void makePathDurable(Path directory) throws IOException {
+        makeDurable(directory);
+        for (Path above = directory.toRealPath().getParent(); above != null; above = above.getParent()) {
+            try {
+                fsyncDirectory(above);
+            } catch (IOException e) {
+                LOG.debug("cannot sync the directory {}", above, e);
+            }
+        }
+    }
+
     private static boolean tryFsyncDirectory(Path directory) {
         try {
             fsyncDirectory(directory);

@@ -1,6 +1,7 @@
 package dev.regente.election.security;
 
 import dev.regente.election.files.AtomicFiles;
+import dev.regente.election.files.FileBytes;
 import dev.regente.election.kernel.NodeId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -135,13 +136,14 @@ public record SharedKeyFile(Path file) implements CredentialSource {
                     file.getFileName() + ".",
                     ".new",
                     AtomicFiles.createPermissionAttributes(directory, "rw-------"));
-            Files.writeString(draft, text);
+            FileBytes.create(draft, StandardCharsets.UTF_8.encode(text));
             if (replace) {
                 AtomicFiles.replace(draft, file);
             } else {
                 Files.move(draft, file);
             }
             draft = null;
+            AtomicFiles.makeDurable(directory);
         } catch (FileAlreadyExistsException e) {
             throw new CredentialException(file + " already exists", e);
         } catch (NoSuchFileException e) {

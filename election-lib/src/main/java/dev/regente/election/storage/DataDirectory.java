@@ -64,11 +64,10 @@ public final class DataDirectory implements AutoCloseable {
     public static DataDirectory open(Path directory, String cluster, NodeId self) throws StorageException {
         JvmLock jvmLock;
         try {
-            boolean created = !Files.exists(directory);
             // Only the owner may read it, because an application's records may contain secrets.
             AtomicFiles.createDirectories(directory, AtomicFiles.createPermissionAttributes(directory, "rwx------"));
-            if (created) {
-                AtomicFiles.makeDurable(directory.toAbsolutePath().getParent());
+            if (!Files.exists(directory.resolve(DirectoryMeta.FILE))) {
+                AtomicFiles.makePathDurable(directory);
             }
             jvmLock = JvmLock.of(directory.toRealPath());
         } catch (IOException e) {
