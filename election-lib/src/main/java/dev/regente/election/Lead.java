@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,9 @@ public final class Lead {
     /** Decides whether a leadership created by {@link #of} is valid; null for the leadership of a real election. */
     private final @Nullable BooleanSupplier validity;
 
+    private final LongSupplier clock;
+    private final LongSupplier wallMillis;
+
     /** When the leadership expires; null once it has ended permanently. */
     private final AtomicReference<@Nullable Expiry> end = new AtomicReference<>();
 
@@ -34,22 +38,31 @@ public final class Lead {
      * The expiry time on the monotonic clock and on the wall clock. The wall clock is needed because the monotonic
      * clock may stand still while a machine is suspended.
      */
-    private record Expiry(long nanos, long wallMillis) {
-        static Expiry fromMonotonicTime(long nanos) {
-            return new Expiry(nanos, NanoClock.wallMillis() + SLACK_MILLIS + (nanos - NanoClock.nanos()) / MILLI);
-        }
-    }
+    private record Expiry(long nanos, long wallMillis) {}
 
     Lead(long token, long untilNanos) {
+        this(token, untilNanos, NanoClock::nanos, NanoClock::wallMillis);
+    }
+
+    /** Creates a leadership that reads the given monotonic clock and wall clock. */
+    Lead(long token, long untilNanos, LongSupplier clock, LongSupplier wallMillis) {
+        this.clock = clock;
+        this.wallMillis = wallMillis;
         this.token = token;
         this.validity = null;
         this.leaseEndNanos = untilNanos;
-        end.set(Expiry.fromMonotonicTime(untilNanos));
+        end.set(toExpiry(untilNanos));
     }
 
     private Lead(long token, BooleanSupplier lasts) {
         this.token = token;
         this.validity = lasts;
+        this.clock = NanoClock::nanos;
+        this.wallMillis = NanoClock::wallMillis;
+    }
+
+    private Expiry toExpiry(long untilNanos) {
+        return new Expiry(untilNanos, wallMillis.getAsLong() + SLACK_MILLIS + (untilNanos - clock.getAsLong()) / MILLI);
     }
 
     /**
@@ -105,8 +118,8 @@ public final class Lead {
             return validity.getAsBoolean() ? 1_000 * MILLI : 0;
         }
         for (Expiry known = end.get(); known != null; known = end.get()) {
-            long left = known.nanos() - NanoClock.nanos();
-            if (left > 0 && NanoClock.wallMillis() < known.wallMillis()) {
+            long left = known.nanos() - clock.getAsLong();
+            if (left > 0 && wallMillis.getAsLong() < known.wallMillis()) {
                 return left;
             }
             // Mark the leadership as expired, unless another thread has just extended it.
@@ -136,7 +149,7 @@ public final class Lead {
     /** Sets a new expiry time. Returns false if the leadership has already ended. Called by one thread only. */
     boolean extend(long nanos) {
         Expiry known = end.get();
-        boolean isMoved = known != null && end.compareAndSet(known, Expiry.fromMonotonicTime(nanos));
+        boolean isMoved = known != null && end.compareAndSet(known, toExpiry(nanos));
         if (isMoved && nanos - leaseEndNanos > 0) {
             leaseEndNanos = nanos;
         }
@@ -148,7 +161,7 @@ public final class Lead {
      * stepped down. Once this method has returned 0, the leadership has ended permanently.
      */
     long leaseLeftNanos() {
-        return Math.max(remainingNanos(), leaseEndNanos - NanoClock.nanos());
+        return Math.max(remainingNanos(), leaseEndNanos - clock.getAsLong());
     }
 
     /**

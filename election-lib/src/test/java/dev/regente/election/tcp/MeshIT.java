@@ -1,0 +1,517 @@
+package dev.regente.election.tcp;
+
+import static dev.regente.election.tcp.ScriptedPeer.CLOSED;
+import static dev.regente.election.wire.FrameFormat.CONTROL;
+import static dev.regente.support.Await.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.regente.election.kernel.MalformedMessage;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.loop.EventLoop;
+import dev.regente.election.wire.ControlFrames;
+import dev.regente.election.wire.FrameFormat;
+import dev.regente.election.wire.Hello;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The promises of the transport, against peers that are silent, slow, wrong or restarting. The mesh is node 2: it dials
+ * node 1, and node 3 dials it. No limit expires unless a test shortens it.
+ */
+class MeshIT {
+    private static final long NEVER = 3_600_000_000_000L;
+    private static final long SOON = 50_000_000;
+    private static final NodeId N1 = NodeId.of(1);
+    private static final NodeId N2 = NodeId.of(2);
+    private static final NodeId N3 = NodeId.of(3);
+    private static final long KNOWN_DISK = 30;
+    private static final long OTHER_DISK = 31;
+    private static final String CLONE =
+            "another process is connected with the id and a copy of the data of %s: stop one of them";
+
+    private final List<String> events = new CopyOnWriteArrayList<>();
+    private final List<ScriptedPeer> peers = new ArrayList<>();
+    private ServerSocketChannel node1;
+    private EventLoop loop;
+    private Mesh mesh;
+
+    private final class Recorder implements Mesh.Listener {
+        @Override
+        public Mesh.Disk compareDataDirectory(NodeId peer, long identity) {
+            return identity == KNOWN_DISK ? Mesh.Disk.KNOWN : Mesh.Disk.UNKNOWN;
+        }
+
+        @Override
+        public void onLinkUp(NodeId peer, String profile) {
+            events.add("up " + peer + " " + profile);
+        }
+
+        @Override
+        public void onLinkDown(NodeId peer) {
+            events.add("down " + peer);
+        }
+
+        @Override
+        public void onCloneDetected(NodeId toldBy) {
+            events.add("clone, says " + toldBy);
+        }
+
+        @Override
+        public String answerAdminRequest(String question, AdminRequest.AdminClientIdentity asker) {
+            return question + "!";
+        }
+    }
+
+    private void start() throws Exception {
+        start(new MeshConfig.Times(NEVER, NEVER, NEVER));
+    }
+
+    private void start(MeshConfig.Times times) throws Exception {
+        node1 = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        Address first = new Address("127.0.0.1", node1.socket().getLocalPort());
+        loop = new EventLoop("mesh-test", failure -> events.add("failed: " + failure));
+        MeshConfig config = new MeshConfig(
+                "toys",
+                N2,
+                new Address("127.0.0.1", 0),
+                Map.of(N1, first, N3, first),
+                2,
+                2,
+                Map.of(),
+                "",
+                List.of("chat"),
+                false,
+                Optional.empty(),
+                times);
+        mesh = new Mesh(loop, config, new SplittableRandom(1), new Recorder());
+        mesh.setReceiver("chat", (from, payload) -> {
+            if (payload.length == 0) {
+                throw new MalformedMessage("an empty message");
+            }
+            events.add(
+                    from + " says " + (payload.length > 100 ? payload.length + " bytes" : new String(payload, UTF_8)));
+        });
+        mesh.open(true);
+        loop.start();
+        run(mesh::start);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        loop.execute(mesh::abandon);
+        loop.execute(loop::stop);
+        assertThat(loop.awaitStop(300_000)).isTrue();
+        node1.close();
+        for (ScriptedPeer peer : peers) {
+            peer.close();
+        }
+        assertThat(events).noneMatch(event -> event.startsWith("failed"));
+    }
+
+    private <T> T ask(Supplier<T> question) throws Exception {
+        return CompletableFuture.supplyAsync(question, loop::execute).get();
+    }
+
+    private void run(Runnable task) throws Exception {
+        CompletableFuture.runAsync(task, loop::execute).get();
+    }
+
+    private ScriptedPeer keep(SocketChannel channel) {
+        peers.add(new ScriptedPeer(channel));
+        return peers.get(peers.size() - 1);
+    }
+
+    private ScriptedPeer call() throws IOException {
+        return keep(SocketChannel.open(new InetSocketAddress("127.0.0.1", mesh.port())));
+    }
+
+    private ScriptedPeer acceptGreeting() throws Exception {
+        ScriptedPeer peer = keep(node1.accept());
+        assertThat(peer.next()).isEqualTo("greeting");
+        return peer;
+    }
+
+    private static byte[] greeting(NodeId from, long disk, long session) {
+        return ControlFrames.encodeHello(new Hello(
+                FrameFormat.PROTOCOL_VERSION,
+                "toys",
+                from,
+                N2,
+                disk,
+                session,
+                Map.of(),
+                "process " + session,
+                List.of("chat")));
+    }
+
+    private ScriptedPeer greet(long disk, long session) throws IOException {
+        return call().send(CONTROL, greeting(N3, disk, session));
+    }
+
+    private ScriptedPeer connect(long disk, long session) throws Exception {
+        ScriptedPeer peer = greet(disk, session);
+        assertThat(peer.catchUp()).containsExactly("greeting");
+        return peer;
+    }
+
+    /** Does the periodic work of node 3's connection, which is probed after three silent ticks. */
+    private void tick(int times, long answerNanos) throws Exception {
+        run(() -> mesh.peers().stream().filter(peer -> peer.id.equals(N3)).forEach(peer -> {
+            for (int i = 0; i < times; i++) {
+                peer.link.tick(3, answerNanos);
+            }
+        }));
+    }
+
+    private static void answerProbe(ScriptedPeer peer) throws Exception {
+        assertThat(peer.next()).isEqualTo("probe");
+        assertThat(peer.sendControl(ControlFrames.PROBE_ANSWER).catchUp()).isEmpty();
+    }
+
+    @Test
+    void peerThatAcceptsAndStaysSilentIsDialledAgain() throws Exception {
+        start(new MeshConfig.Times(SOON, NEVER, NEVER));
+
+        ScriptedPeer silent = keep(node1.accept());
+
+        assertThat(silent.next().equals("greeting") ? silent.next() : CLOSED).isEqualTo(CLOSED);
+        keep(node1.accept());
+        assertThat(ask(mesh::describeLinks).get(N1)).startsWith("no answer in time");
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void callerThatSendsHalfAFrameIsDisconnected() throws Exception {
+        start(new MeshConfig.Times(SOON, NEVER, NEVER));
+        ScriptedPeer slow = call();
+
+        slow.channel.write(ByteBuffer.allocate(1));
+
+        assertThat(slow.next()).isEqualTo(CLOSED);
+    }
+
+    @Test
+    void greetingThatArrivesByteByByteIsAccepted() throws Exception {
+        start();
+        ScriptedPeer slow = call();
+        ByteArrayOutputStream frame = new ByteArrayOutputStream();
+        FrameFormat.Queue queue = new FrameFormat.Queue(FrameFormat.MAX_FRAME);
+        assertThat(queue.add(CONTROL, greeting(N3, KNOWN_DISK, 1)) && queue.drainTo(Channels.newChannel(frame)))
+                .isTrue();
+
+        for (byte each : frame.toByteArray()) {
+            slow.channel.write(ByteBuffer.wrap(new byte[] {each}));
+            run(() -> {});
+        }
+
+        assertThat(slow.catchUp()).containsExactly("greeting");
+    }
+
+    @Test
+    void lostConnectionIsReportedAndDialledAgain() throws Exception {
+        start();
+        acceptGreeting().send(CONTROL, greeting(N1, KNOWN_DISK, 1)).close();
+        ScriptedPeer second = acceptGreeting().send(CONTROL, greeting(N1, KNOWN_DISK, 2));
+        second.catchUp();
+
+        run(() -> mesh.disconnect(N1, "a test"));
+
+        assertThat(second.next()).isEqualTo(CLOSED);
+        acceptGreeting();
+        assertThat(events).containsExactly("up n1 process 1", "down n1", "up n1 process 2", "down n1");
+        assertThat(ask(mesh::describeLinks)).containsEntry(N1, "a test");
+    }
+
+    @Test
+    void meshKnowsItsPeerWhileItIsConnected() throws Exception {
+        start();
+        Supplier<List<Object>> facts = () -> List.of(
+                mesh.isConnected(N3),
+                mesh.hasChannel(N3, "chat"),
+                mesh.hasChannel(N3, "news"),
+                mesh.getPeerDirectoryId(N3),
+                mesh.getPeerSessionId(N3),
+                mesh.findPeersWithoutChannel("chat"),
+                mesh.findPeersWithoutChannel("news"),
+                mesh.send(N3, 1, new byte[1]),
+                mesh.sendLowPriority(N3, 1, new byte[1]));
+        assertThat(ask(facts)).containsExactly(false, false, false, 0L, 0L, List.of(), List.of(), false, false);
+
+        connect(KNOWN_DISK, 5);
+
+        assertThat(ask(facts)).containsExactly(true, true, false, KNOWN_DISK, 5L, List.of(), List.of(N3), true, true);
+        assertThat(ask(mesh::describeLinks)).containsEntry(N3, Mesh.CONNECTED);
+    }
+
+    @Test
+    void restartedPeerIsNotTakenForACloneByALateAnswerOfItsDeadProcess() throws Exception {
+        start();
+        ScriptedPeer dead = connect(KNOWN_DISK, 1);
+        assertThat(greet(KNOWN_DISK, 2).next()).isEqualTo(CLOSED);
+        answerProbe(dead);
+
+        assertThat(greet(KNOWN_DISK, 2).next()).isEqualTo(CLOSED);
+
+        dead.close();
+        await(() -> events.contains("down n3"));
+        connect(KNOWN_DISK, 2);
+    }
+
+    @Test
+    void restartedPeerReplacesAProcessThatDoesNotAnswer() throws Exception {
+        start(new MeshConfig.Times(NEVER, SOON, NEVER));
+        connect(KNOWN_DISK, 1);
+
+        assertThat(greet(KNOWN_DISK, 2).next()).isEqualTo(CLOSED);
+
+        await(() -> events.contains("down n3"));
+        assertThat(ask(mesh::describeLinks)).containsEntry(N3, "no answer");
+        connect(KNOWN_DISK, 2);
+    }
+
+    @Test
+    void cloneIsRefusedOnceTheOriginalHasAnsweredTwice() throws Exception {
+        start();
+        ScriptedPeer original = connect(KNOWN_DISK, 1);
+        for (int i = 0; i < 2; i++) {
+            assertThat(greet(KNOWN_DISK, 2).next()).isEqualTo(CLOSED);
+            answerProbe(original);
+        }
+
+        assertThat(greet(KNOWN_DISK, 2).next()).isEqualTo("refused: " + CLONE.formatted(N3));
+        assertThat(greet(KNOWN_DISK, 3).next())
+                .as("a process that came after the answers")
+                .isEqualTo(CLOSED);
+        assertThat(events).containsExactly("up n3 process 1");
+    }
+
+    @Test
+    void onlyTheRefusalOfACloneIsReportedAsOne() throws Exception {
+        start();
+
+        acceptGreeting().send(CONTROL, ControlFrames.encodeRefusal("not today"));
+        ScriptedPeer second = acceptGreeting();
+        assertThat(ask(mesh::describeLinks)).containsEntry(N1, "it refused: not today");
+        assertThat(events).isEmpty();
+
+        second.send(CONTROL, ControlFrames.encodeRefusal(CLONE.formatted(N2)));
+        acceptGreeting();
+        assertThat(events).containsExactly("clone, says n1");
+    }
+
+    @Test
+    void newConnectionOfTheSameProcessReplacesTheOldOne() throws Exception {
+        start();
+        ScriptedPeer old = connect(KNOWN_DISK, 1);
+
+        connect(KNOWN_DISK, 1);
+
+        assertThat(old.next()).isEqualTo(CLOSED);
+        assertThat(events).containsExactly("up n3 process 1", "down n3", "up n3 process 1");
+    }
+
+    @Test
+    void knownDiskDisplacesAnUnknownOneAndNotTheOtherWayRound() throws Exception {
+        start();
+        ScriptedPeer stranger = connect(OTHER_DISK, 1);
+        assertThat(ask(mesh::describeLinks).get(N3)).contains("unknown disk");
+
+        ScriptedPeer owner = connect(KNOWN_DISK, 2);
+
+        assertThat(stranger.next()).startsWith("refused: another process is connected as n3");
+        assertThat(stranger.next()).isEqualTo(CLOSED);
+        assertThat(greet(OTHER_DISK, 1).next()).startsWith("refused: another process is connected as n3");
+        assertThat(owner.catchUp()).containsExactly("probe");
+        assertThat(events).containsExactly("up n3 process 1", "down n3", "up n3 process 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nothing, 3, false",
+        "nothing, 4, true",
+        "message, 1, false",
+        "message, 2, true",
+        "low priority, 2, true"
+    })
+    void silentPeerIsProbedSoonerIfItOwesAnAnswer(String sent, int ticks, boolean isProbed) throws Exception {
+        start();
+        ScriptedPeer peer = connect(KNOWN_DISK, 1);
+        if (!sent.equals("nothing")) {
+            assertThat(ask(() -> sent.equals("message")
+                            ? mesh.send(N3, 1, new byte[1])
+                            : mesh.sendLowPriority(N3, 1, new byte[1])))
+                    .isTrue();
+        }
+
+        tick(ticks, NEVER);
+
+        assertThat(peer.catchUp().contains("probe")).isEqualTo(isProbed);
+    }
+
+    @Test
+    void onlyOneProbeIsUnderWay() throws Exception {
+        start();
+        ScriptedPeer peer = connect(KNOWN_DISK, 1);
+
+        tick(20, NEVER);
+        assertThat(peer.catchUp()).containsExactly("probe");
+        tick(20, SOON);
+
+        assertThat(List.of(peer.next(), peer.next())).containsExactly("probe", CLOSED);
+    }
+
+    @Test
+    void peerThatReadsLateGetsAllThatWasNotDropped() throws Exception {
+        start();
+        ScriptedPeer peer = connect(KNOWN_DISK, 1);
+        byte[] large = new byte[FrameFormat.MAX_FRAME - 1];
+
+        long queued = ask(() ->
+                LongStream.range(0, 20).filter(i -> mesh.send(N3, 1, large)).count());
+
+        assertThat(queued).isBetween(7L, 8L);
+        for (int i = 0; i < queued; i++) {
+            assertThat(peer.next()).isEqualTo(large.length + " bytes");
+        }
+        assertThat(ask(() -> mesh.send(N3, 1, new byte[FrameFormat.MAX_FRAME]))).isFalse();
+        assertThat(peer.send(1, large).catchUp()).isEmpty();
+        assertThat(events).endsWith("n3 says " + large.length + " bytes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "early message",
+                "early probe",
+                "second greeting",
+                "late request",
+                "unasked answer",
+                "long answer",
+                "bad message"
+            })
+    void frameThatBreaksTheProtocolEndsItsConnection(String mistake) throws Exception {
+        start();
+        ScriptedPeer peer = mistake.startsWith("early") ? call() : connect(KNOWN_DISK, 1);
+
+        switch (mistake) {
+            case "early message" -> peer.send(1, new byte[1]);
+            case "early probe" -> peer.sendControl(ControlFrames.PROBE);
+            case "second greeting" -> peer.send(CONTROL, greeting(N3, KNOWN_DISK, 1));
+            case "late request" -> peer.send(CONTROL, ControlFrames.encodeAdminRequest("toys", "list"));
+            case "unasked answer" -> peer.send(CONTROL, ControlFrames.encodeAdminAnswer("done"));
+            case "long answer" -> peer.send(CONTROL, new byte[] {ControlFrames.PROBE_ANSWER, 0});
+            default -> peer.send(1, new byte[0]);
+        }
+
+        assertThat(peer.next()).isEqualTo(CLOSED);
+        assertThat(events).noneMatch(event -> event.contains("says"));
+        connect(KNOWN_DISK, 1);
+    }
+
+    @Test
+    void adminRequestGetsOneAnswerFromItsOwnCluster() throws Exception {
+        start();
+
+        ScriptedPeer own = call().send(CONTROL, ControlFrames.encodeAdminRequest("toys", "list"));
+        ScriptedPeer other = call().send(CONTROL, ControlFrames.encodeAdminRequest("tools", "list"));
+
+        assertThat(List.of(own.next(), own.next())).containsExactly("answer: list!", CLOSED);
+        assertThat(other.next()).startsWith("refused: ").contains("toys", "tools");
+    }
+
+    @Test
+    void oldestSilentCallerMakesRoomAndPeersStay() throws Exception {
+        start();
+        ScriptedPeer peer = connect(KNOWN_DISK, 1);
+        ScriptedPeer oldest = call();
+        ScriptedPeer second = call();
+
+        for (int i = 0; i < ConnectionAcceptor.EXTRA_HALF_OPEN_PER_ADDRESS + 1; i++) {
+            call();
+        }
+
+        assertThat(oldest.next()).isEqualTo(CLOSED);
+        assertThat(peer.catchUp()).isEmpty();
+        assertThat(second.send(CONTROL, ControlFrames.encodeAdminRequest("toys", "list"))
+                        .next())
+                .isEqualTo("answer: list!");
+    }
+
+    @Test
+    void closeSendsTheQueuedMessagesAndDoesNotWaitForEver() throws Exception {
+        start();
+        ScriptedPeer peer = connect(KNOWN_DISK, 1);
+        CompletableFuture<Void> closed = new CompletableFuture<>();
+
+        run(() -> {
+            mesh.sendLowPriority(N3, 1, "so long".getBytes(UTF_8));
+            mesh.send(N3, 1, "bye".getBytes(UTF_8));
+            mesh.close(() -> closed.complete(null));
+        });
+
+        closed.get();
+        assertThat(List.of(peer.next(), peer.next())).containsExactlyInAnyOrder("so long", "bye");
+        assertThat(peer.next()).isEqualTo(CLOSED);
+        assertThat(ask(() -> mesh.isConnected(N3))).isFalse();
+        assertThat(events).containsExactly("up n3 process 1");
+    }
+
+    @Test
+    void abandonClosesTheSocketsWithoutCallingTheListener() throws Exception {
+        start();
+        ScriptedPeer peer = connect(KNOWN_DISK, 1);
+
+        run(mesh::abandon);
+
+        assertThat(peer.next()).isEqualTo(CLOSED);
+        assertThat(events).containsExactly("up n3 process 1");
+    }
+
+    @Test
+    void isolationClosesConnectionsAndLetsCallersWait() throws Exception {
+        start();
+        ScriptedPeer peer = connect(KNOWN_DISK, 1);
+
+        run(() -> mesh.setIsolated(true));
+        assertThat(peer.next()).isEqualTo(CLOSED);
+        ScriptedPeer waiting = greet(KNOWN_DISK, 2);
+        assertThat(ask(() -> mesh.links().size())).isZero();
+
+        run(() -> mesh.setIsolated(false));
+        assertThat(waiting.next()).isEqualTo("greeting");
+    }
+
+    @Test
+    void portInUseAndChangesWithoutAKeyAreRefused() throws Exception {
+        start();
+
+        Mesh.checkConfiguration(mesh.config);
+        assertThatThrownBy(() -> Mesh.checkConfiguration(mesh.config.withPort(mesh.port())))
+                .isInstanceOf(MeshException.class)
+                .hasMessageContaining("using the port");
+        assertThatIllegalStateException().isThrownBy(() -> mesh.changePeers(Map.of()));
+    }
+}
