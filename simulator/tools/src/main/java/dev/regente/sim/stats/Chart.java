@@ -38,8 +38,18 @@ public final class Chart {
      */
     private static final int MAX_SERIES = 2 * COLOURS.length;
 
-    /** A data point whose confidence interval extends {@code halfWidth} above and below {@code y}. */
-    public record Point(double x, double y, double halfWidth) {
+    /** A data point whose confidence interval extends {@code halfWidth} above and below {@code middle}. */
+    public record Point(double x, double y, double halfWidth, double middle) {
+        /** Creates a point in the middle of its interval. */
+        public Point(double x, double y, double halfWidth) {
+            this(x, y, halfWidth, y);
+        }
+
+        /** Creates the point of an estimate, whose interval need not be symmetric. */
+        static Point of(double x, ConfidenceInterval mean) {
+            return new Point(x, mean.estimate(), mean.halfWidth(), (mean.low() + mean.high()) / 2);
+        }
+
         /** Creates a point without an interval. */
         public Point(double x, double y) {
             this(x, y, 0);
@@ -184,8 +194,8 @@ public final class Chart {
      * axis, a lower end that is not positive is left out.
      */
     private DoubleStream listYValues(Point point) {
-        double low = logarithmicY && point.y <= point.halfWidth ? point.y : point.y - point.halfWidth;
-        return DoubleStream.of(point.y, low, point.y + point.halfWidth);
+        double low = logarithmicY && point.middle <= point.halfWidth ? point.y : point.middle - point.halfWidth;
+        return DoubleStream.of(point.y, low, point.middle + point.halfWidth);
     }
 
     /**
@@ -224,8 +234,8 @@ public final class Chart {
                 last = place;
             }
             if (each.marked) {
-                double low = y.toPixel(point.y - point.halfWidth);
-                double high = y.toPixel(point.y + point.halfWidth);
+                double low = y.toPixel(point.middle - point.halfWidth);
+                double high = y.toPixel(point.middle + point.halfWidth);
                 intervals.append("M" + SvgBuilder.formatPoint(across - 3, low) + "h6m-3 0L"
                         + SvgBuilder.formatPoint(across, high) + "m-3 0h6");
                 markers.append("M" + place + chooseMarker(seriesIndex));

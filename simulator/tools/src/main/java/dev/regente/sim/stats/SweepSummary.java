@@ -323,9 +323,8 @@ public final class SweepSummary {
             String place = others.remove(axis);
             missing += place == null ? 0 : cell.countRunsWithoutValue();
             if (place != null && cell.sample.size() > 0) {
-                ConfidenceInterval mean = cell.sample.meanWithConfidenceInterval();
                 series.computeIfAbsent(formatSeriesName(others), key -> new ArrayList<>())
-                        .add(new Chart.Point(places.places().get(place), mean.estimate(), mean.halfWidth()));
+                        .add(Chart.Point.of(places.places().get(place), cell.computeMean()));
             }
         }
         if (series.isEmpty()) {

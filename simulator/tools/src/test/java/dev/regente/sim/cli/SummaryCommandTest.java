@@ -1,12 +1,16 @@
 package dev.regente.sim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import dev.regente.sim.stats.SweepSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -169,6 +173,24 @@ class SummaryCommandTest extends CommandTest {
         }
         assertThat(err.toString()).contains("at most 12 series; choose some with --where");
         assertThat(folder.resolve("13.svg")).doesNotExist();
+    }
+
+    /** Two successes in two runs give the interval from 0.34 to 1, and one in two that from 0.09 to 0.91. */
+    @Test
+    void chartGivesProportionsTheIntervalsOfTheTable() throws IOException {
+        String svg = SweepSummary.of(Files.writeString(folder.resolve("rows.jsonl"), ROWS))
+                .createMeanChart("held", "network.loss")
+                .toSvg();
+
+        List<Double> ends = Pattern.compile(" ([0-9.]+)h6m-3 0L[0-9.]+ ([0-9.]+)m")
+                .matcher(svg)
+                .results()
+                .flatMap(bar -> Stream.of(bar.group(1), bar.group(2)))
+                .map(Double::valueOf)
+                .toList();
+        double pixelsPerUnit = (ends.get(2) - ends.get(3)) / (0.9055 - 0.0945);
+        assertThat(0.9055 + (ends.get(3) - ends.get(0)) / pixelsPerUnit).isCloseTo(0.3424, within(0.005));
+        assertThat(0.9055 + (ends.get(3) - ends.get(1)) / pixelsPerUnit).isCloseTo(1, within(0.005));
     }
 
     @Test
