@@ -4,8 +4,10 @@ import dev.regente.election.ElectionEvent;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
+import dev.regente.election.wire.ElectionCodec;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
@@ -27,6 +29,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The system that the simulator runs for a {@link SimulatedCluster}. Each node runs the library's leader election
@@ -38,6 +41,7 @@ import java.util.function.Supplier;
  * @param toElection translates an output event of the user's kernel into requests for the election
  * @param asksFirst whether the election asks the user's kernel for consent before a leadership transfer
  * @param keptLast the names of the user's stores (lists of records on a node's disk) that keep only their last record
+ * @param codec the codec of the messages of the user's kernel, if it has one
  * @param checks the factories of the user's own checkers
  * @param clients the user's code that schedules the actions of simulated clients
  * @param operations the generated client operations to send to the servers
@@ -48,6 +52,7 @@ record ElectionWithServerSystem(
         Function<Notice, List<ElectionRequest>> toElection,
         boolean asksFirst,
         Set<String> keptLast,
+        Optional<MessageCodec<?>> codec,
         List<Supplier<? extends Checker>> checks,
         Consumer<Simulation> clients,
         ClientOperations operations)
@@ -62,11 +67,21 @@ record ElectionWithServerSystem(
         return "the election library together with your own server";
     }
 
+    /** Returns the notices that break the invariant with this name; none if it is no {@link NoticeInvariant}. */
+    List<Notice> findCulprits(String property, List<Notice> published) {
+        return checks.stream()
+                .flatMap(check -> check instanceof NoticeInvariant<?> invariant
+                                && invariant.name().equals(property)
+                        ? invariant.findCulprits(published).stream()
+                        : Stream.empty())
+                .toList();
+    }
+
     @Override
     public SystemRun open(Scenario scenario) {
-        SystemRun election = new ElectionSystem().open(scenario);
+        SystemRun election = new ElectionSystem().withCodec(new ElectionCodec()).open(scenario);
         Program program = new CombinedProgram(
-                asksFirst ? ((ElectionProgram) election.program()).withConsentBeforeTransfer() : election.program(),
+                asksFirst ? ElectionSystem.withConsentBeforeTransfer(election.program()) : election.program(),
                 scenario.cluster().ids());
         List<Checker> checkers = new ArrayList<>(election.checkers());
         // Keep only the checks of the library's public guarantees: no two nodes get the same fencing token, and the
@@ -87,6 +102,7 @@ record ElectionWithServerSystem(
             @Override
             public void workload(Simulation simulation) {
                 election.workload(simulation);
+                codec.ifPresent(it -> simulation.passThrough(SimulatedCluster.SERVER, it));
                 clients.accept(simulation);
                 operations.schedule(simulation, election);
             }
@@ -158,13 +174,18 @@ record ElectionWithServerSystem(
         /** Translates a notice (an output event of one kernel) into requests for the node's other kernel. */
         @Override
         public List<Routed> route(NodeId node, String part, Notice notice) {
+            return route(node, part, notice, 0);
+        }
+
+        @Override
+        public List<Routed> route(NodeId node, String part, Notice notice, long localNanos) {
             List<Routed> routed = new ArrayList<>();
             if (part.equals(SimulatedCluster.SERVER)) {
                 toElection
                         .apply(notice)
                         .forEach(request -> routed.add(new Routed(ElectionProgram.PART, request.toAsk())));
             } else {
-                ElectionEvent event = ElectionEvent.of(notice, node, 0, 0);
+                ElectionEvent event = ElectionEvent.of(notice, node, localNanos, localNanos / 1_000_000);
                 if (event != null) {
                     fromElection.apply(event).forEach(ask -> routed.add(new Routed(SimulatedCluster.SERVER, ask)));
                 }

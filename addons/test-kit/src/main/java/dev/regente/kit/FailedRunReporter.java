@@ -44,17 +44,25 @@ final class FailedRunReporter {
             String place,
             String test,
             Function<Path, List<String>> commands) {
-        FailureMessage text = new FailureMessage(run, outcome).withPage(FailedRunReporter::writeViewerPage);
-        return (run.system() instanceof ElectionWithServerSystem ? text.withDetailsInFile() : text)
-                .saveRunsAndBuildMessage(place, file -> {
-                    List<String> all = new ArrayList<>(commands.apply(file));
-                    String selection = test.isEmpty()
-                            ? ""
-                            : (test.contains("$") ? ShellCommandFormatter.quote("-Dtest=" + test) : "-Dtest=" + test)
-                                    + " ";
-                    all.add("mvn test " + selection + ShellCommandFormatter.quote("-Dregente.replay=" + file));
-                    return all;
-                });
+        FailureMessage text = new FailureMessage(run, outcome)
+                .withPage(FailedRunReporter::writeViewerPage)
+                .withShrinkCommand(file ->
+                        formatMavenCommand(test, file) + " " + ShellCommandFormatter.quote("-Dregente.shrink=5m"));
+        if (run.system() instanceof ElectionWithServerSystem system) {
+            text.withDetailsInFile().withCulprits(system::findCulprits);
+        }
+        return text.saveRunsAndBuildMessage(place, file -> {
+            List<String> all = new ArrayList<>(commands.apply(file));
+            all.add(formatMavenCommand(test, file));
+            return all;
+        });
+    }
+
+    private static String formatMavenCommand(String test, Path file) {
+        String selection = test.isEmpty()
+                ? ""
+                : (test.contains("$") ? ShellCommandFormatter.quote("-Dtest=" + test) : "-Dtest=" + test) + " ";
+        return "mvn test " + selection + ShellCommandFormatter.quote("-Dregente.replay=" + file);
     }
 
     /** Saves a failed run, and returns the error that the calling test should throw. */
@@ -120,12 +128,17 @@ final class FailedRunReporter {
         return ShellCommandFormatter.formatRegenteCommand(place, "sim", "replay", file.toString());
     }
 
-    /** Repeats a saved run, prints its trace, and throws an AssertionError if the run fails again. */
+    /**
+     * Repeats a saved run, prints its trace, and throws an AssertionError if the run fails again. If {@code
+     * -Dregente.shrink} is given too, the run is shrunk and reported like a new failure.
+     */
     static void replay(ScenarioRun run, RunFile file) {
         Replay.Result again = Replay.replayAndCompare(run, file, System.out::println);
         again.differences().forEach(System.out::println);
         if (!again.outcome().held()) {
-            throw new AssertionError(again.outcome().firstFailure());
+            throw System.getProperty("regente.shrink") == null
+                    ? new AssertionError(again.outcome().firstFailure())
+                    : saveAndCreateError(run, again.outcome(), "replayed");
         }
     }
 

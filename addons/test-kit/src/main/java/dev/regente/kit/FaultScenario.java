@@ -1,6 +1,8 @@
 package dev.regente.kit;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.wire.ElectionCodec;
+import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.jvm.HandlerWatchdog;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
@@ -62,7 +64,9 @@ public final class FaultScenario {
             throw new IllegalStateException(
                     "this scenario has client operations, which need a server: run this scenario with SimulatedCluster.of(scenario)");
         }
-        return check(none -> system);
+        SystemUnderTest wired =
+                system instanceof ElectionSystem election ? election.withCodec(new ElectionCodec()) : system;
+        return check(none -> wired);
     }
 
     /**

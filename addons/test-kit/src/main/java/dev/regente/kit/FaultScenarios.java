@@ -2,6 +2,9 @@ package dev.regente.kit;
 
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Kernel;
+import dev.regente.sim.scenario.Expect;
+import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.ScenarioSetting;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -35,6 +38,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     private final Set<FaultKind> kinds;
     private final Duration duration;
     private final List<ScenarioSetting> settings;
+    private final Expect.Goals goals;
+    private final boolean changesLease;
     private final ClientOperations.Generator operations;
 
     private FaultScenarios(
@@ -44,6 +49,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
             Set<FaultKind> kinds,
             Duration duration,
             List<ScenarioSetting> settings,
+            Expect.Goals goals,
+            boolean changesLease,
             ClientOperations.Generator operations) {
         this.sizes = sizes;
         this.algorithms = algorithms;
@@ -51,6 +58,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
         this.kinds = kinds;
         this.duration = duration;
         this.settings = settings;
+        this.goals = goals;
+        this.changesLease = changesLease;
         this.operations = operations;
     }
 
@@ -74,6 +83,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
                 usual,
                 Duration.ofSeconds(10),
                 List.of(),
+                Expect.Goals.NONE,
+                false,
                 ClientOperations.Generator.NONE);
     }
 
@@ -82,7 +93,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
      * bully}, {@code ring}, {@code raft-like} and so on.
      */
     public FaultScenarios algorithm(String name, String... others) {
-        return new FaultScenarios(sizes, listOf(name, others), levels, kinds, duration, settings, operations);
+        return new FaultScenarios(
+                sizes, listOf(name, others), levels, kinds, duration, settings, goals, changesLease, operations);
     }
 
     /**
@@ -98,7 +110,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
      * leased}.
      */
     public FaultScenarios safety(String level, String... others) {
-        return new FaultScenarios(sizes, algorithms, listOf(level, others), kinds, duration, settings, operations);
+        return new FaultScenarios(
+                sizes, algorithms, listOf(level, others), kinds, duration, settings, goals, changesLease, operations);
     }
 
     /**
@@ -110,7 +123,15 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
             throw new IllegalArgumentException("faults(...) needs at least one FaultKind");
         }
         return new FaultScenarios(
-                sizes, algorithms, levels, EnumSet.copyOf(List.of(only)), duration, settings, operations);
+                sizes,
+                algorithms,
+                levels,
+                EnumSet.copyOf(List.of(only)),
+                duration,
+                settings,
+                goals,
+                changesLease,
+                operations);
     }
 
     /**
@@ -122,7 +143,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
             throw new IllegalArgumentException(
                     "the duration given to lasting(...) must be from one second to one hour, not " + time);
         }
-        return new FaultScenarios(sizes, algorithms, levels, kinds, time, settings, operations);
+        return new FaultScenarios(sizes, algorithms, levels, kinds, time, settings, goals, changesLease, operations);
     }
 
     /**
@@ -137,34 +158,60 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     }
 
     /**
+     * Tells each node which process of a peer it talks to, as the TCP transport does. The library needs these sessions
+     * to tell a restored disk from the original. They are off by default, so that a seed gives the same run as in
+     * earlier releases.
+     */
+    public FaultScenarios sessions() {
+        return set("cluster.settings." + LibrarySettings.SESSIONS + "=true");
+    }
+
+    /**
+     * Makes half of the scenarios at the level {@code leased} a rolling deployment: from its first restart on, each node
+     * has a shorter or a longer lease. This is no {@link FaultKind}, so that {@code faults(FaultKind.values())} draws
+     * the same scenarios as in earlier releases.
+     */
+    public FaultScenarios leaseChanges() {
+        return new FaultScenarios(sizes, algorithms, levels, kinds, duration, settings, goals, true, operations);
+    }
+
+    /**
      * Requires that the given conditions hold after every simulated event. A condition is written as in scenario files.
      * For example, {@code not two-self-styled-leaders} means that two nodes never consider themselves the leader at the
-     * same time.
+     * same time. Each call adds to the conditions of earlier calls and of {@link #set}.
      */
     public FaultScenarios always(String property, String... others) {
-        return set("expect.always=" + listOf(property, others));
+        return expect(listOf(property, others).stream().map(Proposition::parse).toList(), List.of());
     }
 
     /**
      * Requires that the given condition holds within the given time after the last fault. A condition is written as in
-     * scenario files. For example, {@code agreed-leader} means that the nodes agree on who leads.
+     * scenario files. For example, {@code agreed-leader} means that the nodes agree on who leads. Each call adds
+     * to the conditions of earlier calls and of {@link #set}.
      */
     public FaultScenarios eventually(String property, Duration within) {
-        return set("expect.eventually={ " + property + ": " + within.toNanos() + "ns }");
+        return expect(List.of(), List.of(new Expect.Eventually(Proposition.parse(property), within.toNanos())));
+    }
+
+    private FaultScenarios expect(List<Proposition> always, List<Expect.Eventually> eventually) {
+        Expect.Goals more = new Expect.Goals(always, eventually, List.of(), List.of(), List.of(), List.of());
+        return new FaultScenarios(
+                sizes, algorithms, levels, kinds, duration, settings, goals.and(more), changesLease, operations);
     }
 
     /**
      * Overrides settings of the scenario, as {@code sim run --set} does, for example with {@code network.latency=20ms}.
+     * The last value of a key wins.
      */
     public FaultScenarios set(String... keysAndValues) {
         List<ScenarioSetting> all = Stream.concat(
                         settings.stream(), Stream.of(keysAndValues).map(ScenarioSetting::parse))
                 .toList();
-        return new FaultScenarios(sizes, algorithms, levels, kinds, duration, all, operations);
+        return new FaultScenarios(sizes, algorithms, levels, kinds, duration, all, goals, changesLease, operations);
     }
 
     /**
-     * Adds clients that send operations to the servers of a {@link SimulatedCluster} until the run ends. Half of the
+     * Sets the operations that clients send to the servers of a {@link SimulatedCluster} until the run ends. Half of the
      * operations go to the leader, and the others to a random node. When a run fails, the simulator shrinks the run by
      * removing the operations that are not needed to reproduce the failure.
      *
@@ -179,15 +226,16 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
         ClientOperations.Generator source = new ClientOperations.Generator(
                 interval.toNanos(),
                 random -> operation.generator(OPERATION_SIZE).next(random).value());
-        return new FaultScenarios(sizes, algorithms, levels, kinds, duration, settings, source);
+        return new FaultScenarios(sizes, algorithms, levels, kinds, duration, settings, goals, changesLease, source);
     }
 
     /**
      * Generates the scenario for the given seed. The same settings, seed and version of Regente give the same scenario.
      */
     public FaultScenario draw(long seed) {
-        ScenarioGenerator draw = new ScenarioGenerator(seed, kinds, duration.toNanos());
-        return draw.generate(draw.pickOne(sizes), draw.pickOne(algorithms), draw.pickOne(levels), settings, operations);
+        ScenarioGenerator draw = new ScenarioGenerator(seed, kinds, duration.toNanos(), changesLease);
+        return draw.generate(
+                draw.pickOne(sizes), draw.pickOne(algorithms), draw.pickOne(levels), settings, goals, operations);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Latency;
 import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.files.ScenarioSource;
+import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
@@ -53,9 +54,11 @@ final class ScenarioGenerator {
     private final long faultsEndNanos;
     private final Choices.Stream draw;
     private final Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
+    private final boolean changesLease;
     private final boolean endsInLastingCut;
 
-    ScenarioGenerator(long seed, Set<FaultKind> allowed, long faultsEndNanos) {
+    ScenarioGenerator(long seed, Set<FaultKind> allowed, long faultsEndNanos, boolean changesLease) {
+        this.changesLease = changesLease;
         this.seed = seed;
         this.faultsEndNanos = faultsEndNanos;
         this.draw = Choices.unrecorded(seed).stream("scenario");
@@ -98,13 +101,19 @@ final class ScenarioGenerator {
             String algorithm,
             String safety,
             List<ScenarioSetting> settings,
+            Expect.Goals goals,
             ClientOperations.Generator operations) {
         Scenario scenario = Scenario.of("generated", "election")
                 .withSeed(seed)
                 .with(generateCluster(nodes, algorithm, safety))
                 .with(generateNetwork(), generateClocks(), generateStorage());
         if (!settings.isEmpty()) {
-            scenario = new ScenarioSource("the generated scenario", ScenarioYaml.write(scenario)).scenario(settings);
+            scenario = applySettings(scenario, settings);
+        }
+        if (!goals.equals(Expect.Goals.NONE)) {
+            Expect given = scenario.expect();
+            // Read the scenario back, so that goals which name unknown nodes are refused as in a file.
+            scenario = applySettings(scenario.with(new Expect(given.goals().and(goals), given.byLevel())), List.of());
         }
         Scenario.Cluster cluster = scenario.cluster();
         boolean isLibrary = !cluster.safety().equals("classic")
@@ -120,6 +129,12 @@ final class ScenarioGenerator {
                 && scenario.workload().app().equals("none")) {
             scenario = scenario.with(new Scenario.Workload("commands", 1, 1 + draw.choose(4), true));
         }
+        if (changesLease
+                && isLibrary
+                && cluster.safety().equals("leased")
+                && !cluster.algorithm().equals("database")) {
+            scenario = scenario.with(generateLeaseChange(cluster));
+        }
         boolean hasFixedEnd =
                 settings.stream().anyMatch(setting -> setting.key().equals("until"));
         if (hasFixedEnd && scenario.untilNanos() <= faultsEndNanos) {
@@ -133,6 +148,10 @@ final class ScenarioGenerator {
         List<FaultKind> injected =
                 kinds.stream().filter(kind -> !CONDITIONS.contains(kind)).toList();
         return new FaultScenario(whole, new FaultInjector.Plan(injected, faultsEndNanos, endsInLastingCut), operations);
+    }
+
+    private static Scenario applySettings(Scenario scenario, List<ScenarioSetting> settings) {
+        return new ScenarioSource("the generated scenario", ScenarioYaml.write(scenario)).scenario(settings);
     }
 
     /**
@@ -170,6 +189,15 @@ final class ScenarioGenerator {
                 .with(algorithm, safety)
                 .withTimes(100 * MS, timeout, lease);
         return draw.choose(2) == 0 ? cluster : cluster.withPreemption("after-stable", 100 * MS * draw.between(3, 20));
+    }
+
+    /** Draws from a stream of its own, so that the rest of the scenario stays the same. */
+    private Scenario.Cluster generateLeaseChange(Scenario.Cluster cluster) {
+        if (Choices.unrecorded(seed).stream("lease").choose(2) == 0) {
+            return cluster;
+        }
+        long shortest = 5 * cluster.heartbeatNanos();
+        return cluster.withRestartLease(cluster.leaseNanos() > shortest ? shortest : 3 * shortest);
     }
 
     private Conditions.Network generateNetwork() {

@@ -4,6 +4,7 @@ import dev.regente.election.ElectionEvent;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.sim.core.Checker;
@@ -16,7 +17,6 @@ import dev.regente.sim.scenario.FaultSchedules;
 import dev.regente.sim.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +54,7 @@ public final class SimulatedCluster {
     private Function<ElectionEvent, List<Ask>> fromElection = event -> List.of();
     private Function<Notice, List<ElectionRequest>> toElection = notice -> List.of();
     private final Set<String> keptLast = new TreeSet<>();
+    private Optional<MessageCodec<?>> codec = Optional.empty();
     private final List<Supplier<? extends Checker>> checks = new ArrayList<>();
     private final List<String> invariants = new ArrayList<>();
     private Consumer<Simulation> clients = simulation -> {};
@@ -162,6 +163,15 @@ public final class SimulatedCluster {
     }
 
     /**
+     * Sets the codec of your kernel's messages. Each message is then encoded and decoded, as in production and as the
+     * election's messages always are. By default the receiver gets the object that was sent.
+     */
+    public SimulatedCluster codec(MessageCodec<?> wire) {
+        codec = Optional.of(wire);
+        return this;
+    }
+
+    /**
      * Adds a checker. The factory creates a new checker for each run. The checker is called after every event and can
      * inspect all nodes.
      */
@@ -177,17 +187,7 @@ public final class SimulatedCluster {
      */
     public <N extends Notice> SimulatedCluster invariant(String name, Class<N> type, Predicate<List<N>> holds) {
         invariants.add(name);
-        return check(() -> {
-            List<N> history = new ArrayList<>();
-            return (occurrence, world) -> occurrence.notices().stream()
-                    .filter(type::isInstance)
-                    .forEach(notice -> {
-                        history.add(type.cast(notice));
-                        if (!holds.test(Collections.unmodifiableList(history))) {
-                            world.violation(name, occurrence.node(), "after " + notice);
-                        }
-                    });
-        });
+        return check(new NoticeInvariant<>(name, type, holds));
     }
 
     /**
@@ -262,6 +262,7 @@ public final class SimulatedCluster {
                 toElection,
                 asksFirst,
                 Set.copyOf(keptLast),
+                codec,
                 List.copyOf(checks),
                 clients,
                 operations);

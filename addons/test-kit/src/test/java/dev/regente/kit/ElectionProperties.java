@@ -1,6 +1,7 @@
 package dev.regente.kit;
 
 import java.util.Set;
+import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -19,12 +20,28 @@ class ElectionProperties {
 
     @Provide
     Arbitrary<FaultScenario> bullyAndRing() {
-        return SCENARIOS;
+        return SCENARIOS.sessions().leaseChanges();
     }
 
     @Provide
     Arbitrary<FaultScenario> randomNomination() {
-        return SCENARIOS.algorithm("random");
+        return SCENARIOS.algorithm("random").sessions();
+    }
+
+    @Provide
+    Arbitrary<FaultScenario> withoutVoters() {
+        FaultScenarios usual = FaultScenarios.ofNodes(3, 5);
+        return Arbitraries.oneOf(
+                usual.algorithm("bully").safety("classic"),
+                usual.algorithm("ring").safety("classic"),
+                usual.algorithm("database"));
+    }
+
+    @Property(tries = 60, seed = "1")
+    void classicAlgorithmsAndLeaseStoresKeepTheirPromises(@ForAll("withoutVoters") FaultScenario scenario) {
+        scenario.check(new CheckedElection(Set.of()))
+                .cover(Observation.FAULT, 80)
+                .cover(Observation.LEADER_CHANGE, 40);
     }
 
     @Property(tries = TRIES, seed = "1")

@@ -14,6 +14,7 @@ import dev.regente.sim.scenario.Scenario;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,7 @@ class ElectionWithServerSystemTest {
                 notice -> List.of(((Wants) notice).request()),
                 false,
                 Set.of(),
+                Optional.empty(),
                 List.of(),
                 simulation -> {},
                 ClientOperations.NONE);

@@ -4,12 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.regente.election.kernel.Event;
+import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Choices;
 import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -124,5 +133,33 @@ class FaultScenariosTest {
                 .withMessageContaining("FaultScenarios.safety");
         assertThatIllegalStateException()
                 .isThrownBy(() -> SimulatedCluster.of(3).run());
+    }
+
+    @Test
+    void sessionsAreAnnouncedBeforeTheMessagesOfEachProcess() {
+        FaultScenario scenario = FaultScenarios.ofNodes(3)
+                .faults(FaultKind.CRASH)
+                .lasting(BUSY)
+                .sessions()
+                .draw(1);
+        Map<List<Object>, Long> sessions = new HashMap<>();
+        Map<List<Object>, Set<Long>> sessionsOfProcesses = new HashMap<>();
+        Checker observer = (o, world) -> {
+            if (o.event() instanceof Event.Asked<?> asked && asked.ask() instanceof ElectionAsk.Session session) {
+                sessions.put(List.of(o.node(), world.incarnation(o.node()), session.peer()), session.number());
+            } else if (o.event() instanceof Event.Received<?> got && got.message() instanceof ElectionMessage message) {
+                sessionsOfProcesses
+                        .computeIfAbsent(List.of(got.from(), message.boot()), process -> new HashSet<>())
+                        .add(sessions.get(List.of(o.node(), world.incarnation(o.node()), got.from())));
+            }
+        };
+
+        new ScenarioRun(scenario.withExplicitFaults(ELECTION, scenario.run(ELECTION)))
+                .run(Choices.seeded(1), List.of(observer));
+
+        assertThat(sessionsOfProcesses.values())
+                .hasSizeGreaterThan(3)
+                .doesNotHaveDuplicates()
+                .allSatisfy(seen -> assertThat(seen).hasSize(1).doesNotContainNull());
     }
 }

@@ -35,6 +35,7 @@ final class VoterChecks implements Checker {
     private record Heartbeat(NodeId to, NodeId from, long stampNanos) {}
 
     private final long leaseNanos;
+    private final long restartLeaseNanos;
     private final boolean hasFixedMembers;
     private final Map<NodeId, Vote> votes = new HashMap<>();
     private final Map<NodeId, Lease> leases = new HashMap<>();
@@ -44,8 +45,14 @@ final class VoterChecks implements Checker {
 
     VoterChecks(Scenario scenario) {
         this.hasFixedMembers = !scenario.changesMembers();
-        this.leaseNanos =
-                scenario.cluster().safety().equals("leased") ? scenario.times().ownLeaseNanos() : 0;
+        this.leaseNanos = computeOwnLease(scenario, scenario.cluster().leaseNanos());
+        this.restartLeaseNanos = computeOwnLease(scenario, scenario.cluster().restartLeaseNanos());
+    }
+
+    private static long computeOwnLease(Scenario scenario, long lease) {
+        Scenario.Cluster cluster = scenario.cluster();
+        Scenario changed = scenario.with(cluster.withTimes(cluster.heartbeatNanos(), cluster.timeoutNanos(), lease));
+        return cluster.safety().equals("leased") ? changed.times().ownLeaseNanos() : 0;
     }
 
     @Override
@@ -65,7 +72,7 @@ final class VoterChecks implements Checker {
             } else if (body instanceof ElectionMessage.HeartbeatAck ack) {
                 checkLease(o.node(), sent.to(), world);
                 checkDisk(o.node(), world);
-                noteAck(o.node(), sent.to(), ack);
+                noteAck(o.node(), sent.to(), ack, world.incarnation(o.node()) > 1 ? restartLeaseNanos : leaseNanos);
             } else if (body instanceof ElectionMessage.HandOff handOff) {
                 released.add(new Vote(handOff.term(), o.node()));
             } else if (body instanceof ElectionMessage.Resigned resigned) {
@@ -107,10 +114,16 @@ final class VoterChecks implements Checker {
         }
     }
 
-    private void noteAck(NodeId node, NodeId leader, ElectionMessage.HeartbeatAck ack) {
+    private void noteAck(NodeId node, NodeId leader, ElectionMessage.HeartbeatAck ack, long lease) {
         // an acknowledgement counts as a vote for the winner, whose repeated request may still be granted
         votes.merge(node, new Vote(ack.term(), leader), (before, now) -> now.term() >= before.term() ? now : before);
-        long arrived = arrivals.get(new Heartbeat(node, leader, ack.stampNanos()));
-        leases.put(node, new Lease(leader, ack.term(), arrived + leaseNanos));
+        Long arrived = arrivals.get(new Heartbeat(node, leader, ack.stampNanos()));
+        if (arrived != null) { // the heartbeats of an initial leader arrive before the checks begin
+            Lease earlier = leases.get(node);
+            boolean isRenewal = earlier != null && earlier.leader().equals(leader) && earlier.term() == ack.term();
+            leases.put(
+                    node,
+                    new Lease(leader, ack.term(), Math.max(arrived + lease, isRenewal ? earlier.untilNanos() : 0)));
+        }
     }
 }

@@ -15,6 +15,7 @@ import dev.regente.election.protocol.ElectionMessage.RingMessage;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -30,6 +31,12 @@ public abstract class ClassicRing extends ClassicKernel {
      * call.
      */
     private static final int MAX_LAPS_ALONE = 64;
+
+    /**
+     * How many messages of one kind and one election may wait for their acknowledgements. A successor that is skipped
+     * may have received the message and forwarded it, so each lost acknowledgement doubles it.
+     */
+    private static final int MAX_COPIES = 3;
 
     /** Asks a node to hold an election now. */
     public record Start() implements Ask {}
@@ -143,12 +150,27 @@ public abstract class ClassicRing extends ClassicKernel {
             explain("not-in-the-ring", "type", message.type());
         } else if (settings.hopNanos() == 0) {
             send(successors.get(0), message);
+        } else if (settings.limitsCopies() && countPendingCopies(message) >= MAX_COPIES) {
+            explain("dropped-copy", "type", message.type());
         } else {
             lastHop++;
             RingMessage numbered =
                     new RingMessage(message.kind(), lastHop, message.hopsLeft(), message.node(), message.ids());
             sendToNextSuccessor(lastHop, new PendingMessage(numbered, 0));
         }
+    }
+
+    private long countPendingCopies(RingMessage message) {
+        return pending.values().stream()
+                .map(PendingMessage::message)
+                .filter(other -> other.kind() == message.kind()
+                        && Objects.equals(other.node(), message.node())
+                        && Objects.equals(findStarter(other), findStarter(message)))
+                .count();
+    }
+
+    private static NodeId findStarter(RingMessage message) {
+        return message.ids().isEmpty() ? null : message.ids().get(0);
     }
 
     private void sendToNextSuccessor(long hop, PendingMessage sent) {

@@ -19,6 +19,8 @@ import java.util.List;
  * @param hopLimit the number of hops after which a message is dropped; 0 for no limit, as in the original papers
  * @param heartbeatNanos the time between two heartbeats of a leader; 0 for no failure detector
  * @param timeoutNanos how long a leader may be silent before it is suspected; not used without heartbeats
+ * @param limitsCopies whether a node drops a message if it already waits for the acknowledgements of several like it.
+ *     Releases up to 0.6.0 did not
  */
 public record ClassicRingSettings(
         NodeId self,
@@ -30,7 +32,8 @@ public record ClassicRingSettings(
         int successors,
         int hopLimit,
         long heartbeatNanos,
-        long timeoutNanos) {
+        long timeoutNanos,
+        boolean limitsCopies) {
 
     private static final int MAX_LAPS = 8;
 
@@ -47,6 +50,48 @@ public record ClassicRingSettings(
                             + ", successors " + successors + ", hopLimit " + hopLimit + ", heartbeatNanos "
                             + heartbeatNanos);
         }
+    }
+
+    /** Creates settings that limit the copies of a message. */
+    public ClassicRingSettings(
+            NodeId self,
+            List<NodeId> order,
+            List<NodeId> observers,
+            boolean starts,
+            boolean mayLead,
+            long hopNanos,
+            int successors,
+            int hopLimit,
+            long heartbeatNanos,
+            long timeoutNanos) {
+        this(
+                self,
+                order,
+                observers,
+                starts,
+                mayLead,
+                hopNanos,
+                successors,
+                hopLimit,
+                heartbeatNanos,
+                timeoutNanos,
+                true);
+    }
+
+    /** Returns a copy with another value of {@link #limitsCopies}. */
+    public ClassicRingSettings withCopyLimit(boolean limits) {
+        return new ClassicRingSettings(
+                self,
+                order,
+                observers,
+                starts,
+                mayLead,
+                hopNanos,
+                successors,
+                hopLimit,
+                heartbeatNanos,
+                timeoutNanos,
+                limits);
     }
 
     /**

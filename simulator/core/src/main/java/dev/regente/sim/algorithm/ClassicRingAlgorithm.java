@@ -11,6 +11,7 @@ import dev.regente.sim.core.Program;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.EnumSet;
@@ -120,7 +121,8 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
                             : Math.max(1, cluster.ids().size() - 1),
                     0,
                     cluster.heartbeatNanos(),
-                    cluster.timeoutNanos());
+                    cluster.timeoutNanos(),
+                    !LibrarySettings.isOn(cluster, LibrarySettings.UNLIMITED_COPIES));
             return kernel.create(
                     settings,
                     first && !isRejoining ? cluster.initialLeader() : null,

@@ -10,7 +10,10 @@ import dev.regente.sim.property.LeaderView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -24,6 +27,9 @@ public final class FailureOutline implements Checker {
 
     /** The maximum number of steps in an outline. */
     public static final int MAX_STEPS = 15;
+
+    /** A value is rare if at most this many results have it. */
+    private static final int RARE = 3;
 
     /** The kinds of steps. If there are too many steps, the kind helps to decide which are kept. */
     private enum Kind {
@@ -41,6 +47,10 @@ public final class FailureOutline implements Checker {
     private record Step(long atNanos, Kind kind, String text, Set<String> values) {}
 
     private final List<Step> steps = new ArrayList<>();
+    private final List<Notice> notices = new ArrayList<>();
+    /** For each notice, the index of the last step that shows it. Only used for lookups. */
+    private final Map<Notice, Integer> stepOfNotice = new IdentityHashMap<>();
+
     private final Set<Long> applicationMessages = new TreeSet<>();
 
     /**
@@ -49,6 +59,7 @@ public final class FailureOutline implements Checker {
      */
     @Override
     public void after(Occurrence o, World world) {
+        notices.addAll(o.notices());
         switch (o.kind()) {
             case CRASHED, PAUSED, RESUMED, NETWORK, DISK, NODE -> addFault(o);
             case DROPPED -> {
@@ -103,6 +114,7 @@ public final class FailureOutline implements Checker {
         if (isResult || o.message() != null || !o.sent().isEmpty()) {
             String text = EventDescriptions.describe(o)
                     + EventDescriptions.describeEffects(o, type -> false, notice -> false);
+            o.notices().forEach(notice -> stepOfNotice.put(notice, steps.size()));
             List<?> content = isResult || o.message() == null ? o.notices() : List.of(o.message());
             steps.add(new Step(o.atNanos(), isResult ? Kind.RESULT : Kind.MESSAGE, text, extractFieldValues(content)));
         }
@@ -120,23 +132,48 @@ public final class FailureOutline implements Checker {
         return values;
     }
 
+    /** Returns all notices that were published so far, oldest first. */
+    public List<Notice> notices() {
+        return List.copyOf(notices);
+    }
+
+    /** Returns the steps as numbered lines, like {@link #formatSteps(List)} without culprits. */
+    public List<String> formatSteps() {
+        return formatSteps(List.of());
+    }
+
     /**
      * Returns the steps as numbered lines. If there are more than {@link #MAX_STEPS}, some are omitted. The method then
      * prefers to keep later steps, and steps that mention the same values as the application's last notification,
      * because the violation probably concerns those values.
+     *
+     * @param culprits those of the {@link #notices} that violate the property, whose steps are kept before all others.
+     *     If there are none, they are guessed from their values
      */
-    public List<String> formatSteps() {
-        Set<String> disputed = steps.stream()
-                .filter(step -> step.kind() == Kind.RESULT)
-                .reduce((first, second) -> second)
-                .map(Step::values)
-                .orElse(Set.of());
+    public List<String> formatSteps(List<Notice> culprits) {
+        List<Integer> results = IntStream.range(0, steps.size())
+                .filter(i -> steps.get(i).kind() == Kind.RESULT)
+                .boxed()
+                .toList();
+        List<Integer> last = results.subList(Math.max(0, results.size() - 1), results.size());
+        Set<String> disputed =
+                last.isEmpty() ? Set.of() : steps.get(last.get(0)).values();
+        Set<Integer> pinned = new TreeSet<>(last);
+        pinned.addAll(
+                culprits.isEmpty()
+                        ? guessCulprits(results, disputed)
+                        : culprits.stream()
+                                .map(stepOfNotice::get)
+                                .filter(Objects::nonNull)
+                                .toList());
+        int[] ranks = IntStream.range(0, steps.size())
+                .map(i -> pinned.contains(i) ? -1 : rankForOmission(steps.get(i), disputed))
+                .toArray();
         List<Integer> kept = IntStream.range(0, steps.size())
                 .boxed()
-                .sorted(Comparator.<Integer>comparingInt(i -> rankForOmission(steps.get(i), disputed))
-                        .thenComparing(Comparator.reverseOrder()))
+                .sorted(Comparator.<Integer>comparingInt(i -> ranks[i]).thenComparing(Comparator.reverseOrder()))
                 .limit(MAX_STEPS)
-                .filter(i -> steps.size() <= MAX_STEPS || rankForOmission(steps.get(i), disputed) < Integer.MAX_VALUE)
+                .filter(i -> steps.size() <= MAX_STEPS || ranks[i] < Integer.MAX_VALUE)
                 .sorted()
                 .toList();
         List<String> lines = new ArrayList<>();
@@ -149,6 +186,17 @@ public final class FailureOutline implements Checker {
             next = index + 1;
         }
         return lines;
+    }
+
+    /** Returns the results that share a rare value with the last one, such as the number of a seat that is sold twice. */
+    private List<Integer> guessCulprits(List<Integer> results, Set<String> disputed) {
+        return disputed.stream()
+                .map(value -> results.stream()
+                        .filter(i -> steps.get(i).values().contains(value))
+                        .toList())
+                .filter(sharing -> sharing.size() <= RARE)
+                .flatMap(List::stream)
+                .toList();
     }
 
     /**

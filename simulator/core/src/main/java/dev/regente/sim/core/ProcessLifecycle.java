@@ -143,6 +143,9 @@ final class ProcessLifecycle {
         if (peer.runsAs.equals(observer.runsAs)) {
             return; // one of the two nodes runs under the id of the other
         }
+        if (up && engine.sessions != null) {
+            engine.sessions.announce(observer, peer.runsAs, SessionAnnouncer.sessionOf(peer, peer.incarnation), cause);
+        }
         for (SimKernelHost<?> part : observer.parts) {
             if (observer.up && observer.incarnation == process) {
                 Event<?> event = up ? new Event.LinkUp<>(peer.runsAs) : new Event.LinkDown<>(peer.runsAs);

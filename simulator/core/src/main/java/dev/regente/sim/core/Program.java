@@ -40,6 +40,16 @@ public interface Program {
     }
 
     /**
+     * Routes a notice like {@link #route(NodeId, String, Notice)}, for a program that needs to know when it was
+     * published.
+     *
+     * @param localNanos the time on the node's clock
+     */
+    default List<Routed> route(NodeId node, String part, Notice notice, long localNanos) {
+        return route(node, part, notice);
+    }
+
+    /**
      * Returns the peers with which the given node keeps a connection. The node's kernels are notified when such a
      * connection opens or closes. If the list of node A contains node B, the list of B must contain A. A list may
      * include the node itself. The lists do not restrict messages, which can be sent between any two nodes.

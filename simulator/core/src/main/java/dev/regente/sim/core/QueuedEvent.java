@@ -108,6 +108,8 @@ abstract class QueuedEvent {
         final Traffic.Count count;
         final long hash;
         final long number;
+        /** The incarnation of the process that sent the message. */
+        final int senderProcess;
         /**
          * The id under which the sending process runs, if a fault started that process with the id of another node.
          * Normally null.
@@ -131,6 +133,7 @@ abstract class QueuedEvent {
             this.count = count;
             this.hash = hash;
             this.number = number;
+            this.senderProcess = link.from.incarnation;
         }
 
         @Override

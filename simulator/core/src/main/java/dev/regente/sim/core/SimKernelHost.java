@@ -4,6 +4,8 @@ import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.MalformedMessage;
+import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
@@ -116,7 +118,17 @@ final class SimKernelHost<M> implements Host<M> {
     public void send(NodeId to, M message) {
         requireInsideHandler();
         logEffect("send to ", to, message);
-        simulation.links.send(node, this, to, message);
+        simulation.links.send(node, this, to, simulation.codecs.isEmpty() ? message : encodeAndDecode(message));
+    }
+
+    @SuppressWarnings("unchecked")
+    private M encodeAndDecode(M message) {
+        MessageCodec<M> codec = (MessageCodec<M>) simulation.codecs.get(name);
+        try {
+            return codec == null ? message : codec.decode(codec.encode(message));
+        } catch (MalformedMessage e) {
+            throw new IllegalArgumentException("the codec cannot decode " + message + ": " + e.getMessage(), e);
+        }
     }
 
     @Override

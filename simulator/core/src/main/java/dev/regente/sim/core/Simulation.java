@@ -2,11 +2,13 @@ package dev.regente.sim.core;
 
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -37,6 +39,26 @@ public final class Simulation implements World {
     /** Adds a checker. Checkers are called in the order in which they were added. */
     public Simulation watch(Checker checker) {
         engine.checkers.add(checker);
+        return this;
+    }
+
+    /**
+     * Encodes and decodes each message of the kernels named {@code part}, so that the receiver gets only what the wire
+     * carries. A message that the codec refuses counts as an exception of its sender.
+     */
+    public Simulation passThrough(String part, MessageCodec<?> codec) {
+        engine.codecs.put(part, codec);
+        return this;
+    }
+
+    /**
+     * Tells the kernels named {@code part} the session of a peer, a number that differs for each process, before each
+     * new connection and before a message from another session.
+     *
+     * @param announcement creates the request from the peer and its session
+     */
+    public Simulation announceSessions(String part, BiFunction<NodeId, Long, Ask> announcement) {
+        engine.sessions = new SessionAnnouncer(engine, part, announcement);
         return this;
     }
 
@@ -90,6 +112,11 @@ public final class Simulation implements World {
         engine.hashed = false;
         engine.fingerprint = new Fingerprint.FingerprintAccumulator(0);
         return this;
+    }
+
+    /** Returns whether the run's fingerprint is computed. */
+    public boolean hasFingerprint() {
+        return engine.hashed;
     }
 
     /**

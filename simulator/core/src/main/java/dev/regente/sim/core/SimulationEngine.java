@@ -1,11 +1,14 @@
 package dev.regente.sim.core;
 
 import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -45,6 +48,12 @@ final class SimulationEngine {
 
     /** Whether the idealized timing rules of textbook algorithms apply; see {@link Program#hasTextbookTiming}. */
     final boolean hasTextbookTiming;
+
+    /** The codecs through which messages pass, by the name of the kernel. Only used for lookups. */
+    final Map<String, MessageCodec<?>> codecs = new HashMap<>();
+
+    /** Null unless sessions are announced. */
+    SessionAnnouncer sessions;
 
     HandlerDeterminismCheck handlerTwin;
     HandlerObserver observer = HandlerObserver.NONE;
@@ -201,10 +210,13 @@ final class SimulationEngine {
     void deliverOrDrop(QueuedEvent.Message message) {
         SimNode node = message.node;
         NodeId from = message.sender == null ? message.link.from.id : message.sender;
+        boolean isCut = !message.arrived && message.link.cuts != 0;
+        if (sessions != null && !isCut && !message.corrupt && !message.lost) {
+            sessions.beforeDelivery(message, from);
+        }
         boolean hasOwnId =
                 node.runsUnderOwnId(); // a process that a fault started under another node's id receives nothing
         SimKernelHost<?> part = node.up && hasOwnId ? node.findKernelHost(message.part) : null;
-        boolean isCut = !message.arrived && message.link.cuts != 0;
         if (part == null || isCut || message.corrupt || message.lost) {
             message.count.dropped++;
             beginEvent(Occurrence.Kind.DROPPED, node, message.part, nameHash(message.part), message.cause);
@@ -272,7 +284,7 @@ final class SimulationEngine {
             for (int i = 0; i < occurrence.notices.size(); i++) {
                 Notice notice = occurrence.notices.get(i);
                 fingerprint.mixHashOf(Fingerprint.EFFECTS, notice);
-                program.route(node.id, part.name, notice).forEach(node::deliverRequest);
+                program.route(node.id, part.name, notice, part.localNow()).forEach(node::deliverRequest);
             }
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             occurrence.failure = e;

@@ -54,7 +54,9 @@ final class DisturbanceTracker implements Checker {
         if (!ElectionProgram.PART.equals(occurrence.part()) || !(occurrence.event() instanceof Event.Asked<?> asked)) {
             return;
         }
-        recordDisturbance(now);
+        if (!(asked.ask() instanceof ElectionAsk.Session)) {
+            recordDisturbance(now);
+        }
         if (asked.ask() instanceof ElectionAsk.StepDown down) {
             lastNanos = Math.max(lastNanos, now + down.forNanos() + down.forNanos() / 10);
         } else if (asked.ask() instanceof ElectionAsk.TermFloor floor) {

@@ -2,6 +2,7 @@ package dev.regente.sim.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.kernel.LeaseRule;
 import dev.regente.election.protocol.ElectionAsk;
@@ -20,6 +21,7 @@ import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
@@ -48,14 +50,17 @@ final class ElectionLibrarySystemRun implements SystemRun {
     private final Program program;
     private final LeaderView view;
     private final MembershipOperator operator;
+    private final MessageCodec<ElectionMessage> codec;
     private boolean hasFixedMembers;
 
     /**
      * Sets up the run.
      *
      * @param removed the rules of the majority protocol to disable, in addition to those that the scenario disables
+     * @param codec encodes and decodes each message, or null to deliver the objects that were sent
      */
-    ElectionLibrarySystemRun(Scenario scenario, Set<Rule> removed) {
+    ElectionLibrarySystemRun(Scenario scenario, Set<Rule> removed, MessageCodec<ElectionMessage> codec) {
+        this.codec = codec;
         this.scenario = scenario;
         this.cluster = scenario.cluster();
         this.view = new LeaderView(cluster.initialLeader());
@@ -122,7 +127,8 @@ final class ElectionLibrarySystemRun implements SystemRun {
                         elections.settings().apply(node),
                         first ? cluster.initialLeader() : null,
                         first ? cluster.starters() : Scenario.Starters.AS_IT_COMES,
-                        cluster.detector().oracle() ? OracleDetectorKernel.UNLIMITED_NANOS : 0);
+                        cluster.detector().oracle() ? OracleDetectorKernel.UNLIMITED_NANOS : 0,
+                        !LibrarySettings.isOn(cluster, LibrarySettings.UNLIMITED_COPIES));
     }
 
     @Override
@@ -283,6 +289,13 @@ final class ElectionLibrarySystemRun implements SystemRun {
 
     @Override
     public void workload(Simulation simulation) {
+        // The calls to the simulated database, and acknowledgements that state a lease, have no wire format.
+        if (codec != null && !hasRegister && !(program instanceof LeaseChangeProgram)) {
+            simulation.passThrough(PART, codec);
+        }
+        if (LibrarySettings.isOn(cluster, LibrarySettings.SESSIONS) && changesMembers()) {
+            simulation.announceSessions(PART, ElectionAsk.Session::new);
+        }
         switch (scenario.workload().app()) {
             case "none", "register" -> {}
             case "commands" -> scheduleCommand(simulation);

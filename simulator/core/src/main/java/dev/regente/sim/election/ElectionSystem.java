@@ -1,13 +1,17 @@
 package dev.regente.sim.election;
 
+import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
+import dev.regente.sim.core.Program;
+import dev.regente.sim.core.Simulation;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
@@ -31,6 +35,7 @@ public final class ElectionSystem implements SystemUnderTest {
     static final String DATABASE = "database";
 
     private final Set<Rule> removed;
+    private final MessageCodec<ElectionMessage> codec;
 
     /** Creates the system with all rules of the library's protocol enabled. */
     public ElectionSystem() {
@@ -42,7 +47,17 @@ public final class ElectionSystem implements SystemUnderTest {
      * needed.
      */
     public ElectionSystem(Set<Rule> removed) {
+        this(removed, null);
+    }
+
+    private ElectionSystem(Set<Rule> removed, MessageCodec<ElectionMessage> codec) {
         this.removed = Set.copyOf(removed);
+        this.codec = codec;
+    }
+
+    /** Returns a copy in which the messages of the library's protocol {@linkplain Simulation#passThrough pass through} a codec. */
+    public ElectionSystem withCodec(MessageCodec<ElectionMessage> wire) {
+        return new ElectionSystem(removed, wire);
     }
 
     @Override
@@ -60,7 +75,7 @@ public final class ElectionSystem implements SystemUnderTest {
         Optional<SimulatedAlgorithm> published = AlgorithmCatalog.find(scenario.cluster());
         return published.isPresent()
                 ? new AlgorithmSystemRun(published.get(), scenario)
-                : new ElectionLibrarySystemRun(scenario, removed);
+                : new ElectionLibrarySystemRun(scenario, removed, codec);
     }
 
     @Override
@@ -69,6 +84,13 @@ public final class ElectionSystem implements SystemUnderTest {
                 .map(SimulatedAlgorithm::supportsTextbookExercises)
                 .orElse(cluster.safety().equals("classic")
                         && Set.of("bully", "ring").contains(cluster.algorithm()));
+    }
+
+    /** Returns a copy of a majority election's program that waits for the application's consent before each leadership transfer. */
+    public static Program withConsentBeforeTransfer(Program election) {
+        return election instanceof LeaseChangeProgram changing
+                ? changing.withConsentBeforeTransfer()
+                : ((ElectionProgram) election).withConsentBeforeTransfer();
     }
 
     /** Returns whether a lease store, such as a database row, confirms the leader, instead of a majority. */

@@ -19,6 +19,10 @@ final class LeaseChangeProgram implements Program {
         this.after = after;
     }
 
+    LeaseChangeProgram withConsentBeforeTransfer() {
+        return new LeaseChangeProgram(before.withConsentBeforeTransfer(), after.withConsentBeforeTransfer());
+    }
+
     @Override
     public List<Part<?>> parts(NodeId node) {
         ElectionProgram program = started.add(node) ? before : after;

@@ -33,6 +33,15 @@ public final class Assumptions implements Checker {
         if (maxLatencyNanos(network, Latency::longestNanos) > quarter) {
             markBroken(Assumption.SYNCHRONY, "messages may take longer than a quarter of the timeout");
         }
+        if (scenario.cluster().algorithm().equals("ring")
+                && scenario.cluster().safety().equals("classic")
+                && scenario.cluster().heartbeatNanos() > 0
+                && !detector.oracle()
+                && 2 * maxLatencyNanos(network, Latency::longestNanos) > quarter) {
+            markBroken(
+                    Assumption.SYNCHRONY,
+                    "a hop and its acknowledgement may take longer than a quarter of the timeout");
+        }
         long roundTrip = 2 * maxLatencyNanos(network, Latency::p99Nanos);
         if (scenario.cluster().algorithm().equals("database")) {
             if (roundTrip + scenario.storage().sync().p99Nanos()

@@ -3,6 +3,7 @@ package dev.regente.sim.run;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Fingerprint;
 import dev.regente.sim.core.Program;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.ByteArrayOutputStream;
@@ -18,7 +19,7 @@ import java.util.zip.CRC32;
  * line feed, and form these sections:
  *
  * <ul>
- * <li>{@code regente-run 4}: the version of the format
+ * <li>{@code regente-run 5}: the version of the format
  * <li>{@code regente}: optional; the version of the program that recorded the run
  * <li>{@code jdk}, {@code system}: the Java version that recorded the run, and the name of the simulated system
  * <li>{@code digest}, {@code fingerprint}: the SHA-256 of the scenario, and the hash of the whole run
@@ -41,6 +42,7 @@ import java.util.zip.CRC32;
  *
  * <ul>
  * <li>In formats 1 and 2, a connection can close before its last messages have arrived.
+ * <li>In formats 1 to 4, the classic rings forward every copy of a message.
  * <li>In formats 1 to 3, nodes do not wait in order of rank before they start an election, and the sales system's
  * replicated log resends entries after fixed times. A ring of more than 100 nodes gets an event for each connection
  * that opens, and the scenario option {@code cluster.legacy-textbook} applies.
@@ -64,7 +66,7 @@ public record RunFile(
     /** The text with which every {@code .run} file begins; the version of the format follows it. */
     public static final String NAME = "regente-run ";
 
-    private static final String NEWEST = NAME + "4";
+    private static final String NEWEST = NAME + "5";
     /** The message for a file that is not a recorded run. */
     public static final String NOT_A_RUN = "this is not a recorded run: the first line is not \"" + NEWEST + "\"";
 
@@ -152,7 +154,7 @@ public record RunFile(
         if (program != null) {
             out.append("regente ").append(program).append('\n');
         }
-        Scenario written = adjustScenarioForFormat(scenario, format, false);
+        Scenario written = adjustScenarioForFormat(adjustRingForFormat(scenario, format, false), format, false);
         out.append("jdk ").append(jdk).append('\n');
         out.append("system ").append(scenario.system()).append('\n');
         out.append("digest ").append(written.digest()).append('\n');
@@ -193,6 +195,10 @@ public record RunFile(
      * from an earlier release stays the same when it is read and written again.
      */
     private int oldestSufficientFormat() {
+        if (LibrarySettings.usesClassicRing(scenario.cluster())
+                && !LibrarySettings.isOn(scenario.cluster(), LibrarySettings.UNLIMITED_COPIES)) {
+            return 5;
+        }
         if (scenario.cluster().staggers()
                 || !scenario.cluster().fixedResend()
                 || scenario.cluster().hasTextbookRules()
@@ -228,6 +234,14 @@ public record RunFile(
         return format > 2
                 ? result
                 : result.with(result.network().withCloseOvertaking(implied), result.clocks(), result.storage());
+    }
+
+    /** Adjusts the limit on the copies of a ring's message, like {@link #adjustScenarioForFormat}. */
+    private static Scenario adjustRingForFormat(Scenario scenario, int format, boolean implied) {
+        return format > 4 || !LibrarySettings.usesClassicRing(scenario.cluster())
+                ? scenario
+                : scenario.with(
+                        scenario.cluster().withSetting(LibrarySettings.UNLIMITED_COPIES, implied ? "true" : null));
     }
 
     /** Returns the lines of a text that ends in a line feed. */
@@ -270,7 +284,7 @@ public record RunFile(
     public static RunFile parse(String given) {
         String text = given.replace("\r\n", "\n");
         String first = text.split("\n", 2)[0];
-        if (!first.matches(NAME + "[1234]")) {
+        if (!first.matches(NAME + "[1-5]")) {
             throw new IllegalArgumentException(
                     first.startsWith(NAME)
                             ? "this run was recorded by another version of Regente, in the format \"" + first
@@ -314,7 +328,7 @@ public record RunFile(
         int size = lines.readNumber("choices");
         byte[] packed = Base64.getDecoder().decode(String.join("", lines.readRemainingLines()));
         return new RunFile(
-                adjustScenarioForFormat(scenario, format, true),
+                adjustScenarioForFormat(adjustRingForFormat(scenario, format, true), format, true),
                 decodeChoices(labels, size, packed),
                 fingerprint,
                 violation,

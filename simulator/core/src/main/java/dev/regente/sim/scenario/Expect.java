@@ -2,7 +2,9 @@ package dev.regente.sim.scenario;
 
 import dev.regente.election.kernel.NodeId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -56,6 +58,25 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
                     concat(sometimes, others.sometimes),
                     concat(leaderAt, others.leaderAt),
                     concat(holdsAt, others.holdsAt));
+        }
+
+        /**
+         * Returns these goals together with {@code others}. If both give a proposition a time limit, the shorter one
+         * applies, because a scenario file has room for only one.
+         */
+        public Goals and(Goals others) {
+            Goals both = combineWith(others);
+            Map<Proposition, Eventually> soonest = new LinkedHashMap<>();
+            for (Eventually each : both.eventually) {
+                soonest.merge(each.what(), each, (one, other) -> one.withinNanos <= other.withinNanos ? one : other);
+            }
+            return new Goals(
+                    both.always,
+                    List.copyOf(soonest.values()),
+                    both.leadsTo,
+                    both.sometimes,
+                    both.leaderAt,
+                    both.holdsAt);
         }
 
         private static <T> List<T> concat(List<T> one, List<T> other) {

@@ -325,6 +325,13 @@ public record Scenario(
             return copyWith("fixed-resend", isFixed);
         }
 
+        /** Returns a copy with one more entry in {@link #settings}, or without that entry if the value is null. */
+        public Cluster withSetting(String name, String value) {
+            Map<String, String> changed = new TreeMap<>(settings);
+            changed.compute(name, (key, old) -> value);
+            return copyWith("settings", List.copyOf(changed.entrySet()));
+        }
+
         /** Returns a copy with another failure detector. */
         public Cluster with(Detector other) {
             return copyWith("detector", other);
@@ -355,9 +362,7 @@ public record Scenario(
 
         /** Returns a copy with another {@link #restartLeaseNanos}. */
         public Cluster withRestartLease(long nanos) {
-            Map<String, String> changed = new TreeMap<>(settings);
-            changed.put(RESTART_LEASE, nanos + "ns");
-            return copyWith("settings", List.copyOf(changed.entrySet()));
+            return withSetting(RESTART_LEASE, nanos + "ns");
         }
 
         /** Returns a copy with another value of {@link #legacyTextbook}. */

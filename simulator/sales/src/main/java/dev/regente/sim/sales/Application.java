@@ -39,6 +39,7 @@ abstract class Application implements Kernel<Void> {
     private Position installed = Position.START;
     private final ArrayDeque<Notice> onDurable = new ArrayDeque<>();
     private final ArrayDeque<Long> tickets = new ArrayDeque<>();
+    private boolean savesNotices;
 
     /** Returns {@code state} with the subclass's own data added. By default nothing is added. */
     Value.Rec addSubclassState(Value.Rec state) {
@@ -151,7 +152,26 @@ abstract class Application implements Kernel<Void> {
 
     @Override
     public final Value save() {
-        return addSubclassState(createStateRecord("app").with("tickets", Value.seq(tickets, Value::of)));
+        Value.Rec state = createStateRecord("app").with("tickets", Value.seq(tickets, Value::of));
+        return addSubclassState(
+                savesNotices ? state.with("notices", Value.seq(onDurable, Application::toValue)) : state);
+    }
+
+    private static Value toValue(Notice notice) {
+        return notice instanceof TookOver taken ? taken.position().toValue() : Value.of(((Durable) notice).index());
+    }
+
+    private static Notice toNotice(Value saved) {
+        return saved instanceof Value.Num index ? new Durable(index.value()) : new TookOver(Position.fromValue(saved));
+    }
+
+    /**
+     * Makes {@link #save} include the notices that wait for a write, without which {@link #restore} is incomplete. They
+     * are left out of runs with a fingerprint, so that released recordings keep theirs.
+     */
+    final Application savingNoticesIf(boolean saves) {
+        savesNotices = saves;
+        return this;
     }
 
     @Override
@@ -159,5 +179,9 @@ abstract class Application implements Kernel<Void> {
         restoreFromRecord(saved);
         tickets.clear();
         onDurable.clear();
+        if (savesNotices) {
+            ((Value.Rec) saved).seq("tickets").forEach(ticket -> tickets.add(((Value.Num) ticket).value()));
+            ((Value.Rec) saved).seq("notices").forEach(notice -> onDurable.add(toNotice(notice)));
+        }
     }
 }

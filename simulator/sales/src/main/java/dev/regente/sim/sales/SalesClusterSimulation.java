@@ -84,7 +84,7 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
         return List.of(
                 new Part<>(ELECTION, new ElectionKernel(settings, BullyNominator::new)),
                 new Part<>(REPLICA, createReplica(node, applied)),
-                new Part<>(Application.PART, createApplication()));
+                new Part<>(Application.PART, createApplication().savingNoticesIf(!world.hasFingerprint())));
     }
 
     private ReplicaKernel createReplica(NodeId node, List<Value> applied) {

@@ -77,7 +77,9 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
         Position installed = PositionOnlyApplication.readInstalledPosition(applied);
         return List.of(
                 new Part<>(PART, new ReplicaKernel(roster, node, config, index, installed, removed)),
-                new Part<>(PositionOnlyApplication.PART, new PositionOnlyApplication()));
+                new Part<>(
+                        PositionOnlyApplication.PART,
+                        new PositionOnlyApplication().savingNoticesIf(!world.hasFingerprint())));
     }
 
     @Override

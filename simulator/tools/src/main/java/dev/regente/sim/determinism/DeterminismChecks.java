@@ -7,7 +7,6 @@ import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.run.ScenarioRun;
-import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,7 +47,8 @@ public record DeterminismChecks(Scenario scenario) {
      */
     public Result compareRepeatedHandlers(int ppm) {
         Simulation simulation = new ScenarioRun(scenario)
-                .prepare(Choices.unrecorded(scenario.seed()))
+                .begin(Choices.unrecorded(scenario.seed()), false)
+                .simulation()
                 .handlersTwice(ppm, createProgram())
                 .violationLimit(MAX_VIOLATIONS);
         simulation.run(scenario.untilNanos());
@@ -76,7 +76,11 @@ public record DeterminismChecks(Scenario scenario) {
     }
 
     private Program createProgram() {
-        return SystemUnderTest.named(scenario.system()).open(scenario).program();
+        // Some programs can create their kernels only once they belong to a simulation, whose disks they read.
+        return new ScenarioRun(scenario)
+                .begin(Choices.unrecorded(scenario.seed()), false)
+                .system()
+                .program();
     }
 
     /**

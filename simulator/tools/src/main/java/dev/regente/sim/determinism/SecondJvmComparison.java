@@ -124,7 +124,7 @@ public record SecondJvmComparison(Path javaHome) {
                 if (!here.equals(there)) {
                     String stream = simulation.choices().lastAsked();
                     return Optional.of(new Difference(
-                            simulation.events(), stripFingerprint(here), stripFingerprint(there), stream));
+                            simulation.last().index(), stripFingerprint(here), stripFingerprint(there), stream));
                 }
             } while (!here.startsWith(ENDED));
             return Optional.empty();

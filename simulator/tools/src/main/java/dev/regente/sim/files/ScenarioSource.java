@@ -2,6 +2,7 @@ package dev.regente.sim.files;
 
 import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.paper.TextbookBully;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.ScenarioSetting;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
@@ -158,10 +160,12 @@ public record ScenarioSource(String name, String text, ScenarioDataFolder files)
         boolean onlyForm = cluster.algorithm().equals("bully")
                 && cluster.heartbeatNanos() == 0
                 && cluster.settings().keySet().equals(Set.of(TextbookBully.FORM));
+        Set<String> others = new TreeSet<>(cluster.settings().keySet());
+        others.removeAll(LibrarySettings.NAMES);
         boolean onlyRestartLease = Set.of("bully", "ring", "random").contains(cluster.algorithm())
                 && cluster.safety().equals("leased")
-                && cluster.settings().keySet().equals(Set.of(Scenario.RESTART_LEASE));
-        if (!cluster.settings().isEmpty()
+                && others.equals(Set.of(Scenario.RESTART_LEASE));
+        if (!others.isEmpty()
                 && !onlyForm
                 && !onlyRestartLease
                 && !cluster.algorithm().equals("raft-like")

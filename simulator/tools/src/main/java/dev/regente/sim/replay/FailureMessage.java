@@ -1,10 +1,14 @@
 package dev.regente.sim.replay;
 
+import dev.regente.election.kernel.Notice;
 import dev.regente.sim.causality.FailureOutline;
+import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.files.RunFiles;
+import dev.regente.sim.process.KernelProgramRegistry;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Units;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -30,6 +35,10 @@ public final class FailureMessage {
 
     private static final int MAX_TRACE_LINES = 30;
     private static final int MAX_HISTORY_LINES = 50;
+    private static final int MAX_PAGE_EVENTS = 200_000;
+    /** How often the shrinker repeats the whole run before it can be stopped. */
+    private static final int REPLAYS_BEFORE_SHRINKING = 3;
+
     private static final int FAILURES_TO_SHRINK = 6;
     private static final AtomicLong SPENT_NANOS = new AtomicLong();
 
@@ -38,6 +47,9 @@ public final class FailureMessage {
     private final Path path;
     private Optional<PageWriter> page = Optional.empty();
     private boolean detailsInFile;
+    private Function<Path, String> shrinkCommand = file -> ShellCommandFormatter.formatRegenteCommand(
+            "", KernelProgramRegistry.appendKernelOptions("sim", "shrink", file.toString()));
+    private BiFunction<String, List<Notice>, List<Notice>> culprits = (property, notices) -> List.of();
 
     /** Writes an HTML page that shows a run. */
     public interface PageWriter {
@@ -68,6 +80,21 @@ public final class FailureMessage {
         return this;
     }
 
+    /** Sets the command that shrinks a saved run. The default is {@code regente sim shrink}. */
+    public FailureMessage withShrinkCommand(Function<Path, String> command) {
+        shrinkCommand = command;
+        return this;
+    }
+
+    /**
+     * Sets a function that gets the name of the violated property and all notices of the run, and returns those that
+     * violate it. The outline always shows them.
+     */
+    public FailureMessage withCulprits(BiFunction<String, List<Notice>, List<Notice>> finder) {
+        culprits = finder;
+        return this;
+    }
+
     /**
      * Saves the runs and returns the message.
      *
@@ -86,7 +113,10 @@ public final class FailureMessage {
         RunFile file = RunFile.of(run, outcome);
         RunFiles.save(file, path);
         Trace.Tail tail = new Trace.Tail(MAX_TRACE_LINES);
-        List<String> differences = Replay.replayAndCompare(run, file, tail).differences();
+        long begun = System.nanoTime();
+        List<String> differences = Replay.replayAndCompare(run, file, List.of(traceLastEvents(tail)))
+                .differences();
+        long replayNanos = System.nanoTime() - begun;
         List<String> lines = new ArrayList<>(List.of(file.violation()));
         if (!place.isEmpty()) {
             lines.add("(" + place + ", " + outcome.events() + " events)");
@@ -94,17 +124,26 @@ public final class FailureMessage {
         differences.forEach(
                 each -> lines.add("NOT DETERMINISTIC: replaying this run gave a different result: " + each));
         Optional<Shrinker.Result> shrunk =
-                differences.isEmpty() ? shrinkWithinTimeBudget(file, lines) : Optional.empty();
+                differences.isEmpty() ? shrinkWithinTimeBudget(file, replayNanos, lines) : Optional.empty();
         Optional<Shrinker.Result> smaller =
                 shrunk.filter(result -> result.after().compareTo(result.before()) < 0);
         smaller.ifPresent(result -> lines.add("shrunk" + (result.complete() ? "" : " so far") + ": "
                 + result.after().toShortString()));
+        if (shrunk.isPresent() && smaller.isEmpty()) {
+            lines.add("not shrunk: no smaller run was found" + (shrunk.get().complete() ? "" : " in the time allowed"));
+        }
         addOutlineAndWritePage(smaller.map(Shrinker.Result::shrunk).orElse(file), lines);
         replay.apply(path).forEach(command -> lines.add("replay it: " + command));
         if (smaller.isPresent()) {
             RunFiles.save(smaller.get().shrunk(), resolveWithSuffix("-shrunk.run"));
             replay.apply(resolveWithSuffix("-shrunk.run"))
                     .forEach(command -> lines.add("replay the shrunk one: " + command));
+        }
+        if (differences.isEmpty() && !shrunk.map(Shrinker.Result::complete).orElse(false)) {
+            lines.add(
+                    smaller.isPresent()
+                            ? "shrink it further: " + shrinkCommand.apply(resolveWithSuffix("-shrunk.run"))
+                            : "shrink it: " + shrinkCommand.apply(path));
         }
         List<String> details =
                 new ArrayList<>(shrunk.map(this::explainViolation).orElse(List.of()));
@@ -118,10 +157,29 @@ public final class FailureMessage {
         return lines;
     }
 
-    private Optional<Shrinker.Result> shrinkWithinTimeBudget(RunFile file, List<String> lines) {
+    /** Traces only the end of the run, because a run that has hit the event limit would take minutes. */
+    private Checker traceLastEvents(Trace.Tail tail) {
+        NodeLabels labels = NodeLabels.of(outcome.scenario());
+        Trace trace = new Trace(line -> tail.accept(labels.relabelText(line)));
+        return (occurrence, world) -> {
+            if (occurrence.index() >= outcome.events() - MAX_TRACE_LINES) {
+                trace.after(occurrence, world);
+            }
+        };
+    }
+
+    private Optional<Shrinker.Result> shrinkWithinTimeBudget(RunFile file, long replayNanos, List<String> lines) {
         long most = Units.parseNanos(System.getProperty("regente.shrink", "10s"));
         long budget = Math.min(most, FAILURES_TO_SHRINK * most - SPENT_NANOS.get());
         if (budget <= 0) {
+            lines.add(
+                    most == 0
+                            ? "not shrunk: regente.shrink is 0"
+                            : "not shrunk: earlier failures in this JVM have used up the time for shrinking");
+            return Optional.empty();
+        }
+        if (REPLAYS_BEFORE_SHRINKING * replayNanos > budget) {
+            lines.add("not shrunk: the run is too long for the time allowed");
             return Optional.empty();
         }
         long begun = System.nanoTime();
@@ -153,9 +211,12 @@ public final class FailureMessage {
             lines.add("  (and " + (faults.size() - FailureOutline.MAX_STEPS) + " earlier ones)");
         }
         lines.add("what happened:");
-        lines.addAll(outline.formatSteps());
+        lines.addAll(outline.formatSteps(
+                again.violations().isEmpty()
+                        ? List.of()
+                        : culprits.apply(again.violations().get(0).property(), outline.notices())));
         lines.add("      Broken: " + again.firstFailure());
-        if (page.isPresent()) {
+        if (page.isPresent() && again.events() <= MAX_PAGE_EVENTS) {
             page.get().write(shown, file, resolveWithSuffix(".html"));
             lines.add("view it: " + resolveWithSuffix(".html").toUri());
         }

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -180,7 +181,7 @@ public final class Shrinker {
         do {
             last = best.size();
             runShrinkingPass();
-        } while (best.size().compareTo(last) < 0);
+        } while (!stopped && best.size().compareTo(last) < 0);
         RunFile shrunk = best.size().equals(before) ? file : recordBestRun();
         return new Result(shrunk, property, before, best.size(), tries, !stopped);
     }
@@ -192,15 +193,13 @@ public final class Shrinker {
         // Delta debugging removes elements from the end of the list first. Reversing the list therefore keeps the nodes
         // with the highest ids, which are usually the leaders.
         Collections.reverse(highestFirst);
-        DeltaDebugging.minimize(
-                highestFirst, nodes -> tryCandidate(() -> ScenarioSimplifier.withNodes(best.scenario(), nodes)));
+        minimize(highestFirst, nodes -> tryCandidate(() -> ScenarioSimplifier.withNodes(best.scenario(), nodes)));
         makeRandomFaultsExplicit();
         tryStartingWithLeader();
-        DeltaDebugging.minimize(
+        minimize(
                 best.scenario().faults(),
                 faults -> tryCandidate(() -> best.scenario().withFaults(faults)));
-        DeltaDebugging.minimize(
-                ScenarioSimplifier.SETTINGS, nonDefault -> tryCandidate(() -> simplifySettingsExcept(nonDefault)));
+        minimize(ScenarioSimplifier.SETTINGS, nonDefault -> tryCandidate(() -> simplifySettingsExcept(nonDefault)));
         tryCandidate(best::scenario, MANY_RANDOM_TRIES);
         for (long part = 1; part <= 64; part *= 2) {
             long by = findEarliestFaultTime() / part / 1_000_000 * 1_000_000;
@@ -208,11 +207,16 @@ public final class Shrinker {
         }
         List<Choice> nonDefault = findNonZeroChoices(best.choices());
         Map<String, List<Long>> all = best.choices();
-        DeltaDebugging.minimize(nonDefault, some -> {
-            List<Choice> others = new ArrayList<>(nonDefault);
-            others.removeAll(some);
+        minimize(nonDefault, some -> {
+            Set<Choice> kept = new HashSet<>(some);
+            List<Choice> others =
+                    nonDefault.stream().filter(each -> !kept.contains(each)).toList();
             return tryCandidate(best.scenario(), toChoicesWithZeros(all, others));
         });
+    }
+
+    private <T> void minimize(List<T> parts, Predicate<List<T>> fails) {
+        DeltaDebugging.minimize(parts, fails, () -> !stopped);
     }
 
     private Scenario simplifySettingsExcept(List<String> nonDefault) {
@@ -232,7 +236,7 @@ public final class Shrinker {
     /** Replaces random faults by explicit ones at the times at which they happened. */
     private void makeRandomFaultsExplicit() {
         List<Fault> faults = new ArrayList<>(best.scenario().faults());
-        if (faults.removeIf(Fault.Every.class::isInstance)) {
+        if (!stopped && faults.removeIf(Fault.Every.class::isInstance)) {
             faults.addAll(new ScenarioRun(system, best.scenario()).randomFaults(toChoices(best.choices())));
             tryCandidate(() -> best.scenario().withFaults(faults));
         }
@@ -253,7 +257,7 @@ public final class Shrinker {
         faults.sort(Comparator.comparingLong(Fault::atNanos));
         int stride = Math.max(1, faults.size() / START_POINTS);
         boolean kept = false;
-        for (int first = faults.size(); first >= 0 && !kept; first -= stride) {
+        for (int first = faults.size(); first >= 0 && !kept && !stopped; first -= stride) {
             List<Fault> later = faults.subList(first, faults.size());
             long begin = later.isEmpty() ? 0 : later.get(0).atNanos();
             for (NodeId leader : scenario.cluster().ids()) {
@@ -275,6 +279,9 @@ public final class Shrinker {
     }
 
     private boolean tryCandidate(Supplier<Scenario> candidate, int randomTries) {
+        if (stopped) {
+            return false;
+        }
         Scenario scenario;
         try {
             scenario = withExtraTime(candidate.get());
@@ -284,7 +291,7 @@ public final class Shrinker {
         }
         boolean kept = tryCandidate(scenario, toChoices(best.choices()))
                 || (tried.add(List.of(scenario, 0)) && tryCandidate(scenario, toSimplestChoices(best.choices())));
-        for (int seed = 1; seed <= randomTries && !kept; seed++) {
+        for (int seed = 1; seed <= randomTries && !kept && !stopped; seed++) {
             kept = tried.add(List.of(scenario, seed)) && tryCandidate(scenario, Choices.seeded(seed));
         }
         return kept;
@@ -378,8 +385,11 @@ public final class Shrinker {
     private static List<Choice> findNonZeroChoices(Map<String, List<Long>> streams) {
         List<Choice> nonDefault = new ArrayList<>();
         streams.forEach((stream, numbers) -> {
+            if (NEVER_SIMPLIFIED.matcher(stream).matches()) {
+                return;
+            }
             for (int i = 0; i < numbers.size(); i++) {
-                if (numbers.get(i) != 0 && !NEVER_SIMPLIFIED.matcher(stream).matches()) {
+                if (numbers.get(i) != 0) {
                     nonDefault.add(new Choice(stream, i));
                 }
             }

@@ -86,6 +86,7 @@ const Explained = {
     "register-failed": ["the database could not answer, or it refuses to replace the row that it shows: {row}", "o banco de dados não conseguiu responder, ou recusa trocar a linha que ele mesmo mostra: {row}"],
     "random": ["the random nominator is {phase}", "o indicador aleatório está em {phase}"],
     "dropped-after-many-hops": ["drops {type}: it has gone round more often than there are nodes ({nodes})", "descarta {type}: deu mais voltas do que há nós ({nodes})"],
+    "dropped-copy": ["drops {type}: copies of it already wait for an acknowledgement", "descarta {type}: cópias dela já aguardam confirmação"],
     "not-in-the-ring": ["drops {type}: it names a node that is not in the ring", "descarta {type}: indica um nó que não está no anel"],
     "ring-broken": ["no successor takes {type}; tried {tried}", "nenhum sucessor aceita {type}; tentou {tried}"],
     "skips": ["skips {node}, which does not accept the ring message", "pula {node}, que não aceita a mensagem do anel"],

@@ -6,8 +6,12 @@ import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
+import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Program;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.TwinRun;
 import dev.regente.sim.files.BundledScenarios;
+import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
@@ -111,6 +115,11 @@ class HostileTwinTest {
         assertThat(found.get().there())
                 .contains("ticks=700")
                 .isNotEqualTo(found.get().here());
+        Simulation again = new ScenarioRun(salted).prepare(Choices.seeded(salted.seed()));
+        while (again.events() <= found.get().index()) {
+            again.step(salted.untilNanos());
+        }
+        assertThat(TwinRun.last(again)).isEqualTo(found.get().here());
         assertThat(found.get().stream()).isEqualTo("node/" + node(found.get().here()) + "/timer");
     }
 

@@ -29,6 +29,7 @@ class ReleasedRunsTest {
                 "0.5/ring-9",
                 "0.5/list-ring-101",
                 "0.5/textbook-tie",
+                "0.6/ring-copies",
                 "0.6/bully-5",
                 "0.6/ring-5"
             })

@@ -1,0 +1,72 @@
+package dev.regente.kit;
+
+import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionMessage.Lap;
+import dev.regente.election.protocol.ElectionMessage.Nominate;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.World;
+import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.scenario.Scenario;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Checks that each single node does its part for an election. A node that waits for ever is seldom missed, because
+ * another one takes the initiative, so these checks fail long before the cluster stays without a leader.
+ *
+ * <ul>
+ *   <li>{@code no-endless-wait}: a node that may lead always waits for a timer or a write.
+ *   <li>{@code new-lap-goes-on}: a node of a ring forwards the first lap that a restarted node begins, or says why not.
+ * </ul>
+ */
+final class ProgressChecks implements Checker {
+
+    private record Route(NodeId initiator, NodeId receiver) {}
+
+    private final Map<Route, Integer> boots = new HashMap<>();
+    private final Map<NodeId, Long> unfinishedWrites = new HashMap<>();
+    private final boolean hasFixedMembers;
+
+    ProgressChecks(Scenario scenario) {
+        this.hasFixedMembers = !scenario.changesMembers();
+    }
+
+    @Override
+    public void after(Occurrence o, World world) {
+        if (o.event() == null || !(world.kernel(o.node(), LeaderView.PART) instanceof ElectionKernel kernel)) {
+            return;
+        }
+        if (o.event() instanceof Event.Durable<?> done) {
+            unfinishedWrites.remove(o.node(), done.ticket());
+        }
+        o.written().forEach(write -> unfinishedWrites.put(o.node(), write.ticket()));
+        if (kernel.whyIneligible() == null
+                && !unfinishedWrites.containsKey(o.node())
+                && ((Simulation) world).timers(o.node(), LeaderView.PART).isEmpty()) {
+            world.violation("no-endless-wait", o.node(), "no timer runs, so only a message can make this node act");
+        }
+        if (hasFixedMembers && o.message() instanceof ElectionMessage message && message.body() instanceof Lap lap) {
+            checkLap(o, lap, world);
+        }
+    }
+
+    private void checkLap(Occurrence o, Lap lap, World world) {
+        Route route = new Route(lap.id().initiator(), o.node());
+        boolean isFirstAfterRestart = lap.id().boot() > boots.getOrDefault(route, Integer.MAX_VALUE);
+        boots.merge(route, lap.id().boot(), Math::max);
+        boolean isForwarded =
+                o.sent().stream().anyMatch(sent -> ((ElectionMessage) sent.message()).body() instanceof Nominate);
+        if (lap instanceof Nominate
+                && isFirstAfterRestart
+                && !route.initiator().equals(o.node())
+                && !isForwarded
+                && o.explanations().isEmpty()) {
+            world.violation("new-lap-goes-on", o.node(), "drops " + lap.id() + " without a reason");
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.regente.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.yaml.ScenarioYaml;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Lost acknowledgements do not multiply the messages of a classic ring without bound. */
+class RingCopiesTest {
+
+    /** Node 1 hears nobody, so its elections never return, and no other node gets an acknowledgement from its successor. */
+    private static Scenario withoutAcknowledgements(String algorithm, int nodes, boolean silent) {
+        String cuts = IntStream.range(2, nodes)
+                .mapToObj(node -> "- {at: 1s, cut: %d->%d, silent: %s}\n".formatted(node + 1, node, silent))
+                .collect(Collectors.joining());
+        return ScenarioYaml.read("test", """
+                name: no acknowledgements
+                until: 6s
+                cluster: {algorithm: %s, safety: classic, heartbeat: 100ms, nodes: %d}
+                faults:
+                - {at: 1s, cut: any->1, silent: true}
+                %s""".formatted(algorithm, nodes, cuts));
+    }
+
+    private static String findFailure(Scenario scenario) {
+        return new ScenarioRun(scenario)
+                .run(Choices.unrecorded(1), List.of(new MessageBound(scenario)))
+                .firstFailure();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ring, 5, true", "ring, 5, false", "ring, 8, true", "list-ring, 5, true"})
+    void messagesAreBoundedOnlyByTheLimitOnCopies(String algorithm, int nodes, boolean silent) {
+        Scenario scenario = withoutAcknowledgements(algorithm, nodes, silent);
+        Scenario unlimited = scenario.with(scenario.cluster().withSetting(LibrarySettings.UNLIMITED_COPIES, "true"));
+
+        assertThat(findFailure(scenario)).isEqualTo("none");
+        assertThat(findFailure(unlimited)).startsWith("messages-are-bounded");
+    }
+}

@@ -1,0 +1,35 @@
+package dev.regente.sim.scenario;
+
+import java.util.Set;
+
+/** The entries of {@code cluster.settings} that the simulator reads when it runs the election library's kernels. */
+public final class LibrarySettings {
+    /** With {@code true}, a node learns which process of a peer it talks to, as it does over TCP. */
+    public static final String SESSIONS = "sessions";
+
+    /** With {@code true}, the classic rings forward every copy of a message, as they did up to release 0.6. */
+    public static final String UNLIMITED_COPIES = "unlimited-copies";
+
+    /** The names of all entries. */
+    public static final Set<String> NAMES = Set.of(SESSIONS, UNLIMITED_COPIES);
+
+    private LibrarySettings() {}
+
+    /** Returns whether the entry with this name is {@code true}. */
+    public static boolean isOn(Scenario.Cluster cluster, String name) {
+        String value = cluster.settings().getOrDefault(name, "false");
+        if (!value.equals("true") && !value.equals("false")) {
+            throw new ScenarioException("cluster.settings." + name + " must be true or false, not " + value);
+        }
+        return value.equals("true");
+    }
+
+    /** Returns whether the nodes run one of the library's classic rings. */
+    public static boolean usesClassicRing(Scenario.Cluster cluster) {
+        return switch (cluster.algorithm()) {
+            case "list-ring", "chang-roberts", "chang-roberts-starters" -> true;
+            case "ring" -> cluster.safety().equals("classic") || cluster.heartbeatNanos() == 0;
+            default -> false;
+        };
+    }
+}
