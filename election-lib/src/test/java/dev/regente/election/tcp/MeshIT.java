@@ -145,7 +145,7 @@ class MeshIT {
     }
 
     private ScriptedPeer call() throws IOException {
-        return keep(SocketChannel.open(new InetSocketAddress("127.0.0.1", mesh.port())));
+        return keep(SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), mesh.port())));
     }
 
     private ScriptedPeer acceptGreeting() throws Exception {

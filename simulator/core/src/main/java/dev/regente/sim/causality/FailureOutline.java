@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -49,7 +48,7 @@ public final class FailureOutline implements Checker {
     private final List<Step> steps = new ArrayList<>();
     private final List<Notice> notices = new ArrayList<>();
     /** For each notice, the index of the last step that shows it. Only used for lookups. */
-    private final Map<Notice, Integer> stepOfNotice = new IdentityHashMap<>();
+    private final IdentityHashMap<Notice, Integer> stepOfNotice = new IdentityHashMap<>();
 
     private final Set<Long> applicationMessages = new TreeSet<>();
 
