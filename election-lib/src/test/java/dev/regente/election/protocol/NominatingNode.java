@@ -1,15 +1,20 @@
 package dev.regente.election.protocol;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.kernel.StateFields;
+import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** One node of three whose nominator is tested. In the place of the confirming kernel, it records what the nominator decides. */
+/** One node whose nominator is tested. In the place of the confirming kernel, it records what the nominator decides. */
 public final class NominatingNode implements Nominator.Confirmation {
     public final RecordedEffects effects = new RecordedEffects();
     /** What the nominator decided: {@code campaign}, {@code withdraw}, {@code back off}, {@code follow 3}. */
@@ -19,26 +24,50 @@ public final class NominatingNode implements Nominator.Confirmation {
     public boolean leaderless = true;
 
     public String whyIneligible;
+    /** The highest term in which this node has voted, and the highest that the nominator has reported. */
+    public long promisedTerm;
+
+    public long observedTerm;
     private final LocalNode node;
-    private final Nominator nominator;
+    private final Function<Nominator.Confirmation, Nominator> algorithm;
+    private Nominator nominator;
     private long round;
     private boolean campaigning;
 
-    /** Creates a node that is connected to both others. */
+    /** Creates a node of three that is connected to both others. */
     public NominatingNode(int self, Function<Nominator.Confirmation, Nominator> algorithm) {
-        node = new LocalNode(ElectionSettings.of(NodeId.of(self), Roster.of(3), SafetyLevel.TOKENS), Set.of());
+        this(self, 3, algorithm);
+    }
+
+    /** Creates a node that is connected to all others. */
+    public NominatingNode(int self, int nodes, Function<Nominator.Confirmation, Nominator> algorithm) {
+        this.algorithm = algorithm;
+        node = new LocalNode(ElectionSettings.of(NodeId.of(self), Roster.of(nodes), SafetyLevel.TOKENS), Set.of());
         node.beginEvent(effects);
         node.setIdentityAndBootNumber(self, 1);
         node.otherVoters().forEach(node.connectedPeers()::add);
         nominator = algorithm.apply(this);
     }
 
+    /** Calls the nominator, and replaces it by a restored copy, so that its saved state must be complete. */
+    public void call(Consumer<Nominator> event) {
+        event.accept(nominator);
+        Value saved = StateFields.save(nominator.name(), nominator::saveOrRestoreFields);
+        nominator = algorithm.apply(this);
+        StateFields.restore(saved, nominator::saveOrRestoreFields);
+    }
+
+    public void failCampaign() {
+        campaigning = false;
+        call(Nominator::onCampaignFailed);
+    }
+
     public void begin() {
-        nominator.begin();
+        call(Nominator::begin);
     }
 
     public void receive(int from, Body body) {
-        nominator.onMessage(NodeId.of(from), 1, body);
+        call(it -> assertThat(it.onMessage(NodeId.of(from), 1, body)).isTrue());
     }
 
     /** A node answers the newest pre-check with yes. */
@@ -52,12 +81,14 @@ public final class NominatingNode implements Nominator.Confirmation {
     }
 
     public void fire(String timer) {
-        nominator.onTimer(timer);
+        assertThat(effects.timers()).containsKey(timer);
+        effects.stopTimer(timer);
+        call(it -> assertThat(it.onTimer(timer)).isTrue());
     }
 
     public void disconnect(int peer) {
         node.connectedPeers().remove(NodeId.of(peer));
-        nominator.onLinkDown(NodeId.of(peer));
+        call(it -> it.onLinkDown(NodeId.of(peer)));
     }
 
     @Override
@@ -82,7 +113,7 @@ public final class NominatingNode implements Nominator.Confirmation {
 
     @Override
     public PreCheckAnswer ownPreVoteAnswer() {
-        return new PreCheckAnswer(1, 0, leaderless, null, 0, 0, 0);
+        return new PreCheckAnswer(1, 0, leaderless, null, 0, 0, promisedTerm);
     }
 
     @Override
@@ -91,7 +122,9 @@ public final class NominatingNode implements Nominator.Confirmation {
     }
 
     @Override
-    public void observeTerm(long term) {}
+    public void observeTerm(long term) {
+        observedTerm = Math.max(observedTerm, term);
+    }
 
     @Override
     public void campaign() {
