@@ -24,6 +24,7 @@ public final class Bully extends AlgorithmKernel<Bully.Message> {
 
     @Override
     protected void begin() {
+        // After a crash, setting.restarted() is true.
         if (setting.starts()) {
             // Start an election: ask every node above this one.
         }

@@ -29,6 +29,7 @@ class Bully(Node):
         self.electing = False
 
     def on_start(self) -> None:
+        # After a crash, self.restarted is true.
         if self.starts:
             # Start an election: ask every node above this one.
             pass

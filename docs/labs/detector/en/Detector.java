@@ -34,6 +34,7 @@ public final class Detector extends AlgorithmKernel<Detector.Heartbeat> {
 
     @Override
     protected Value.Rec saveMore() {
+        // Save a map as a record with a field for each node. Read it with state.rec(name), has(field) and num(field).
         return Value.rec("detector").with("beats", beats);
     }
 

@@ -140,6 +140,7 @@ public final class Lease extends AlgorithmKernel<Lease.Message> {
 
     @Override
     protected Value.Rec saveMore() {
+        // Save a map as a record with a field for each node. Read it with state.rec(name), has(field) and num(field).
         return Value.rec("lease")
                 .with("term", term)
                 .with("votedFor", votedFor)

@@ -13,6 +13,7 @@ public final class Ring extends AlgorithmKernel<Ring.Message> {
     // The sender numbers its messages, so that an Ack can say which one has arrived.
     public record Election(long number, List<NodeId> ids) implements Message {}
 
+    // Its ids are the nodes that have been told the winner.
     public record Coordinator(long number, NodeId winner, List<NodeId> ids) implements Message {}
 
     public record Ack(long number) implements Message {}
@@ -26,6 +27,7 @@ public final class Ring extends AlgorithmKernel<Ring.Message> {
 
     @Override
     protected void begin() {
+        // After a crash, setting.restarted() is true.
         if (setting.starts()) {
             // Start an election: setting.ahead(1) is the next node, and setting.ahead(2) the one after it.
         }
@@ -34,6 +36,7 @@ public final class Ring extends AlgorithmKernel<Ring.Message> {
     @Override
     public void received(NodeId from, Message message, Host<Message> host) {
         // Acknowledge the message. Has it been here before?
+        // decide(node.number()) calls lead() on that node, and follow(node) on any other.
     }
 
     @Override
@@ -48,6 +51,8 @@ public final class Ring extends AlgorithmKernel<Ring.Message> {
 
     @Override
     protected void fields(StateFields state) {
+        // A map: state.values(name, map, toValue, fromValue, keyOf), with Value.rec(name).with(field, value).
+        // Read that record with num(field), integer(field), node(field) and nodes(field); Value.nodes(list) is a list.
         lastNumber = state.number("lastNumber", lastNumber);
     }
 }

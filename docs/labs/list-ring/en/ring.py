@@ -15,6 +15,7 @@ class Election:
     ids: list[int]
 
 
+# Its ids are the nodes that have been told the winner.
 @dataclass(frozen=True)
 class Coordinator:
     number: int
@@ -33,6 +34,7 @@ class Ring(Node):
         self.last_number = 0
 
     def on_start(self) -> None:
+        # After a crash, self.restarted is true.
         if self.starts:
             # Start an election: self.successor is the next node, and self.nodes has the whole ring.
             pass

@@ -33,6 +33,7 @@ public final class Partition extends AlgorithmKernel<Partition.Heartbeat> {
 
     @Override
     protected Value.Rec saveMore() {
+        // Save a map as a record with a field for each node. Read it with state.rec(name), has(field) and num(field).
         return Value.rec("partition").with("listened", listened);
     }
 

@@ -1,8 +1,11 @@
 package dev.regente.labs;
 
 import dev.regente.labs.definition.Lab;
+import dev.regente.labs.judge.KernelFactory;
 import dev.regente.labs.judge.LabTestRunner;
+import dev.regente.labs.process.PythonKernelFactory;
 import dev.regente.labs.program.OutputCapture;
+import dev.regente.labs.program.ShortTimerDetector;
 import dev.regente.labs.program.UnsavedStateDetector;
 import dev.regente.labs.project.StudentProject;
 import dev.regente.labs.source.UnusableSubmissionException;
@@ -64,8 +67,10 @@ final class TestCommand extends LabCommand.AbstractSubcommand {
     }
 
     private int runTests(Lab lab, StudentProject student, LocalizedTexts texts, PrintWriter out) throws IOException {
-        UnsavedStateDetector unsaved = new UnsavedStateDetector(student.kernels());
-        LabTestRunner judge = new LabTestRunner(lab, unsaved);
+        KernelFactory kernels = student.kernels() instanceof PythonKernelFactory
+                ? student.kernels()
+                : new ShortTimerDetector(new UnsavedStateDetector(student.kernels()));
+        LabTestRunner judge = new LabTestRunner(lab, kernels);
         if (seed != null) {
             return replayRun(lab.tests().get(Math.max(1, only) - 1), judge, texts, out);
         }
@@ -80,8 +85,7 @@ final class TestCommand extends LabCommand.AbstractSubcommand {
             }
         }
         student.warnings().forEach(out::println);
-        student.kernels().warnings(texts).forEach(out::println);
-        unsaved.warnings(texts).forEach(out::println);
+        kernels.warnings(texts).forEach(out::println);
         out.println(texts.format("total", points, maxPoints));
         return points == maxPoints ? LabCommand.PASSED : LabCommand.FAILED;
     }

@@ -276,6 +276,30 @@ class PythonLabsIT {
         assertThat(result).as("%s", out).isEqualTo(status);
     }
 
+    @ParameterizedTest
+    @CsvSource({"one-leader-per-term, 0", "one-leader-at-a-time, 1"})
+    void searchOfTheMajorityReportsOnlyWhatItsScenarioAsksFor(String property, int status) throws IOException {
+        String project = project("majority", "class Majority(", "class Majority(");
+        Path search = Path.of(project, "lab", "search.yaml");
+        Files.writeString(search, Files.readString(search).replace("one-leader-per-term", property));
+        PrintWriter writer = new PrintWriter(out, true);
+
+        int result = SimCommand.createCommandLine()
+                .setOut(writer)
+                .setErr(writer)
+                .execute(
+                        "explore",
+                        search.toString(),
+                        "--kernel",
+                        project + "/majority.py",
+                        "--timers=2",
+                        "--depth=12",
+                        "--threads=1",
+                        "--failures=" + directory);
+
+        assertThat(result).as("%s", out).isEqualTo(status);
+    }
+
     @Test
     @EnabledOnOs(OS.LINUX)
     void sandboxGradesPythonAndRefusesFiles() throws IOException {

@@ -89,7 +89,8 @@ public record PaperAlgorithm(
                 indexes.put(node, indexes.size());
             }
             started = new boolean[nodes.size()];
-            if (supportsTextbookExercises() && cluster.hasTextbookRules()) {
+            if ((supportsTextbookExercises() || AlgorithmCatalog.usesUserKernel(cluster))
+                    && cluster.hasTextbookRules()) {
                 cluster.down().forEach(node -> started[indexes.get(node)] = true);
             }
             initialLeader = findInitialLeader();
@@ -109,7 +110,8 @@ public record PaperAlgorithm(
         private NodeId findInitialLeader() {
             if (cluster.initialLeader() != null
                     || !supportsTextbookExercises()
-                    || !TextbookBully.COULOURIS.equals(cluster.settings().get(TextbookBully.FORM))) {
+                    || !TextbookBully.COULOURIS.equalsIgnoreCase(
+                            cluster.settings().get(TextbookBully.FORM))) {
                 return cluster.initialLeader();
             }
             NodeId highest = Collections.max(cluster.ids());

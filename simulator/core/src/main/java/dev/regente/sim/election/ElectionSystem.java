@@ -80,10 +80,11 @@ public final class ElectionSystem implements SystemUnderTest {
 
     @Override
     public boolean allowsNodeIdsFromZero(Scenario.Cluster cluster) {
-        return AlgorithmCatalog.find(cluster)
-                .map(SimulatedAlgorithm::supportsTextbookExercises)
-                .orElse(cluster.safety().equals("classic")
-                        && Set.of("bully", "ring").contains(cluster.algorithm()));
+        return AlgorithmCatalog.usesUserKernel(cluster)
+                || AlgorithmCatalog.find(cluster)
+                        .map(SimulatedAlgorithm::supportsTextbookExercises)
+                        .orElse(cluster.safety().equals("classic")
+                                && Set.of("bully", "ring").contains(cluster.algorithm()));
     }
 
     /** Returns a copy of a majority election's program that waits for the application's consent before each leadership transfer. */

@@ -100,9 +100,10 @@ public final class InteractiveRun {
     }
 
     private InteractiveRun(Scenario scenario, Supplier<Choices> choices, List<Move> moves, boolean brief) {
-        if (scenario.cluster().fromZero()) {
-            throw new IllegalArgumentException("an interactive run needs node ids from 1; for ids from 0, use the"
-                    + " playground's textbook mode, or sim run with --steps, --svg or --html");
+        if (scenario.cluster().fromZero() || scenario.cluster().smallestWins()) {
+            throw new IllegalArgumentException(
+                    "an interactive run needs node ids from 1, of which the highest wins; otherwise use the"
+                            + " playground's textbook mode, or sim run with --steps, --svg or --html");
         }
         this.scenario = scenario;
         this.runs = new ScenarioRun(scenario);

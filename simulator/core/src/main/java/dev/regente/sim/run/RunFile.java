@@ -46,6 +46,7 @@ import java.util.zip.CRC32;
  * <li>In formats 1 to 3, nodes do not wait in order of rank before they start an election, and the sales system's
  * replicated log resends entries after fixed times. A ring of more than 100 nodes gets an event for each connection
  * that opens, and the scenario option {@code cluster.legacy-textbook} applies.
+ * <li>In formats 1 to 4, {@code cluster.legacy-textbook} applies to a user's own kernel.
  * </ul>
  *
  * @param violation the first violation as text; {@code none} if the run passed
@@ -195,6 +196,9 @@ public record RunFile(
      * from an earlier release stays the same when it is read and written again.
      */
     private int oldestSufficientFormat() {
+        if (hasOwnKernel(scenario) && scenario.cluster().hasTextbookRules()) {
+            return 5;
+        }
         if (LibrarySettings.usesClassicRing(scenario.cluster())
                 && !LibrarySettings.isOn(scenario.cluster(), LibrarySettings.UNLIMITED_COPIES)) {
             return 5;
@@ -211,6 +215,10 @@ public record RunFile(
         return program == null ? 1 : 2;
     }
 
+    private static boolean hasOwnKernel(Scenario scenario) {
+        return scenario.cluster().algorithm().contains(":");
+    }
+
     private static boolean hasLargeCluster(Scenario scenario) {
         return scenario.cluster().ids().size() > Program.MOST_ANNOUNCED;
     }
@@ -224,6 +232,9 @@ public record RunFile(
      */
     private static Scenario adjustScenarioForFormat(Scenario scenario, int format, boolean implied) {
         Scenario.Cluster today = scenario.cluster().withLegacyTextbook(false);
+        if (format == 4 && hasOwnKernel(scenario) && today.hasTextbookRules()) {
+            return scenario.with(today.withLegacyTextbook(implied));
+        }
         Scenario.Cluster older = today.withStagger(!implied)
                 .withFixedResend(implied)
                 .withLegacyTextbook(implied && today.hasTextbookRules());

@@ -48,9 +48,12 @@ public final class ScenarioRun {
     public ScenarioRun(SystemUnderTest system, Scenario scenario) {
         this.system = system;
         this.scenario = scenario.arranged();
-        if (scenario.cluster().fromZero() && !system.allowsNodeIdsFromZero(scenario.cluster())) {
+        if (!NodeLabels.of(scenario).equals(NodeLabels.SAME) && !system.allowsNodeIdsFromZero(scenario.cluster())) {
             throw new ScenarioException(
-                    "node ids must start at 1 for this algorithm; id 0 is allowed only for list-ring, for chang-roberts, and for bully and ring with safety: classic or heartbeat: off");
+                    (scenario.cluster().smallestWins()
+                                    ? "the highest id wins in this algorithm; cluster.wins: smallest"
+                                    : "node ids must start at 1 for this algorithm; id 0")
+                            + " is allowed only for list-ring, for chang-roberts, for bully and ring with safety: classic or heartbeat: off, and for your own kernels");
         }
     }
 

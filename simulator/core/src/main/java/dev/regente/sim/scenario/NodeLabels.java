@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,15 +15,21 @@ import java.util.regex.Pattern;
  * Translates between node ids, which the simulator uses internally, and labels, which are the node numbers that the
  * user writes and reads. Usually the two are the same. Textbooks count nodes from 0, but the library's wire and storage
  * formats use 0 for "no node". In a scenario that counts from 0, every id is therefore one higher than its label.
+ * Every algorithm elects the highest id. In a scenario in which the smallest wins, the ids are therefore in the reverse
+ * order of the labels.
  *
- * @param shift the id of a node minus its label: 0 or 1
+ * @param shift the id of the node with the label 0
+ * @param reversed whether the ids fall as the labels rise
  */
-public record NodeLabels(int shift) {
+public record NodeLabels(int shift, boolean reversed) {
     /** The translation for scenarios in which labels and ids are the same. */
     public static final NodeLabels SAME = new NodeLabels(0);
 
     /** The translation for scenarios that count nodes from 0. */
     public static final NodeLabels FROM_ZERO = new NodeLabels(1);
+
+    /** The translation for scenarios in which the smallest label wins. */
+    static final NodeLabels REVERSED = new NodeLabels(999_999_999, true);
 
     /** A word, which may contain digits, or a number. */
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z][A-Za-z0-9]*(?:-[A-Za-z0-9]+)*|[0-9]+");
@@ -30,24 +37,43 @@ public record NodeLabels(int shift) {
     private static final String PROPOSITION = "[a-z][a-z-]* *\\([^()]*\\)";
     private static final Pattern PROPOSITIONS = Pattern.compile(PROPOSITION);
     private static final Pattern NODE_IN_WORDS = Pattern.compile("\\bnode [0-9]+\\b|from [0-9]+ to itself");
+    /** A field of a user's message that, by its name, holds node ids as plain numbers. */
+    private static final String NODE_FIELD = "\\b(?:ids?|nodes?|leader|winner|candidate|coordinator|starter|initiator"
+            + "|origin|sender|lista|lider|vencedor|candidato|coordenador|origem)=(?:[1-9][0-9]{0,8}\\b|\\[[0-9, ]+\\])";
+
     private static final Pattern NODES_IN_OUTPUT = Pattern.compile(
-            "\\{ (?:at|when): .* \\}|\\b[a-z][a-z-]*\\([^()]*\\)|\\b(?:n|node |leader at [^ ]+: )[0-9]{1,9}\\b");
+            "\\{ (?:at|when): .* \\}|\\b[a-z][a-z-]*\\([^()]*\\)|\\b(?:n|node |leader at [^ ]+: )[0-9]{1,9}\\b|"
+                    + NODE_FIELD);
     private static final Set<String> CLUSTER_KEYS = Set.of("ids", "down", "starters", "initial-leader");
     private static final Set<String> NODE_FIELDS = Set.of("finalLeader", "node", "leader", "ids", "gone", "id");
 
+    /** Creates a translation that keeps the order: each id is {@code shift} higher than its label. */
+    public NodeLabels(int shift) {
+        this(shift, false);
+    }
+
     /** Returns the labels of a scenario. */
     public static NodeLabels of(Scenario scenario) {
-        return scenario.cluster().fromZero() ? FROM_ZERO : SAME;
+        Scenario.Cluster cluster = scenario.cluster();
+        return cluster.smallestWins() ? REVERSED : cluster.fromZero() ? FROM_ZERO : SAME;
+    }
+
+    private int toLabel(int id) {
+        return reversed ? shift - id : id - shift;
+    }
+
+    private int toId(int label) {
+        return reversed ? shift - label : label + shift;
     }
 
     /** Returns the label of a node. */
     public int labelOf(NodeId node) {
-        return node.number() - shift;
+        return toLabel(node.number());
     }
 
     /** Returns the node with the given label. */
     public NodeId nodeWithLabel(int label) {
-        return NodeId.of(label + shift);
+        return NodeId.of(toId(label));
     }
 
     /**
@@ -55,37 +81,37 @@ public record NodeLabels(int shift) {
      * leads(0)} becomes {@code not leads(1)}.
      */
     public String convertPropertyToIds(String written) {
-        return shift == 0 ? written : shiftPropositions(written, shift);
+        return equals(SAME) ? written : mapPropositions(written, this::toId);
     }
 
     // ------------------------------------------------------------------ output
 
     /**
      * Replaces ids by labels in a line of simulator output. Ids are recognized in the forms {@code n3} and {@code node
-     * 3}, in propositions such as {@code leads(3)}, and in faults written as YAML.
+     * 3}, in propositions such as {@code leads(3)}, in fields such as {@code winner=3}, and in faults written as YAML.
      */
     public String relabelText(String line) {
-        return shift == 0 ? line : replaceMatches(NODES_IN_OUTPUT, line, this::relabelMention);
+        return equals(SAME) ? line : replaceMatches(NODES_IN_OUTPUT, line, this::relabelMention);
     }
 
     private String relabelMention(String text) {
         if (text.startsWith("{")) {
             return YamlTree.parse("a fault", text)
-                    .mapScalars(List.of("faults"), (path, value) -> shiftScenarioValue(path, value, -shift))
+                    .mapScalars(List.of("faults"), (path, value) -> mapScenarioValue(path, value, this::toLabel))
                     .toFlowStyle();
         } else if (text.endsWith(")")) {
             int open = text.indexOf('(') + 1;
             return Proposition.names().contains(text.substring(0, open - 1))
-                    ? shiftPropositions(text, -shift)
+                    ? mapPropositions(text, this::toLabel)
                     : text.substring(0, open) + relabelText(text.substring(open));
         }
-        int digits = Math.max(1, text.lastIndexOf(' ') + 1);
-        return text.substring(0, digits) + shiftNumbers(text.substring(digits), -shift);
+        int digits = text.contains("=") ? text.indexOf('=') + 1 : Math.max(1, text.lastIndexOf(' ') + 1);
+        return text.substring(0, digits) + mapNumbers(text.substring(digits), this::toLabel);
     }
 
     /** Replaces ids by labels in a text whose numbers are all node ids, such as a list or a link. */
     public String relabelNumbers(String text) {
-        return shiftNumbers(text, -shift);
+        return mapNumbers(text, this::toLabel);
     }
 
     /**
@@ -95,7 +121,9 @@ public record NodeLabels(int shift) {
      */
     public String relabelStateValue(String path, String value) {
         String field = path.substring(path.lastIndexOf('.') + 1);
-        return value != null && !value.equals("0") && NODE_FIELDS.contains(field) ? shiftNumbers(value, -shift) : value;
+        return value != null && !value.equals("0") && NODE_FIELDS.contains(field)
+                ? mapNumbers(value, this::toLabel)
+                : value;
     }
 
     /** Replaces ids by labels in a report. The scenario's name is left alone, because the user wrote it. */
@@ -106,7 +134,7 @@ public record NodeLabels(int shift) {
     }
 
     private Object relabelReportValue(String key, Object value) {
-        if (shift == 0 || key.equals("name")) {
+        if (equals(SAME) || key.equals("name")) {
             return value;
         } else if (value instanceof Map<?, ?> map) {
             return relabelReport(map);
@@ -115,60 +143,61 @@ public record NodeLabels(int shift) {
             list.forEach(each -> shown.add(relabelReportValue(key, each)));
             return shown;
         } else if (value instanceof Integer id && NODE_FIELDS.contains(key)) {
-            return id - shift;
+            return toLabel(id);
         }
         return value instanceof String line ? relabelText(line) : value;
     }
 
     /** Replaces ids by labels in an error message about a scenario. */
     String relabelErrorMessage(String message) {
-        return replaceMatches(NODE_IN_WORDS, message, words -> shiftNumbers(words, -shift));
+        return replaceMatches(NODE_IN_WORDS, message, words -> mapNumbers(words, this::toLabel));
     }
 
     // ------------------------------------------------------------------ scenario files
 
     /** Returns a scenario file with ids in place of its labels. */
     YamlTree toIds(YamlTree scenario) {
-        return scenario.mapScalars(List.of(), (path, text) -> shiftScenarioValue(path, text, shift));
+        return scenario.mapScalars(List.of(), (path, text) -> mapScenarioValue(path, text, this::toId));
     }
 
     /** Returns a scenario file with labels in place of its ids. */
     YamlTree toLabels(YamlTree scenario) {
-        return scenario.mapScalars(List.of(), (path, text) -> shiftScenarioValue(path, text, -shift));
+        return scenario.mapScalars(List.of(), (path, text) -> mapScenarioValue(path, text, this::toLabel));
     }
 
     /**
-     * Adds {@code by} to every node id in a value or key of a scenario file. {@code path} lists the enclosing keys,
+     * Applies {@code by} to every node id in a value or key of a scenario file. {@code path} lists the enclosing keys,
      * which determine where node ids can occur.
      */
-    private static String shiftScenarioValue(List<String> path, String text, int by) {
+    private static String mapScenarioValue(List<String> path, String text, IntUnaryOperator by) {
         if (path.size() < 2) {
             return text;
         }
         String key = path.get(1);
         return switch (path.get(0)) {
-            case "cluster" -> CLUSTER_KEYS.contains(key) ? shiftNumbers(text, by) : text;
-            case "faults" -> FaultFormat.holdsNodeIds(key) ? shiftNumbers(text, by) : shiftPropositions(text, by);
+            case "cluster" -> CLUSTER_KEYS.contains(key) ? mapNumbers(text, by) : text;
+            case "faults" -> FaultFormat.holdsNodeIds(key) ? mapNumbers(text, by) : mapPropositions(text, by);
             case "expect" ->
-                path.get(path.size() - 2).equals("leader-at") ? shiftNumbers(text, by) : shiftPropositions(text, by);
+                path.get(path.size() - 2).equals("leader-at") ? mapNumbers(text, by) : mapPropositions(text, by);
             case "network" ->
                 path.size() == 3 && (key.equals("regions") || path.get(2).equals("links"))
-                        ? shiftNumbers(text, by)
+                        ? mapNumbers(text, by)
                         : text;
             default -> text;
         };
     }
 
-    private static String shiftPropositions(String text, int by) {
+    private static String mapPropositions(String text, IntUnaryOperator by) {
         return replaceMatches(
-                PROPOSITIONS, text, each -> Proposition.mapNodeArguments(each, nodes -> shiftNumbers(nodes, by)));
+                PROPOSITIONS, text, each -> Proposition.mapNodeArguments(each, nodes -> mapNumbers(nodes, by)));
     }
 
-    private static String shiftNumbers(String text, int by) {
+    private static String mapNumbers(String text, IntUnaryOperator by) {
         return replaceMatches(
                 TOKEN,
                 text,
-                token -> token.matches("[0-9]{1,9}") ? Integer.toString(Integer.parseInt(token) + by) : token);
+                token ->
+                        token.matches("[0-9]{1,9}") ? Integer.toString(by.applyAsInt(Integer.parseInt(token))) : token);
     }
 
     private static String replaceMatches(Pattern pattern, String text, UnaryOperator<String> replacement) {

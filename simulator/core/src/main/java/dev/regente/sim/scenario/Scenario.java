@@ -70,7 +70,9 @@ public record Scenario(
      * @param fromZero whether the user counts the nodes from 0: see {@link NodeLabels}
      * @param legacyTextbook whether the textbook algorithms behave as they did up to release 0.5, so that old
      *     recordings still replay. A timeout may then fire before an answer that arrives at the same instant, and not
-     *     every restarted node starts an election
+     *     every restarted node starts an election. A user's own kernel ran in this way up to release 0.6
+     * @param smallestWins whether a textbook algorithm elects the smallest id instead of the highest: see {@link
+     *     NodeLabels}
      */
     public record Cluster(
             String algorithm,
@@ -91,7 +93,52 @@ public record Scenario(
             boolean staggers,
             boolean fixedResend,
             boolean fromZero,
-            boolean legacyTextbook) {
+            boolean legacyTextbook,
+            boolean smallestWins) {
+
+        /** Creates a cluster in which the highest id wins. */
+        public Cluster(
+                String algorithm,
+                String safety,
+                List<NodeId> ids,
+                List<NodeId> down,
+                long heartbeatNanos,
+                long timeoutNanos,
+                long leaseNanos,
+                String preemption,
+                long holdDownNanos,
+                Starters starters,
+                NodeId initialLeader,
+                List<String> without,
+                Detector detector,
+                boolean shuffled,
+                Map<String, String> settings,
+                boolean staggers,
+                boolean fixedResend,
+                boolean fromZero,
+                boolean legacyTextbook) {
+            this(
+                    algorithm,
+                    safety,
+                    ids,
+                    down,
+                    heartbeatNanos,
+                    timeoutNanos,
+                    leaseNanos,
+                    preemption,
+                    holdDownNanos,
+                    starters,
+                    initialLeader,
+                    without,
+                    detector,
+                    shuffled,
+                    settings,
+                    staggers,
+                    fixedResend,
+                    fromZero,
+                    legacyTextbook,
+                    false);
+        }
 
         /**
          * Creates a cluster with staggered nominations, adaptive resending and node ids from 1, which are the defaults.
@@ -339,12 +386,11 @@ public record Scenario(
 
         /**
          * Returns whether the cluster follows two rules of the textbooks: an answer that arrives exactly at its timeout
-         * still counts, and a restarted Bully or Ring node starts an election. These rules apply to built-in algorithms
-         * that run without heartbeats, unless {@link #legacyTextbook} is set.
+         * still counts, and a restarted Bully or Ring node starts an election. These rules apply to algorithms that
+         * run without heartbeats, unless {@link #legacyTextbook} is set.
          */
         public boolean hasTextbookRules() {
-            boolean ownKernel = algorithm.contains(":");
-            return heartbeatNanos == 0 && !legacyTextbook && !ownKernel;
+            return heartbeatNanos == 0 && !legacyTextbook;
         }
 
         /**

@@ -10,6 +10,7 @@ import dev.regente.sim.scenario.Scenario.Starters;
 import dev.regente.sim.scenario.Scenario.Workload;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -53,6 +54,10 @@ public final class ScenarioFormat {
 
     private static final ValueFormat<String> LEVEL = ValueFormat.textMatching(
             "leased", "classic|tokens|leased", "safety must be one of classic, tokens, leased; not \"{}\"");
+    private static final String SMALLEST = "smallest";
+    private static final ValueFormat<Boolean> WINS = ValueFormat.textMatching(
+                    SMALLEST, "highest|smallest", "wins must be highest or smallest; not \"{}\"")
+            .convertedWith(SMALLEST::equals, smallest -> smallest ? SMALLEST : "highest");
     private static final ValueFormat<String> SETTING = ValueFormat.textMatching(
             "range",
             "[A-Za-z][A-Za-z0-9-]{0,63}",
@@ -65,6 +70,8 @@ public final class ScenarioFormat {
     private static final ValueFormat<String> SEEDS = ValueFormat.textMatching(
             "0..999", "[0-9]{1,18}\\.\\.[0-9]{1,18}", "\"{}\" is not a valid range of seeds; write it like 0..999");
 
+    private static final ValueFormat<Integer> NODES = ValueFormat.integerInRange("nodes", 1, Scenario.MAX_NODES);
+
     private static final Cluster DEFAULT_CLUSTER = Cluster.DEFAULT;
     static final BlockFormat<Cluster> CLUSTER = new BlockFormat<>(
             "cluster",
@@ -72,11 +79,7 @@ public final class ScenarioFormat {
             List.of(
                     KeyFormat.of("algorithm", ValueFormats.TEXT, DEFAULT_CLUSTER, Cluster::algorithm),
                     KeyFormat.of("safety", LEVEL, DEFAULT_CLUSTER, Cluster::safety),
-                    KeyFormat.optional(
-                            "nodes",
-                            ValueFormat.integerInRange("nodes", 1, Scenario.MAX_NODES),
-                            null,
-                            ScenarioFormat::countIfNumberedFromOne),
+                    KeyFormat.optional("nodes", NODES, null, ScenarioFormat::countIfNumberedFromOne),
                     KeyFormat.optional(
                             "ids",
                             ValueFormats.IDS,
@@ -108,7 +111,11 @@ public final class ScenarioFormat {
                     KeyFormat.optional("stagger", ValueFormats.YES_OR_NO, true, Cluster::staggers),
                     KeyFormat.optional("fixed-resend", ValueFormats.YES_OR_NO, false, Cluster::fixedResend),
                     KeyFormat.optional("from-zero", ValueFormats.YES_OR_NO, false, Cluster::fromZero),
-                    KeyFormat.optional("legacy-textbook", ValueFormats.YES_OR_NO, false, Cluster::legacyTextbook)));
+                    KeyFormat.optional("legacy-textbook", ValueFormats.YES_OR_NO, false, Cluster::legacyTextbook),
+                    KeyFormat.optional("wins", WINS, false, Cluster::smallestWins)));
+
+    /** The keys of {@code cluster} whose values are names, which may be written in any letter case. */
+    private static final Set<String> NAME_KEYS = Set.of("algorithm", "safety", "wins");
 
     private static final BlockFormat<Network> NETWORK = NetworkFormat.NETWORK;
 
@@ -172,10 +179,11 @@ public final class ScenarioFormat {
     /** Formats a scenario canonically: equal scenarios have equal texts. */
     public static String write(Scenario scenario) {
         String text = SCENARIO.write(scenario, "\n") + "\n";
-        if (!scenario.cluster().fromZero()) {
+        NodeLabels labels = NodeLabels.of(scenario);
+        if (labels.equals(NodeLabels.SAME)) {
             return text;
         }
-        YamlTree labelled = NodeLabels.FROM_ZERO.toLabels(YamlTree.parse("the scenario", text));
+        YamlTree labelled = labels.toLabels(YamlTree.parse("the scenario", text));
         return labelled.keys().stream()
                 .map(key -> key + ": " + labelled.get(key).toFlowStyle() + "\n")
                 .collect(Collectors.joining());
@@ -209,9 +217,14 @@ public final class ScenarioFormat {
         return scenario;
     }
 
-    /** Reads a scenario whose nodes may be counted from 0. */
-    private static Scenario readWithNodeLabels(YamlTree root) {
-        if (!numbersNodesFromZero(root.get("cluster"))) {
+    /** Reads a scenario whose nodes may have {@link NodeLabels labels} that differ from their ids. */
+    private static Scenario readWithNodeLabels(YamlTree written) {
+        YamlTree root = withLowerCaseNames(written);
+        YamlTree cluster = root.get("cluster");
+        boolean fromZero = numbersNodesFromZero(cluster);
+        boolean smallestWins =
+                cluster != null && cluster.has("wins") && WINS.read().apply(cluster.get("wins"));
+        if (!fromZero && !smallestWins) {
             return SCENARIO.read(root);
         }
         YamlTree links = root;
@@ -219,18 +232,45 @@ public final class ScenarioFormat {
             links = links != null && links.isMap() ? links.get(key) : null;
         }
         if (links != null && !links.isList()) {
-            throw links.createError("links cannot be read from a file when node ids start at 0; list them here, like"
-                    + " [0--1, 1--2]");
+            throw links.createError("links cannot be read from a file when "
+                    + (fromZero ? "node ids start at 0" : "the smallest id wins")
+                    + "; list them here, like [0--1, 1--2]");
         }
-        YamlTree marked = root.withValueAt(
-                List.of("cluster", "from-zero"), YamlTree.parseCommandLineValue("from-zero", "true", null));
+        if (fromZero) {
+            root = replaceValue(root, "from-zero", YamlTree.parseCommandLineValue("from-zero", "true", null));
+        }
+        if (smallestWins && !cluster.has("ids")) {
+            int count = cluster.has("nodes")
+                    ? NODES.read().apply(cluster.get("nodes"))
+                    : DEFAULT_CLUSTER.ids().size();
+            int first = fromZero ? 0 : 1;
+            String ids = IntStream.range(first, first + count).boxed().toList().toString();
+            root = replaceValue(root, "ids", YamlTree.parseCommandLineValue("ids", ids, null));
+        }
+        NodeLabels labels = smallestWins ? NodeLabels.REVERSED : NodeLabels.FROM_ZERO;
         try {
-            return SCENARIO.read(NodeLabels.FROM_ZERO.toIds(marked));
+            return SCENARIO.read(labels.toIds(root));
         } catch (DataFilesUnavailableException e) {
             throw e;
         } catch (ScenarioException e) {
-            throw new ScenarioException(NodeLabels.FROM_ZERO.relabelErrorMessage(e.getMessage()), e.path());
+            throw new ScenarioException(labels.relabelErrorMessage(e.getMessage()), e.path());
         }
+    }
+
+    /**
+     * Returns a scenario's YAML with names such as {@code Bully} in lower case. The name of a user's kernel, and the
+     * algorithms of a user's system, keep their spelling.
+     */
+    private static YamlTree withLowerCaseNames(YamlTree root) {
+        YamlTree cluster = root.get("cluster");
+        if (cluster == null
+                || (root.has("system") && !root.get("system").toFlowStyle().matches("election|sales.*"))) {
+            return root;
+        }
+        return root.mapScalars(List.of(), (path, text) -> {
+            boolean isName = path.size() == 2 && path.get(0).equals("cluster") && NAME_KEYS.contains(path.get(1));
+            return isName && text != null && !text.contains(":") ? text.toLowerCase(Locale.ROOT) : text;
+        });
     }
 
     private static boolean numbersNodesFromZero(YamlTree cluster) {
@@ -349,7 +389,7 @@ public final class ScenarioFormat {
         v.<List<Map.Entry<String, String>>>next().forEach(each -> settings.put(each.getKey(), each.getValue()));
         return new Cluster(
                 algorithm, safety, ids, down, heartbeat, timeout, lease, policy, holdDown, starters, leader, without,
-                detector, shuffled, settings, v.next(), v.next(), v.next(), v.next());
+                detector, shuffled, settings, v.next(), v.next(), v.next(), v.next(), v.next());
     }
 
     /** Returns the values of a sweep axis, which is either a list or a map with a name for each value. */

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * Draws an election as an SVG figure in the style of textbooks. The figure has one panel with a caption for each round
- * of messages, followed by a legend and a summary of the result.
+ * of messages or each lap of a ring, followed by a legend and a summary of the result.
  */
 public final class ElectionFigure {
     /** The maximum number of nodes that are legible on a circle. */
@@ -20,6 +20,10 @@ public final class ElectionFigure {
     /** The maximum number of panels that are legible on one slide. */
     public static final int SLIDE_PANELS = 6;
 
+    private static final double SLIDE_WIDTH = 1280;
+    private static final double SLIDE_HEIGHT = 720;
+    private static final double SMALLEST_LEGIBLE_TEXT = 9;
+    private static final int MAX_COLUMNS = 6;
     private static final int MARGIN = 24;
     private static final int TEXT_SIZE = 20;
     private static final int LINE = 25;
@@ -29,7 +33,14 @@ public final class ElectionFigure {
     private final RoundCaptions captions;
     private final List<Integer> nodes;
     private final Map<String, ArrowStyle> styles;
-    private final int panelWidth;
+    private final int narrowestPanel;
+
+    /** The arrangement of the panels of a figure, which are laps or rounds. */
+    private record Layout(List<Round> panels, boolean byLap, int columns, int panelWidth) {
+        double width() {
+            return columns * panelWidth + 2 * MARGIN;
+        }
+    }
 
     /**
      * Prepares the figures of a run.
@@ -42,10 +53,10 @@ public final class ElectionFigure {
         this.captions = captions;
         nodes = selectNodes(List.copyOf(rounds.start().nodes().keySet()), chosen);
         styles = ArrowStyle.assignToTypes(rounds.answer().sent().keySet());
-        boolean hasContent = rounds.all().stream()
+        boolean hasLongLabels = rounds.all().stream()
                 .flatMap(round -> round.arrows().stream())
-                .anyMatch(arrow -> !arrow.label().content().isEmpty());
-        panelWidth = hasContent ? 600 : 480;
+                .anyMatch(arrow -> arrow.label().content().length() > 4);
+        narrowestPanel = hasLongLabels ? 660 : 480;
     }
 
     /**
@@ -77,9 +88,11 @@ public final class ElectionFigure {
      */
     public String drawSingleRound(Round round) {
         SvgWriter drawing = new SvgWriter();
-        new RoundPanel(drawing, round, nodes, styles, panelWidth).draw(rounds.isRing());
+        new RoundPanel(drawing, round, nodes, styles, narrowestPanel, false).draw(rounds.isRing());
         return drawing.toSvg(
-                panelWidth, drawLegend(drawing, RoundPanel.HEIGHT + 24, panelWidth, 14), captions.formatHeading(round));
+                narrowestPanel,
+                drawLegend(drawing, RoundPanel.HEIGHT + 24, narrowestPanel, 14),
+                captions.formatHeading(round));
     }
 
     /**
@@ -87,57 +100,103 @@ public final class ElectionFigure {
      * document.
      */
     public String drawRounds(int first, int last) {
-        List<Round> part = rounds.selectRounds(first, last);
-        List<Round> shown =
+        return draw(chooseLayout(rounds.selectRounds(first, last), false));
+    }
+
+    /** Like {@link #drawRounds}, with a panel for each of the {@link ElectionRounds#laps laps} of a ring. */
+    public String drawLaps(int first, int last) {
+        return draw(chooseLayout(rounds.selectLaps(first, last), true));
+    }
+
+    /** Returns whether the figure of these laps or rounds is still legible when it is scaled to fit a slide. */
+    public boolean fitsSlide(List<Round> panels, boolean areLaps) {
+        return computeSlideScale(chooseLayout(panels, areLaps)) * RoundPanel.LABEL_SIZE >= SMALLEST_LEGIBLE_TEXT;
+    }
+
+    /** Returns the arrangement in which the text is largest on a slide. Wider panels have shorter captions. */
+    private Layout chooseLayout(List<Round> part, boolean byLap) {
+        List<Round> panels =
                 part.isEmpty() ? List.of(rounds.start()) : part.subList(0, Math.min(part.size(), MAX_PANELS));
-        int columns = shown.size() <= 3 ? shown.size() : shown.size() == 4 ? 2 : shown.size() <= 9 ? 3 : 4;
-        double width = columns * panelWidth + 2 * MARGIN;
+        Layout best = null;
+        double bestScale = 0;
+        for (int columns = 1; columns <= Math.min(panels.size(), MAX_COLUMNS); columns++) {
+            for (int wider = 0; wider <= 280; wider += 70) {
+                Layout layout = new Layout(panels, byLap, columns, narrowestPanel + wider);
+                double scale = computeSlideScale(layout);
+                if (scale > bestScale) {
+                    best = layout;
+                    bestScale = scale;
+                }
+            }
+        }
+        return best;
+    }
+
+    private double computeSlideScale(Layout layout) {
+        return Math.min(SLIDE_WIDTH / layout.width(), SLIDE_HEIGHT / drawPage(new SvgWriter(), layout, false));
+    }
+
+    private String draw(Layout layout) {
         SvgWriter drawing = new SvgWriter();
-        double y = MARGIN;
+        double height = drawPage(drawing, layout, true);
+        return drawing.toSvg(layout.width(), height, rounds.name());
+    }
+
+    /** Draws a figure and returns its height, which does not depend on whether the pictures in the panels are drawn. */
+    private double drawPage(SvgWriter drawing, Layout layout, boolean withPictures) {
+        double width = layout.width();
+        double y = MARGIN / 2.0;
         for (String line : SvgWriter.wrapText(rounds.name(), 28, width - 2 * MARGIN - 20)) {
             y += 32;
             drawing.drawText(MARGIN, y - 8, line, 26, true);
         }
-        for (int begin = 0; begin < shown.size(); begin += columns) {
-            y = drawRow(drawing, shown.subList(begin, Math.min(shown.size(), begin + columns)), y + 10, width);
+        for (int begin = 0; begin < layout.panels().size(); begin += layout.columns()) {
+            y = drawRow(drawing, layout, begin, y + 4, withPictures);
         }
-        drawSeparator(drawing, y + 10, width);
-        y = drawLegend(drawing, y + 42, width, TEXT_SIZE);
-        for (String total : describeTotals(shown)) {
+        drawSeparator(drawing, y + 4, width);
+        y = drawLegend(drawing, y + 28, width, TEXT_SIZE) - 8;
+        for (String total : describeTotals(layout)) {
             for (String line : SvgWriter.wrapText(total, TEXT_SIZE + 2, width - 2 * MARGIN)) {
                 y += LINE + 3;
                 drawing.drawText(MARGIN, y, line, TEXT_SIZE + 2, false);
             }
         }
-        return drawing.toSvg(width, y + MARGIN, rounds.name());
+        return y + MARGIN;
     }
 
-    /** Draws panels side by side, and returns the y coordinate of their bottom. */
-    private double drawRow(SvgWriter drawing, List<Round> row, double top, double width) {
-        drawSeparator(drawing, top, width);
+    /** Draws the panels from {@code begin} on side by side, and returns the y coordinate of their bottom. */
+    private double drawRow(SvgWriter drawing, Layout layout, int begin, double top, boolean withPictures) {
+        drawSeparator(drawing, top, layout.width());
         int mostLines = 0;
-        for (int column = 0; column < row.size(); column++) {
-            Round round = row.get(column);
+        for (int column = 0;
+                column < layout.columns() && begin + column < layout.panels().size();
+                column++) {
+            Round panel = layout.panels().get(begin + column);
             drawing.beginGroup(
-                    "class=\"round\" transform=\"translate(" + new Point(MARGIN + column * panelWidth, top + 12)
-                            + ")\"",
+                    "class=\"" + (layout.byLap() ? "lap" : "round") + "\" transform=\"translate("
+                            + new Point(MARGIN + column * layout.panelWidth(), top + 8) + ")\"",
                     "");
-            new RoundPanel(drawing, round, nodes, styles, panelWidth).draw(rounds.isRing());
-            drawing.drawText(16, RoundPanel.HEIGHT + LINE, captions.formatHeading(round), TEXT_SIZE, true);
-            List<String> lines = wrapCaption(round);
+            if (withPictures) {
+                new RoundPanel(drawing, panel, nodes, styles, layout.panelWidth(), layout.byLap())
+                        .draw(rounds.isRing());
+            }
+            String heading = layout.byLap() ? captions.formatLapHeading(panel) : captions.formatHeading(panel);
+            drawing.drawText(16, RoundPanel.HEIGHT + LINE - 6, heading, TEXT_SIZE, true);
+            List<String> lines = wrapCaption(panel, layout);
             for (int i = 0; i < lines.size(); i++) {
-                drawing.drawText(16, RoundPanel.HEIGHT + LINE * (i + 2), lines.get(i), TEXT_SIZE, false);
+                drawing.drawText(16, RoundPanel.HEIGHT + LINE * (i + 2) - 6, lines.get(i), TEXT_SIZE, false);
             }
             drawing.endGroup();
             mostLines = Math.max(mostLines, lines.size());
         }
-        return top + RoundPanel.HEIGHT + LINE * (mostLines + 2);
+        return top + RoundPanel.HEIGHT + LINE * (mostLines + 1) + 12;
     }
 
-    private List<String> wrapCaption(Round round) {
+    private List<String> wrapCaption(Round panel, Layout layout) {
         List<String> lines = new ArrayList<>();
-        captions.describeRound(round)
-                .forEach(sentence -> lines.addAll(SvgWriter.wrapText(sentence, TEXT_SIZE, panelWidth - 40)));
+        for (String sentence : layout.byLap() ? captions.describeSteps(panel.steps()) : captions.describeRound(panel)) {
+            lines.addAll(SvgWriter.wrapText(sentence, TEXT_SIZE, layout.panelWidth() - 44));
+        }
         if (lines.size() > MAX_CAPTION_LINES) {
             lines.subList(MAX_CAPTION_LINES - 1, lines.size()).clear();
             lines.add("…");
@@ -170,6 +229,10 @@ public final class ElectionFigure {
                 "");
         RoundPanel.drawNode(
                 drawing, legend.add(captions.localize("crashed", "fora do ar"), size), size * 0.5, Status.DOWN, "");
+        if (rounds.all().stream().anyMatch(round -> round.nodes().containsValue(Status.PASSIVE))) {
+            RoundPanel.drawNode(
+                    drawing, legend.add(captions.localize("passive", "passivo"), size), size * 0.5, Status.PASSIVE, "");
+        }
         return legend.y + size;
     }
 
@@ -202,19 +265,22 @@ public final class ElectionFigure {
         }
     }
 
-    private List<String> describeTotals(List<Round> shown) {
+    private List<String> describeTotals(Layout layout) {
         List<String> lines = new ArrayList<>();
-        int all = rounds.all().size();
+        List<Round> shown = layout.panels();
+        int all = (layout.byLap() ? rounds.laps() : rounds.all()).size();
         if (shown.size() < all) {
-            lines.add(captions.localize("Rounds ", "Rodadas ")
-                    + shown.get(0).number()
-                    + captions.localize(" to ", " a ")
-                    + shown.get(shown.size() - 1).number()
-                    + captions.localize(" of ", " de ")
-                    + (rounds.cutShort() ? captions.localize("more than ", "mais de ") : "")
-                    + all
-                    + captions.localize(
-                            ". The totals are those of the whole run.", ". Os totais são os da execução inteira."));
+            lines.add(
+                    (layout.byLap() ? captions.localize("Laps ", "Voltas ") : captions.localize("Rounds ", "Rodadas "))
+                            + shown.get(0).number()
+                            + captions.localize(" to ", " a ")
+                            + shown.get(shown.size() - 1).number()
+                            + captions.localize(" of ", " de ")
+                            + (rounds.cutShort() ? captions.localize("more than ", "mais de ") : "")
+                            + all
+                            + captions.localize(
+                                    ". The totals are those of the whole run.",
+                                    ". Os totais são os da execução inteira."));
         }
         int size = rounds.start().nodes().size();
         if (nodes.size() < size) {

@@ -15,9 +15,10 @@ import java.util.Map;
  *     in which they were first sent
  * @param delivered how many of the messages in {@code sent} reached a running node
  * @param routine the number of heartbeats and acknowledgements that were sent
- * @param turnaroundNanos for each election, the time from its start to its last message or decision
+ * @param turnaroundNanos for each election that has ended, the time from its start to its last message or decision
  * @param latencyNanos the network delay if it is the same for all messages; otherwise 0
  * @param unfinished whether messages were still in transit when the run ended
+ * @param endless a step for each message that goes round a ring for ever
  */
 public record ExerciseResult(
         List<Integer> leaders,
@@ -28,7 +29,32 @@ public record ExerciseResult(
         long routine,
         List<Long> turnaroundNanos,
         long latencyNanos,
-        boolean unfinished) {
+        boolean unfinished,
+        List<Round.Step> endless) {
+
+    /** Creates the result of a run in which no message goes round for ever. */
+    public ExerciseResult(
+            List<Integer> leaders,
+            List<Integer> dissenters,
+            List<Integer> rivals,
+            Map<String, Long> sent,
+            long delivered,
+            long routine,
+            List<Long> turnaroundNanos,
+            long latencyNanos,
+            boolean unfinished) {
+        this(
+                leaders,
+                dissenters,
+                rivals,
+                sent,
+                delivered,
+                routine,
+                turnaroundNanos,
+                latencyNanos,
+                unfinished,
+                List.of());
+    }
 
     /** Returns whether one node leads, and all running nodes follow it. */
     public boolean allAgreeOnLeader() {

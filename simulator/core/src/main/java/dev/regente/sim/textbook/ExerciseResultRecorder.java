@@ -34,6 +34,13 @@ public final class ExerciseResultRecorder implements Checker {
     private final Map<String, Long> sent = new LinkedHashMap<>();
     private final Set<NodeId> rivals = new TreeSet<>();
     private final List<Long> turnarounds = new ArrayList<>();
+    private final RingTrips trips;
+    private final long timeoutNanos;
+    /** The number of the last election message, and the time at which it was sent. */
+    private long lastMessage;
+
+    private long lastSentNanos;
+    private boolean lastMessageArrived = true;
     private World world;
     private long delivered;
     private long routine;
@@ -53,6 +60,8 @@ public final class ExerciseResultRecorder implements Checker {
         Scenario.Cluster cluster = scenario.cluster();
         algorithm = AlgorithmCatalog.find(cluster);
         labels = NodeLabels.of(scenario);
+        trips = new RingTrips(scenario);
+        timeoutNanos = cluster.timeoutNanos();
         view = new LeaderView(cluster.initialLeader());
         view.startsWith(cluster.ids(), cluster.down());
         List<Latency> latencies = scenario.network().latencies();
@@ -71,7 +80,7 @@ public final class ExerciseResultRecorder implements Checker {
     }
 
     /** Returns whether textbooks count the given message; they exclude heartbeats and acknowledgements. */
-    boolean isCounted(Occurrence event, String type, Object message) {
+    private boolean isCounted(Occurrence event, String type, Object message) {
         return LeaderView.PART.equals(event.part())
                 && !MessageLabel.isRoutine(type)
                 && (algorithm.isEmpty() || algorithm.get().classifyMessage(message) != SystemRun.Purpose.LIVENESS);
@@ -79,6 +88,17 @@ public final class ExerciseResultRecorder implements Checker {
 
     LeaderView leaderView() {
         return view;
+    }
+
+    RingTrips trips() {
+        return trips;
+    }
+
+    /** Returns the messages of an event that textbooks count. */
+    List<Occurrence.Sent> listCounted(Occurrence event) {
+        return event.sent().stream()
+                .filter(each -> isCounted(event, each.type(), each.message()))
+                .toList();
     }
 
     long latencyNanos() {
@@ -95,10 +115,14 @@ public final class ExerciseResultRecorder implements Checker {
         boolean received = arrives && event.kind() == Occurrence.Kind.RECEIVED;
         inTransit -= arrives ? 1 : 0;
         delivered += received ? 1 : 0;
+        lastMessageArrived |= received && event.messageNumber() == lastMessage;
         boolean sends = recordSentMessages(event);
+        if (trips.goesRound()) {
+            trips.after(event, listCounted(event), now);
+        }
         boolean elected = event.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance);
         boolean actsSpontaneously = event.message() == null && (sends || (elected && event.atNanos() > 0));
-        if (actsSpontaneously && atRest) {
+        if (actsSpontaneously && atRest && trips.findSkipped() == null) {
             electionStartNanos = event.atNanos();
             turnarounds.add(0L);
             decided = false;
@@ -126,6 +150,9 @@ public final class ExerciseResultRecorder implements Checker {
         for (Occurrence.Sent each : event.sent()) {
             if (isCounted(event, each.type(), each.message())) {
                 sends = true;
+                lastMessage = each.number();
+                lastSentNanos = event.atNanos();
+                lastMessageArrived = false;
                 sent.merge(each.type(), 1L, Long::sum);
                 inTransit += switch (each.fate()) {
                     case LOST, CUT -> 0;
@@ -148,6 +175,11 @@ public final class ExerciseResultRecorder implements Checker {
                         .filter(node -> world.isUp(node) && !leaders.get(0).equals(view.follows(node)))
                         .sorted()
                         .toList();
+        List<Round.Step> endless = findEndlessTrips().stream()
+                .map(trip -> RingTrips.explainEndless(trip, world, labels))
+                .distinct()
+                .toList();
+        boolean lastIsOpen = isUnfinished() || !endless.isEmpty() || (!decided && leaders.isEmpty());
         return new ExerciseResult(
                 toLabels(leaders),
                 toLabels(dissenters),
@@ -155,9 +187,20 @@ public final class ExerciseResultRecorder implements Checker {
                 sent,
                 delivered,
                 routine,
-                turnarounds,
+                lastIsOpen && !turnarounds.isEmpty() ? turnarounds.subList(0, turnarounds.size() - 1) : turnarounds,
                 latencyNanos,
-                inTransit > 0);
+                isUnfinished(),
+                endless);
+    }
+
+    /** Returns whether a message is in transit, or a node of a ring may still send it again to the next node. */
+    private boolean isUnfinished() {
+        return inTransit > 0
+                || (trips.goesRound() && !lastMessageArrived && world.now() - lastSentNanos <= timeoutNanos);
+    }
+
+    List<RingTrips.Trip> findEndlessTrips() {
+        return world == null ? List.of() : trips.findEndless(world, isUnfinished(), view.agreedLeader(world) != null);
     }
 
     private List<Integer> toLabels(Collection<NodeId> nodes) {

@@ -1,11 +1,13 @@
 package dev.regente.sim.textbook;
 
 import dev.regente.election.recording.MessageLabel;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * What happens in one round of an election, for a textbook figure and its caption. Nodes are identified by the numbers
+ * What happens in one round of an election, or in one lap of a ring, for a textbook figure and its caption. Nodes are identified by the numbers
  * that the user sees, which may start at 0.
  *
  * @param number the number of the round, counted from 1, or 0 for the state before the first round
@@ -14,6 +16,7 @@ import java.util.Map;
  * @param arrows the messages that are sent in this round
  * @param nodes the state of each node at the end of the round, in the order of the ring
  * @param sides the groups of nodes that can reach each other; a single group unless the network is partitioned
+ * @param waits who waits for what at the end of the round
  */
 public record Round(
         int number,
@@ -21,14 +24,47 @@ public record Round(
         List<Step> steps,
         List<Arrow> arrows,
         Map<Integer, Status> nodes,
-        List<List<Integer>> sides) {
+        List<List<Integer>> sides,
+        List<Step> waits) {
+
+    /** Creates a round at whose end nobody waits. */
+    public Round(
+            int number,
+            long atNanos,
+            List<Step> steps,
+            List<Arrow> arrows,
+            Map<Integer, Status> nodes,
+            List<List<Integer>> sides) {
+        this(number, atNanos, steps, arrows, nodes, sides, List.of());
+    }
+
+    /** Returns a round without content, whose lists a recorder fills. */
+    static Round begin(int number, long atNanos) {
+        return new Round(
+                number,
+                atNanos,
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new LinkedHashMap<>(),
+                new ArrayList<>(),
+                new ArrayList<>());
+    }
+
+    /** Replaces the states of the nodes and the sides of the network. */
+    void update(Map<Integer, Status> nodesNow, List<List<Integer>> sidesNow) {
+        nodes.putAll(nodesNow);
+        sides.clear();
+        sides.addAll(sidesNow);
+    }
 
     /** The state of a node, which determines how the node is drawn. */
     public enum Status {
         DOWN,
         RUNNING,
         FOLLOWING,
-        LEADING
+        LEADING,
+        /** The node no longer competes, in an algorithm with phases. */
+        PASSIVE
     }
 
     /**
@@ -46,24 +82,54 @@ public record Round(
         SUSPECTS,
         NO_ANSWER,
         TIMER_EXPIRES,
+        TIMEOUT_EXPIRES,
+        WAITED_IN_VAIN,
         STARTS_ELECTION,
         MESSAGE_IS_BACK,
+        STOPS,
         DISCARDS,
+        BECOMES_PASSIVE,
+        STAYS_ACTIVE,
+        WAITS_FOR,
         LEADS,
         FOLLOWS,
+        ANSWERS,
         SENDS,
-        IS_LOST
+        IS_LOST,
+        WAITS_FOR_ANSWER,
+        WAITS_FOR_RETURN,
+        GOES_ON,
+        NEVER_ENDS
     }
 
     /**
      * One event of a round, such as "node 2 sends ELECTION to node 3".
      *
-     * @param what the text that the action refers to: a message, the name of a timer, or the groups of a partition;
+     * @param what the text that the action refers to: a message, the name of a timer, a phase, or the groups of a partition;
      *     empty if the action needs no text
      * @param others the other nodes involved. Depending on the action, these are the receivers of a message, the new
      *     leader, or the nodes that are suspected or do not answer
+     * @param reason why the node does this; null if that is not known, or if the step is a fault
+     * @param about the node that the reason names, such as the id in a message
      */
-    public record Step(Action action, int node, String what, List<Integer> others) {}
+    public record Step(Action action, int node, String what, List<Integer> others, Reason reason, int about) {
+        /** Creates a step without a reason. */
+        public Step(Action action, int node, String what, List<Integer> others) {
+            this(action, node, what, others, null, 0);
+        }
+
+        Step because(Reason why) {
+            return because(why, 0);
+        }
+
+        Step because(Reason why, int named) {
+            return new Step(action, node, what, others, why, named);
+        }
+
+        Step as(Action other) {
+            return new Step(other, node, what, others, reason, about);
+        }
+    }
 
     /**
      * A message, drawn as an arrow between two nodes. {@code lost} is true if the network lost the message; a message

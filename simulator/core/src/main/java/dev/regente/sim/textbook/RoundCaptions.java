@@ -1,6 +1,7 @@
 package dev.regente.sim.textbook;
 
 import dev.regente.sim.textbook.Round.Action;
+import dev.regente.sim.textbook.Round.Arrow;
 import dev.regente.sim.textbook.Round.Step;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,11 +14,19 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Writes the captions of a textbook exercise in English or Portuguese: a description of each round, and the final
- * result.
+ * Writes the captions of a textbook exercise in English or Portuguese: a description of each round or lap, and the
+ * final result.
+ *
+ * <p>In the patterns of the sentences, angle brackets enclose the singular and the plural form of a word, and square
+ * brackets enclose its forms for elections that the highest and the smallest id wins.
  */
-public record RoundCaptions(boolean portuguese) {
+public record RoundCaptions(boolean portuguese, boolean smallestWins) {
     private static final int MAX_LISTED = 16;
+
+    /** Creates the captions of an election that the highest id wins. */
+    public RoundCaptions(boolean portuguese) {
+        this(portuguese, false);
+    }
 
     /** Returns the heading of a round, such as "Round 2 (1 ms)". */
     public String formatHeading(Round round) {
@@ -26,41 +35,64 @@ public record RoundCaptions(boolean portuguese) {
                 : localize("Round ", "Rodada ") + round.number() + " (" + formatNumber(round.atNanos() / 1e6) + " ms)";
     }
 
+    /** Returns the heading of a lap, such as "Lap 1: ELECTION from 3". */
+    String formatLapHeading(Round lap) {
+        List<Arrow> arrows = lap.arrows();
+        List<Integer> starters = new ArrayList<>(List.of(arrows.get(0).from()));
+        for (int i = 1; i < arrows.size(); i++) {
+            int from = arrows.get(i).from();
+            if (from != arrows.get(i - 1).to() && from != arrows.get(i - 1).from()) {
+                starters.add(from);
+            }
+        }
+        return localize("Lap ", "Volta ") + lap.number() + ": "
+                + arrows.get(0).label().type()
+                + (starters.size() > 1 ? "" : localize(" from ", " a partir de ") + starters.get(0));
+    }
+
     /** Describes a round in sentences. Nodes that do the same thing share a sentence. */
     public List<String> describeRound(Round round) {
+        return describeSteps(round.steps().stream()
+                .sorted(Comparator.comparing(Step::action))
+                .toList());
+    }
+
+    /** Describes steps in their order. Nodes that do the same thing for the same reason share a sentence. */
+    List<String> describeSteps(List<Step> steps) {
         Map<Step, Set<Integer>> othersByStep = new LinkedHashMap<>();
-        round.steps().stream().sorted(Comparator.comparing(Step::action)).forEach(step -> othersByStep
-                .computeIfAbsent(
-                        new Step(
-                                step.action(),
-                                step.node(),
-                                step.what(),
-                                step.action() == Action.FOLLOWS ? step.others() : List.of()),
-                        key -> new TreeSet<>())
-                .addAll(step.others()));
+        for (Step step : steps) {
+            Step key = copy(step, step.node(), step.action() == Action.FOLLOWS ? step.others() : List.of());
+            othersByStep.computeIfAbsent(key, each -> new TreeSet<>()).addAll(step.others());
+        }
         Map<Step, Set<Integer>> nodesByStep = new LinkedHashMap<>();
         othersByStep.forEach((step, others) -> nodesByStep
-                .computeIfAbsent(new Step(step.action(), 0, step.what(), List.copyOf(others)), key -> new TreeSet<>())
+                .computeIfAbsent(copy(step, 0, List.copyOf(others)), key -> new TreeSet<>())
                 .add(step.node()));
         List<String> sentences = new ArrayList<>();
         nodesByStep.forEach((step, nodes) -> sentences.add(formatSentence(step, nodes)));
         return sentences;
     }
 
+    private static Step copy(Step step, int node, List<Integer> others) {
+        return new Step(step.action(), node, step.what(), others, step.reason(), step.about());
+    }
+
     private String formatSentence(Step step, Set<Integer> nodes) {
         String pattern = portuguese ? portuguesePattern(step.action()) : englishPattern(step.action());
+        if (step.reason() != null) {
+            pattern = pattern.substring(0, pattern.length() - 1)
+                    + localize(", because " + step.reason().english, ", pois " + step.reason().portuguese) + ".";
+        }
         // {what} is replaced last. It may be the text of a message from a student's algorithm, and that text could
         // itself contain a placeholder such as {nodes}.
         return pattern.replaceAll("<([^|]*)\\|([^>]*)>", nodes.size() == 1 ? "$1" : "$2")
+                .replaceAll("\\[([^|]*)\\|([^\\]]*)\\]", smallestWins ? "$2" : "$1")
                 .replace("{nodes}", formatList(nodes))
                 .replace("{others}", formatList(step.others()))
+                .replace("{about}", Integer.toString(step.about()))
                 .replace("{what}", step.what());
     }
 
-    /**
-     * Returns the English sentence pattern for an action. Angle brackets enclose the singular and plural forms of a
-     * word.
-     */
     private static String englishPattern(Action action) {
         return switch (action) {
             case WAS_LEADER -> "{nodes} was the leader so far.";
@@ -81,6 +113,17 @@ public record RoundCaptions(boolean portuguese) {
             case FOLLOWS -> "{nodes} <accepts|accept> {others} as the leader.";
             case SENDS -> "{nodes} <sends|send> {what} to {others}.";
             case IS_LOST -> "{what} from {nodes} to {others} is lost.";
+            case TIMEOUT_EXPIRES -> "The timeout of {nodes} expires.";
+            case WAITED_IN_VAIN -> "{nodes} <has|have> waited in vain for {what}.";
+            case STOPS -> "{nodes} <stops|stop> {what}.";
+            case BECOMES_PASSIVE -> "{nodes} <becomes|become> passive in phase {what}.";
+            case STAYS_ACTIVE -> "{nodes} <stays|stay> active after phase {what}.";
+            case ANSWERS -> "{nodes} <answers|answer> {what}.";
+            case WAITS_FOR -> "{nodes} <waits|wait> for {what}.";
+            case WAITS_FOR_ANSWER -> "{nodes} <waits|wait> for an answer from {others}.";
+            case WAITS_FOR_RETURN -> "{nodes} <waits for its list|wait for their lists> to come back.";
+            case GOES_ON -> "And so on, lap after lap.";
+            case NEVER_ENDS -> "{what} goes round for ever.";
         };
     }
 
@@ -104,6 +147,17 @@ public record RoundCaptions(boolean portuguese) {
             case FOLLOWS -> "{nodes} <reconhece|reconhecem> {others} como líder.";
             case SENDS -> "{nodes} <envia|enviam> {what} para {others}.";
             case IS_LOST -> "A mensagem {what} de {nodes} para {others} se perde.";
+            case TIMEOUT_EXPIRES -> "O timeout de {nodes} expira.";
+            case WAITED_IN_VAIN -> "{nodes} <esperou|esperaram> em vão por {what}.";
+            case STOPS -> "{nodes} <retira|retiram> {what} do anel.";
+            case BECOMES_PASSIVE -> "{nodes} <se torna passivo|se tornam passivos> na fase {what}.";
+            case STAYS_ACTIVE -> "{nodes} <continua|continuam> na disputa após a fase {what}.";
+            case ANSWERS -> "{nodes} <responde|respondem> {what}.";
+            case WAITS_FOR -> "{nodes} <espera|esperam> por {what}.";
+            case WAITS_FOR_ANSWER -> "{nodes} <espera|esperam> uma resposta de {others}.";
+            case WAITS_FOR_RETURN -> "{nodes} <espera a sua lista voltar|esperam as suas listas voltarem>.";
+            case GOES_ON -> "E assim por diante, volta após volta.";
+            case NEVER_ENDS -> "A mensagem {what} circula para sempre.";
         };
     }
 
@@ -112,10 +166,19 @@ public record RoundCaptions(boolean portuguese) {
      * (called turnaround).
      */
     public List<String> describeResult(ExerciseResult answer) {
+        return describeResult(answer, true);
+    }
+
+    /** Describes the result, with or without {@link #describeProblem what went wrong}. */
+    public List<String> describeResult(ExerciseResult answer, boolean withProblem) {
         List<String> lines = new ArrayList<>();
-        lines.add(localize("Leader: ", "Líder: ") + describeLeader(answer) + ".");
+        lines.add(localize("Leader: ", "Líder: ") + describeLeader(answer, withProblem) + ".");
         lines.add(describeMessages(answer));
-        if (answer.unfinished()) {
+        if (!answer.endless().isEmpty()) {
+            lines.add(localize(
+                    "Turnaround: none; the election never ends.", "Duração: não há; a eleição nunca termina."));
+            lines.addAll(describeSteps(answer.endless()));
+        } else if (answer.unfinished()) {
             lines.add(localize(
                     "Turnaround: unknown; messages are still under way when the run ends.",
                     "Duração: desconhecida; ainda há mensagens em trânsito no fim da execução."));
@@ -125,9 +188,10 @@ public record RoundCaptions(boolean portuguese) {
         return lines;
     }
 
-    private String describeLeader(ExerciseResult answer) {
+    private String describeLeader(ExerciseResult answer, boolean withProblem) {
         if (answer.leaders().size() != 1) {
-            return describeProblem(answer).orElseThrow();
+            String leaders = answer.leaders().isEmpty() ? localize("none", "nenhum") : formatList(answer.leaders());
+            return withProblem ? describeProblem(answer).orElseThrow() : leaders;
         }
         String agreement = answer.allAgreeOnLeader()
                 ? localize("; all running nodes agree", "; todos os nós ativos concordam")
@@ -135,6 +199,7 @@ public record RoundCaptions(boolean portuguese) {
         return answer.leaders().get(0)
                 + agreement
                 + describeProblem(answer)
+                        .filter(text -> withProblem)
                         .map(text -> localize(", but ", ", mas ") + text)
                         .orElse("");
     }

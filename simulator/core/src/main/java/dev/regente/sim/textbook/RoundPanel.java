@@ -1,20 +1,22 @@
 package dev.regente.sim.textbook;
 
+import dev.regente.election.recording.MessageLabel;
 import dev.regente.sim.textbook.Round.Arrow;
 import dev.regente.sim.textbook.Round.Status;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Draws one round of an election as a panel of an SVG figure. The nodes are placed on a circle, clockwise from the top,
+ * Draws one round or lap of an election as a panel of an SVG figure. The nodes are placed on a circle, clockwise from the top,
  * and the messages between them are drawn as arrows.
  */
 final class RoundPanel {
     static final int HEIGHT = 370;
+    static final int LABEL_SIZE = 19;
 
-    private static final int LABEL_SIZE = 16;
-    private static final int LABEL_LINE = 18;
+    private static final int LABEL_LINE = 21;
     /**
      * If a panel has at most this many arrows, every arrow gets a label. In a fuller panel only messages with content
      * are labelled, and the legend explains the other arrows.
@@ -30,6 +32,9 @@ final class RoundPanel {
     private final List<Integer> nodes;
     private final Map<String, ArrowStyle> styles;
     private final double width;
+    /** Whether the panel shows a lap. Its heading names the type of the messages, so the labels have only the content. */
+    private final boolean isLap;
+
     private final Point centre;
     private final double radius;
     private final double nodeRadius;
@@ -54,7 +59,14 @@ final class RoundPanel {
         }
     }
 
-    RoundPanel(SvgWriter drawing, Round round, List<Integer> nodes, Map<String, ArrowStyle> styles, double width) {
+    RoundPanel(
+            SvgWriter drawing,
+            Round round,
+            List<Integer> nodes,
+            Map<String, ArrowStyle> styles,
+            double width,
+            boolean isLap) {
+        this.isLap = isLap;
         this.drawing = drawing;
         this.round = round;
         this.nodes = nodes;
@@ -88,17 +100,26 @@ final class RoundPanel {
             occupied.add(new Box(positionOf(node), 2 * nodeRadius + 4, 2 * nodeRadius + 4));
         }
         List<Arrow> labelled = new ArrayList<>();
-        for (Curve curve : curves) {
+        // The arrows along the ring choose first, because those that skip a node also have the inside.
+        List<Curve> inTurn = new ArrayList<>(curves);
+        inTurn.sort(Comparator.comparing(curve -> isLap && !goesToSuccessor(curve.arrow())));
+        for (Curve curve : inTurn) {
             Arrow arrow = curve.arrow();
-            boolean repeats = labelled.stream()
-                    .anyMatch(
-                            each -> each.from() == arrow.from() && each.label().equals(arrow.label()));
-            boolean isWanted =
-                    curves.size() <= FEW_ARROWS || !arrow.label().content().isEmpty();
+            boolean repeats = !isLap
+                    && labelled.stream()
+                            .anyMatch(each ->
+                                    each.from() == arrow.from() && each.label().equals(arrow.label()));
+            boolean isWanted = isLap
+                    || curves.size() <= FEW_ARROWS
+                    || !arrow.label().content().isEmpty();
             if (isWanted && !repeats && drawLabel(curve, curves)) {
                 labelled.add(arrow);
             }
         }
+    }
+
+    private boolean goesToSuccessor(Arrow arrow) {
+        return nodes.indexOf(arrow.to()) == (nodes.indexOf(arrow.from()) + 1) % nodes.size();
     }
 
     private Point positionOf(int node) {
@@ -178,7 +199,8 @@ final class RoundPanel {
 
     static void drawNode(SvgWriter drawing, Point at, double radius, Status status, String label) {
         String fill = status == Status.LEADING ? "#7a3000" : status == Status.FOLLOWING ? "#d3e1ee" : SvgWriter.PAPER;
-        drawing.drawCircle(at, radius, fill, status == Status.DOWN ? SvgWriter.FAINT : SvgWriter.INK, 2);
+        boolean isOut = status == Status.DOWN || status == Status.PASSIVE;
+        drawing.drawCircle(at, radius, fill, isOut ? SvgWriter.FAINT : SvgWriter.INK, 2);
         if (status == Status.LEADING) {
             drawing.drawCircle(at, radius + 4, "none", SvgWriter.INK, 2.6);
         } else if (status == Status.DOWN) {
@@ -189,7 +211,11 @@ final class RoundPanel {
             if (status == Status.DOWN) {
                 drawing.drawCircle(at, radius * 0.68, SvgWriter.PAPER, "none", 0);
             }
-            drawing.drawCentredText(at, label, size, status == Status.LEADING ? SvgWriter.PAPER : SvgWriter.INK);
+            drawing.drawCentredText(
+                    at,
+                    label,
+                    size,
+                    status == Status.LEADING ? SvgWriter.PAPER : status == Status.PASSIVE ? "#6b7480" : SvgWriter.INK);
         }
     }
 
@@ -200,11 +226,13 @@ final class RoundPanel {
      * @return whether the label was drawn
      */
     private boolean drawLabel(Curve curve, List<Curve> all) {
+        MessageLabel label = curve.arrow().label();
+        String text = isLap && !label.content().isEmpty() ? label.content() : label.toString();
         Box best = null;
         List<String> bestLines = List.of();
         double leastCost = Double.MAX_VALUE;
-        for (int lineWidth : new int[] {200, 130, 112}) {
-            List<String> lines = SvgWriter.wrapText(curve.arrow().label().toString(), LABEL_SIZE, lineWidth);
+        for (int lineWidth : new int[] {240, 180, 132, 100}) {
+            List<String> lines = SvgWriter.wrapText(text, LABEL_SIZE, lineWidth);
             double boxWidth = 6
                     + lines.stream()
                             .mapToDouble(line -> BOLD * SvgWriter.estimateWidth(line, LABEL_SIZE))
@@ -244,12 +272,19 @@ final class RoundPanel {
     }
 
     /** Returns candidate positions for a label beside an arrow, nearest first. */
-    private static List<Box> findLabelPositions(Curve curve, double width, double height) {
+    private List<Box> findLabelPositions(Curve curve, double width, double height) {
         Point left = curve.from().directionTo(curve.tip()).rotatedLeft();
         double clear = (Math.abs(left.x()) * width + Math.abs(left.y()) * height) / 2;
         List<Box> places = new ArrayList<>();
-        for (double gap : new double[] {8, 18, 30, 44}) {
-            for (double share : new double[] {0.5, 0.3, 0.7}) {
+        if (isLap) {
+            // Outside the ring, with a corner at the arrow, so that wide labels point away from each other.
+            Point corner = curve.pointAt(0.5).plusScaled(left, 8);
+            Point diagonal = new Point(
+                    Math.signum(Math.rint(4 * left.x())) * width, Math.signum(Math.rint(4 * left.y())) * height);
+            places.add(new Box(corner.plusScaled(diagonal, 0.5), width, height));
+        }
+        for (double gap : new double[] {8, 18, 30, 44, 64, 90, 120}) {
+            for (double share : new double[] {0.5, 0.3, 0.7, 0.1, 0.9}) {
                 places.add(new Box(curve.pointAt(share).plusScaled(left, clear + gap), width, height));
                 places.add(new Box(curve.pointAt(share).plusScaled(left, -clear - gap), width, height));
             }

@@ -1,16 +1,10 @@
 package dev.regente.sim.textbook;
 
-import dev.regente.election.kernel.Event;
-import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.kernel.Notice;
-import dev.regente.election.protocol.ElectionMessage;
-import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.recording.MessageLabel;
 import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
-import dev.regente.sim.core.Trace;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.scenario.NodeLabels;
@@ -23,9 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Watches a simulated election and divides its events into rounds, so that it can be shown step by step as in a
@@ -45,23 +37,18 @@ public final class RoundRecorder implements Checker {
     private final Scenario scenario;
     private final NodeLabels labels;
     private final ExerciseResultRecorder answer;
+    private final EventSteps eventSteps;
+    private final Narrator narrator;
+    private final LapRecorder laps = new LapRecorder();
     private final List<Round> rounds = new ArrayList<>();
     private final Map<Long, SentArrow> arrows = new TreeMap<>();
-    /**
-     * For each node, the labels of the peers with higher ids that have not answered the last message that the node sent
-     * them.
-     */
-    private final Map<NodeId, Set<Integer>> unanswered = new TreeMap<>();
 
-    private List<List<Integer>> sides;
     private long lastEventNanos;
+    private int lastRoundOutsideLaps;
     private boolean cutShort;
 
-    /**
-     * Locates the arrow that represents a message in the figure: the arrow's round, and its index among that round's
-     * arrows.
-     */
-    private record SentArrow(Round round, int index) {}
+    /** Locates the arrow of a message: its round and its lap, which may be null, each with the arrow's index there. */
+    private record SentArrow(Round round, int index, Round lap, int indexInLap) {}
 
     /**
      * Creates a recorder for one run of the given scenario.
@@ -77,7 +64,8 @@ public final class RoundRecorder implements Checker {
         this.scenario = scenario.arranged();
         labels = NodeLabels.of(scenario);
         answer = new ExerciseResultRecorder(scenario);
-        sides = List.of(toLabels(this.scenario.cluster().ids()));
+        eventSteps = new EventSteps(this.scenario);
+        narrator = Narrator.of(this.scenario);
     }
 
     /** Returns the recorded rounds. Call this method after the run has ended. */
@@ -90,18 +78,30 @@ public final class RoundRecorder implements Checker {
                         cluster.down().contains(node)
                                 ? Status.DOWN
                                 : node.equals(cluster.initialLeader()) ? Status.LEADING : Status.RUNNING));
-        Round start = new Round(0, 0, createInitialSteps(), List.of(), nodes, List.of(toLabels(cluster.ids())));
+        Round start = new Round(
+                0, 0, eventSteps.createInitialSteps(), List.of(), nodes, List.of(List.copyOf(nodes.keySet())));
+        List<RingTrips.Trip> endless = answer.findEndlessTrips();
+        List<Round> byLap = answer.trips().goesRound() ? laps.buildLaps(start.steps(), endless) : List.of();
         return new ElectionRounds(
-                scenario.name(), AlgorithmCatalog.isRing(cluster), start, rounds, cutShort, answer.computeAnswer());
+                scenario.name(),
+                AlgorithmCatalog.isRing(cluster) || !byLap.isEmpty(),
+                start,
+                endless.isEmpty() ? rounds : endAfter(laps.findLastNewRound(endless, lastRoundOutsideLaps)),
+                cutShort && endless.isEmpty(),
+                answer.computeAnswer(),
+                byLap);
     }
 
-    private List<Step> createInitialSteps() {
-        List<Step> steps = new ArrayList<>();
-        if (scenario.cluster().initialLeader() != null) {
-            steps.add(createStep(Action.WAS_LEADER, scenario.cluster().initialLeader()));
-        }
-        scenario.cluster().down().forEach(node -> steps.add(createStep(Action.IS_DOWN, node)));
-        return steps;
+    /** Returns the first rounds; the last of them says that the run goes on in the same way. */
+    private List<Round> endAfter(int count) {
+        List<Round> first = new ArrayList<>(rounds.subList(0, count));
+        Round last = first.get(count - 1);
+        List<Step> steps = new ArrayList<>(last.steps());
+        steps.add(new Step(Action.GOES_ON, 0, "", List.of()));
+        first.set(
+                count - 1,
+                new Round(count, last.atNanos(), steps, last.arrows(), last.nodes(), last.sides(), last.waits()));
+        return first;
     }
 
     @Override
@@ -116,15 +116,15 @@ public final class RoundRecorder implements Checker {
             }
             return;
         }
-        if (event.kind() == Occurrence.Kind.RECEIVED) {
-            getOrCreateUnansweredPeers(event.node()).remove(labels.labelOf(event.from()));
+        List<Occurrence.Sent> sent = answer.listCounted(event);
+        List<Step> steps = eventSteps.describe(event, sent, answer.trips().findSkipped(), world);
+        if (event.node() != null) {
+            steps = narrator.explain(event, world, steps);
         }
-        List<Occurrence.Sent> sent = event.sent().stream()
-                .filter(each -> answer.isCounted(event, each.type(), each.message()))
-                .toList();
-        List<Step> steps = describeDecisions(event);
-        steps.addAll(describeCauses(event, world, !sent.isEmpty(), !steps.isEmpty()));
         if (steps.isEmpty() && sent.isEmpty()) {
+            if (!rounds.isEmpty() && event.atNanos() == lastEventNanos) {
+                updateWaits(rounds.get(rounds.size() - 1), world);
+            }
             return;
         }
         if (beginsRound(event)) {
@@ -132,22 +132,49 @@ public final class RoundRecorder implements Checker {
             if (cutShort) {
                 return;
             }
-            List<Step> first = rounds.isEmpty() ? createInitialSteps() : new ArrayList<>();
-            rounds.add(new Round(
-                    rounds.size() + 1,
-                    event.atNanos(),
-                    first,
-                    new ArrayList<>(),
-                    new LinkedHashMap<>(),
-                    new ArrayList<>()));
+            rounds.add(Round.begin(rounds.size() + 1, event.atNanos()));
+            if (rounds.size() == 1) {
+                rounds.get(0).steps().addAll(eventSteps.createInitialSteps());
+            }
         }
         Round round = rounds.get(rounds.size() - 1);
         lastEventNanos = event.atNanos();
+        Map<Integer, Status> nodes = new LinkedHashMap<>();
+        world.nodes().forEach(node -> nodes.put(labels.labelOf(node), determineStatus(node, world)));
+        round.update(nodes, eventSteps.sides());
+        updateWaits(round, world);
         round.steps().addAll(steps);
-        sent.forEach(each -> recordSend(round, event.node(), each));
-        world.nodes().forEach(node -> round.nodes().put(labels.labelOf(node), determineStatus(node, world)));
-        round.sides().clear();
-        round.sides().addAll(sides);
+        addToLap(event, sent, steps, round);
+        for (Occurrence.Sent each : sent) {
+            recordSend(round, event, each);
+        }
+    }
+
+    private void updateWaits(Round round, World world) {
+        // Only figures show who waits, and asking every node after every event is slow in a larger cluster.
+        if (world.nodes().size() <= ElectionFigure.MAX_NODES) {
+            round.waits().clear();
+            round.waits().addAll(narrator.listWaits(world));
+        }
+    }
+
+    /** Adds the steps of an event to the lap of the message that it received, or else of the first that it sent. */
+    private void addToLap(Occurrence event, List<Occurrence.Sent> sent, List<Step> steps, Round round) {
+        Round lap = continueLap(event.messageNumber(), round);
+        if (lap == null && !sent.isEmpty()) {
+            lap = continueLap(sent.get(0).number(), round);
+        }
+        if (lap != null) {
+            lap.steps().addAll(steps);
+        } else {
+            laps.addOtherSteps(steps);
+            lastRoundOutsideLaps = round.number();
+        }
+    }
+
+    private Round continueLap(long message, Round round) {
+        RingTrips.Lap lap = answer.trips().goesRound() ? answer.trips().findLap(message) : null;
+        return lap == null ? null : laps.continueLap(lap, round);
     }
 
     private boolean beginsRound(Occurrence event) {
@@ -172,166 +199,47 @@ public final class RoundRecorder implements Checker {
                 || (yetToStart && node.equals(scenario.cluster().initialLeader()))) {
             return Status.LEADING;
         }
-        return view.follows(node) != null && view.leads(view.follows(node), world) ? Status.FOLLOWING : Status.RUNNING;
+        if (view.follows(node) != null && view.leads(view.follows(node), world)) {
+            return Status.FOLLOWING;
+        }
+        return narrator.isPassive(node) ? Status.PASSIVE : Status.RUNNING;
     }
 
-    private void recordSend(Round round, NodeId from, Occurrence.Sent sent) {
-        MessageLabel label = createLabel(sent.type(), sent.message());
-        int to = labels.labelOf(sent.to());
-        SentArrow arrow = new SentArrow(round, round.arrows().size());
-        arrows.put(sent.number(), arrow);
-        round.arrows().add(new Arrow(labels.labelOf(from), to, label, false));
-        round.steps().add(new Step(Action.SENDS, labels.labelOf(from), label.toString(), List.of(to)));
-        if (sent.to().compareTo(from) > 0) {
-            getOrCreateUnansweredPeers(from).add(to);
+    private void recordSend(Round round, Occurrence event, Occurrence.Sent sent) {
+        MessageLabel label = EventSteps.label(labels, sent.type(), sent.message());
+        Arrow arrow = new Arrow(labels.labelOf(event.node()), labels.labelOf(sent.to()), label, false);
+        Step step = narrator.explainSend(
+                event, sent, new Step(Action.SENDS, arrow.from(), label.toString(), List.of(arrow.to())));
+        Round lap = continueLap(sent.number(), round);
+        SentArrow place = new SentArrow(
+                round,
+                round.arrows().size(),
+                lap,
+                lap == null ? 0 : lap.arrows().size());
+        arrows.put(sent.number(), place);
+        round.arrows().add(arrow);
+        round.steps().add(step);
+        if (lap != null) {
+            lap.arrows().add(arrow);
+            if (step.reason() == Reason.OWN_ID_HIGHER) { // the arrows say all about the other messages
+                lap.steps().add(step);
+            }
         }
         if (sent.fate() == Occurrence.Fate.LOST || sent.fate() == Occurrence.Fate.CUT) {
-            markLost(arrow);
+            markLost(place);
         }
     }
 
     private static void markLost(SentArrow sent) {
-        Arrow arrow = sent.round().arrows().get(sent.index());
-        sent.round().arrows().set(sent.index(), new Arrow(arrow.from(), arrow.to(), arrow.label(), true));
-        sent.round()
-                .steps()
-                .add(new Step(Action.IS_LOST, arrow.from(), arrow.label().type(), List.of(arrow.to())));
-    }
-
-    /**
-     * Returns a step for each decision in the given event: the node becomes leader, suspects a node, or follows a new
-     * leader.
-     */
-    private List<Step> describeDecisions(Occurrence event) {
-        List<Step> steps = new ArrayList<>();
-        boolean atStart = event.kind() == Occurrence.Kind.STARTED && event.atNanos() == 0;
-        NodeId node = event.node();
-        for (Notice notice : event.notices()) {
-            if (notice instanceof ElectionNotice.Elected
-                    && !(atStart && node.equals(scenario.cluster().initialLeader()))) {
-                steps.add(createStep(Action.LEADS, node));
-            } else if (notice instanceof ElectionNotice.Suspected suspected) {
-                steps.add(createStep(Action.SUSPECTS, node, suspected.peer()));
-            } else if (notice instanceof ElectionNotice.LeaderChanged changed
-                    && !atStart
-                    && changed.leader() != null
-                    && !changed.leader().equals(node)) {
-                steps.add(createStep(Action.FOLLOWS, node, changed.leader()));
-            }
+        markLost(sent.round(), sent.index());
+        if (sent.lap() != null) {
+            markLost(sent.lap(), sent.indexInLap());
         }
-        return steps;
     }
 
-    /** Returns the steps that describe a fault, or that explain why the node sends a message or makes a decision. */
-    private List<Step> describeCauses(Occurrence event, World world, boolean sends, boolean decides) {
-        NodeId node = event.node();
-        return switch (event.kind()) {
-            case CRASHED -> List.of(createStep(Action.CRASHES, node));
-            case PAUSED -> List.of(createStep(Action.PAUSES, node));
-            case RESUMED -> List.of(createStep(Action.RESUMES, node));
-            case NETWORK -> describeNetworkChange(world);
-            case STARTED, ASKED -> describeStart(event, sends);
-            case TIMER, LINK_DOWN -> sends || decides ? describeTimeout(event) : List.of();
-            case RECEIVED -> describeRingMessage(event, sends, decides);
-            default -> List.of();
-        };
-    }
-
-    private List<Step> describeStart(Occurrence event, boolean sends) {
-        List<Step> steps = new ArrayList<>();
-        if (event.kind() == Occurrence.Kind.STARTED && event.atNanos() > 0 && LeaderView.PART.equals(event.part())) {
-            steps.add(createStep(Action.RETURNS, event.node()));
-        }
-        if (sends) {
-            steps.add(createStep(Action.STARTS_ELECTION, event.node()));
-        }
-        return steps;
-    }
-
-    /** Describes a timeout or a closed connection. */
-    private List<Step> describeTimeout(Occurrence event) {
-        NodeId node = event.node();
-        if (event.event() instanceof Event.LinkDown<?> down) {
-            return List.of(createStep(Action.SUSPECTS, node, down.peer()));
-        }
-        for (Explanation why : event.explanations()) {
-            if (why.key().equals("skips") && !why.details().isEmpty()) {
-                String skipped =
-                        labels.relabelText(String.valueOf(why.details().get(0).value()));
-                if (skipped.matches("n[0-9]{1,9}")) {
-                    return List.of(new Step(
-                            Action.NO_ANSWER,
-                            labels.labelOf(node),
-                            "",
-                            List.of(Integer.valueOf(skipped.substring(1)))));
-                }
-            }
-        }
-        if (!getOrCreateUnansweredPeers(node).isEmpty()
-                && event.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance)) {
-            return List.of(new Step(
-                    Action.NO_ANSWER, labels.labelOf(node), "", List.copyOf(getOrCreateUnansweredPeers(node))));
-        }
-        String timer = ((Event.TimerFired<?>) event.event()).timer();
-        return List.of(new Step(Action.TIMER_EXPIRES, labels.labelOf(node), timer, List.of()));
-    }
-
-    /** Describes a ring message that has returned to its initiator or is discarded by its receiver. */
-    private List<Step> describeRingMessage(Occurrence event, boolean sends, boolean decides) {
-        if (!(event.message() instanceof ElectionMessage message
-                && message.body() instanceof ElectionMessage.RingMessage ring)) {
-            return List.of();
-        }
-        boolean isBack = event.node()
-                .equals(ring.ids().isEmpty() ? ring.node() : ring.ids().get(0));
-        if (!isBack && (sends || decides)) {
-            return List.of();
-        }
-        String label = createLabel(event.messageType(), message).toString();
-        return List.of(new Step(
-                isBack ? Action.MESSAGE_IS_BACK : Action.DISCARDS, labels.labelOf(event.node()), label, List.of()));
-    }
-
-    private List<Step> describeNetworkChange(World world) {
-        List<List<Integer>> now = new ArrayList<>();
-        List<NodeId> rest = new ArrayList<>(world.nodes());
-        while (!rest.isEmpty()) {
-            List<NodeId> side = new ArrayList<>(List.of(rest.remove(0)));
-            for (int i = 0; i < side.size(); i++) {
-                NodeId member = side.get(i);
-                List<NodeId> reached = rest.stream()
-                        .filter(other -> world.passes(member, other) || world.passes(other, member))
-                        .toList();
-                side.addAll(reached);
-                rest.removeAll(reached);
-            }
-            now.add(toLabels(side).stream().sorted().toList());
-        }
-        boolean same = now.equals(sides) || (now.size() == 1 && sides.size() == 1);
-        sides = now;
-        String groups = String.join(
-                " | ",
-                now.stream()
-                        .map(side -> side.toString().replaceAll("[\\[\\]]", ""))
-                        .toList());
-        return same
-                ? List.of()
-                : List.of(new Step(now.size() == 1 ? Action.HEALS : Action.SPLITS, 0, groups, List.of()));
-    }
-
-    private Set<Integer> getOrCreateUnansweredPeers(NodeId node) {
-        return unanswered.computeIfAbsent(node, each -> new TreeSet<>());
-    }
-
-    private MessageLabel createLabel(String type, Object message) {
-        return MessageLabel.of(type, labels.relabelText(Trace.content(type, message)));
-    }
-
-    private Step createStep(Action action, NodeId node, NodeId... others) {
-        return new Step(action, labels.labelOf(node), "", toLabels(List.of(others)));
-    }
-
-    private List<Integer> toLabels(List<NodeId> nodes) {
-        return nodes.stream().map(labels::labelOf).toList();
+    private static void markLost(Round round, int index) {
+        Arrow arrow = round.arrows().get(index);
+        round.arrows().set(index, new Arrow(arrow.from(), arrow.to(), arrow.label(), true));
+        round.steps().add(new Step(Action.IS_LOST, arrow.from(), arrow.label().type(), List.of(arrow.to())));
     }
 }

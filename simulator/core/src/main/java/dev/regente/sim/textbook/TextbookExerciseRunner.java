@@ -16,10 +16,7 @@ import java.util.Map;
  * as {@code sim run}.
  */
 public final class TextbookExerciseRunner {
-    /**
-     * The maximum number of rounds sent to the web page. A limit is needed because a ring message whose initiator has
-     * crashed circulates forever.
-     */
+    /** The maximum number of rounds sent to the web page. */
     private static final int MAX_ROUNDS = 200;
 
     private TextbookExerciseRunner() {}
@@ -37,22 +34,23 @@ public final class TextbookExerciseRunner {
      * the captions.
      *
      * <p>If the request also has the round numbers {@code first} and {@code last}, the response has only the field
-     * {@code figure}, an SVG drawing of those rounds.
+     * {@code figure}, an SVG drawing of those rounds; with the field {@code laps}, the numbers are those of laps.
      */
     public static String handleRequest(YamlTree request) {
         if (!request.has("yaml") || !request.has("language") || request.has("first") != request.has("last")) {
             throw new IllegalArgumentException(
                     "an exercise request needs \"yaml\" and \"language\"; a request for a figure also needs both \"first\" and \"last\"");
         }
-        ElectionRounds rounds = runAndRecordRounds(
-                ScenarioYaml.read("the exercise", request.get("yaml").text()));
-        RoundCaptions captions =
-                new RoundCaptions(request.get("language").text().equals("pt"));
+        Scenario scenario =
+                ScenarioYaml.read("the exercise", request.get("yaml").text());
+        ElectionRounds rounds = runAndRecordRounds(scenario);
+        RoundCaptions captions = new RoundCaptions(
+                request.get("language").text().equals("pt"), scenario.cluster().smallestWins());
         ElectionFigure figure = new ElectionFigure(rounds, captions, List.of());
         if (request.has("first")) {
-            String svg = figure.drawRounds(
-                    request.get("first").parseAs(Integer::valueOf),
-                    request.get("last").parseAs(Integer::valueOf));
+            int first = request.get("first").parseAs(Integer::valueOf);
+            int last = request.get("last").parseAs(Integer::valueOf);
+            String svg = request.has("laps") ? figure.drawLaps(first, last) : figure.drawRounds(first, last);
             return new JsonLine().withWholeText("figure", svg).toString();
         }
         List<Round> all = new ArrayList<>(List.of(rounds.start()));
@@ -60,7 +58,8 @@ public final class TextbookExerciseRunner {
         Map<String, Long> sent = new LinkedHashMap<>();
         JsonLine result = new JsonLine()
                 .with("mostPanels", ElectionFigure.MAX_PANELS)
-                .with("slidePanels", ElectionFigure.SLIDE_PANELS);
+                .with("slidePanels", ElectionFigure.SLIDE_PANELS)
+                .with("laps", rounds.laps().size());
         for (Round round : all) {
             round.arrows().forEach(arrow -> sent.merge(arrow.label().type(), 1L, Long::sum));
             result.add(
@@ -69,6 +68,8 @@ public final class TextbookExerciseRunner {
                             .with("at", round.atNanos())
                             .with("heading", captions.formatHeading(round))
                             .withWholeText("caption", String.join("\n", captions.describeRound(round)))
+                            .withWholeText("waits", String.join("\n", captions.describeSteps(round.waits())))
+                            .with("rules", listRulesInUse(round))
                             .withWholeText("count", captions.describeMessageCounts(sent))
                             .with(
                                     "down",
@@ -79,5 +80,13 @@ public final class TextbookExerciseRunner {
         }
         return result.withWholeText("answer", String.join("\n", captions.describeResult(rounds.answer())))
                 .toString();
+    }
+
+    private static List<Integer> listRulesInUse(Round round) {
+        return round.steps().stream()
+                .filter(step -> step.reason() != null)
+                .map(step -> step.reason().rule)
+                .distinct()
+                .toList();
     }
 }

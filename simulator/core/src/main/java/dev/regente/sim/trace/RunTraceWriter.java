@@ -120,6 +120,9 @@ public final class RunTraceWriter implements Checker {
                 .with(
                         "nodes",
                         scenario.cluster().ids().stream().map(NodeId::number).toList());
+        if (scenario.cluster().smallestWins()) {
+            head.with("wins", "smallest");
+        }
         if (!scenario.firstVoters().equals(scenario.cluster().ids())) {
             head.with(
                     "voters",

@@ -49,6 +49,10 @@ class TextbookExerciseRunnerTest {
             ring, nodes: 3, down: [3], starters: [1]                                  | {at: 20ms, restart: 3}   | 3  | 12 | 10 | 8 6
             ring, nodes: 3, starters: [1]                                             | {at: 9ms, crash: 2, for: 9ms} | 3 | 12 | 12 | 6 6
             ring, nodes: 3, starters: []                                              | {at: 5ms, elect: 2}      | 3  | 6  | 6  | 6
+            Bully, ids: [0,1,2,3,4,5,6,7], down: [7], starters: [4], wins: Highest    |                          | 6  | 15 | 12 | 4
+            BULLY, nodes: 5, down: [1], starters: [2], wins: smallest, settings: { form: Coulouris } |           | 2  | 3  | 3  | 1
+            Ring, ids: [3,6,5,0,1,4], down: [0], starters: [3], wins: smallest        | {at: 50ms, restart: 0}   | 0  | 24 | 22 | 14 12
+            Chang-Roberts, starters: [2], wins: smallest                              |                          | 1  | 8  | 8  | 8
             chang-roberts, ids: [0,4,9,2,1], starters: [2]                            |                          | 9  | 14 | 14 | 14
             """)
     void answerIsThatOfTheBooks(
@@ -87,26 +91,103 @@ class TextbookExerciseRunnerTest {
                 scenario("bully, ids: [0,1,2,3], down: [3], starters: [0]", null));
         assertThat(story(rounds, ENGLISH))
                 .containsExactly(
-                        "3 is down. 0 starts an election. 0 sends ELECTION to 1, 2 and 3.",
-                        "1 and 2 send OK to 0. 1 sends ELECTION to 2 and 3. 2 sends ELECTION to 3.",
-                        "2 sends OK to 1.",
-                        "2 gets no answer from 3. 2 becomes the leader. 2 sends COORDINATOR to 0 and 1.",
-                        "0 and 1 accept 2 as the leader.");
+                        "3 is down. 0 starts an election, because it notices that a leader is missing."
+                                + " 0 sends ELECTION to 1, 2 and 3, because only a higher node can take over.",
+                        "1 and 2 answer OK, because 1 and 2 are higher than 0."
+                                + " 1 sends ELECTION to 2 and 3, because it holds its own election."
+                                + " 2 sends ELECTION to 3, because it holds its own election.",
+                        "0 waits for COORDINATOR, because a higher node has answered. 2 answers OK, because 2 is higher than 1.",
+                        "2 gets no answer from 3. 1 waits for COORDINATOR, because a higher node has answered."
+                                + " 2 becomes the leader, because no higher node has answered."
+                                + " 2 sends COORDINATOR to 0 and 1, because it has won.",
+                        "0 and 1 accept 2 as the leader, because 2 has announced itself.");
         assertThat(story(rounds, new RoundCaptions(true)).get(1))
-                .isEqualTo("1 e 2 enviam OK para 0. 1 envia ELECTION para 2 e 3. 2 envia ELECTION para 3.");
+                .startsWith("1 e 2 respondem OK, pois 1 e 2 são maiores que 0.");
+        assertThat(ENGLISH.describeSteps(rounds.all().get(2).waits()))
+                .containsExactly(
+                        "0 waits for COORDINATOR.",
+                        "1 waits for an answer from 2 and 3.",
+                        "2 waits for an answer from 3.");
     }
 
     @Test
     void ringIsToldWithItsLists() {
-        assertThat(story(
-                        TextbookExerciseRunner.runAndRecordRounds(
-                                scenario("ring, ids: [5,7,0], down: [7], starters: [5]", null)),
-                        ENGLISH))
+        ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(
+                scenario("ring, ids: [5,7,0], down: [7], starters: [5]", null));
+        assertThat(story(rounds, ENGLISH))
                 .startsWith(
-                        "7 is down. 5 starts an election. 5 sends ELECTION [5] to 7.",
-                        "5 gets no answer from 7. 5 sends ELECTION [5] to 0.",
-                        "0 sends ELECTION [5,0] to 5.",
-                        "ELECTION [5,0] is back at 5. 5 becomes the leader. 5 sends COORDINATOR 5 [5,0] to 7.");
+                        "7 is down. 5 starts an election, because it notices that a leader is missing."
+                                + " 5 sends ELECTION [5] to 7, because 7 is next on the ring.",
+                        "5 gets no answer from 7. 5 sends ELECTION [5] to 0, because it skips a node that does not answer.",
+                        "0 sends ELECTION [5,0] to 5, because each node adds its id and passes the list on.",
+                        "ELECTION [5,0] is back at 5. 5 becomes the leader, because 5 is the highest in the list."
+                                + " 5 sends COORDINATOR 5 [5,0] to 7, because all nodes must learn the result.");
+        assertThat(ENGLISH.describeSteps(rounds.all().get(0).waits()))
+                .containsExactly("5 waits for its list to come back.", "5 waits for an answer from 7.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            bully, nodes: 3, down: [3], starters: [1]        | {at: 1500us, crash: 2} | 1 has waited in vain for COORDINATOR. 1 sends ELECTION to 2 and 3, because it starts
+            bully, nodes: 3, starters: [2], wins: smallest   |                        | 1 answers OK, because 1 is smaller than 2.
+            bully-grant, nodes: 3, down: [3], starters: [1]  |                        | The timeout of 1 expires.
+            chang-roberts, ids: [2,9,4], starters: [2]       |                        | 9 sends ELECTION 9 to 4, because its own id is higher than 2.
+            chang-roberts, ids: [2,9,4], starters: [2,9]     |                        | 9 discards ELECTION 2, because it has already sent a higher id.
+            chang-roberts, ids: [2,9,4], starters: [9]       |                        | 9 becomes the leader, because its own id has gone round.
+            franklin, ids: [1,6,2,4,3,5]                     |                        | 1, 2 and 3 become passive in phase 1
+            franklin, ids: [1,6,2,4,3,5]                     |                        | 4 and 5 become passive in phase 2
+            peterson, ids: [1,3,2]                           |                        | 2 stays active after phase 1, because it now holds the id 3
+            dkr, ids: [1,3,2]                                |                        | 1 and 3 become passive in phase 1.
+            peterson-alternating, ids: [1,3,2]               |                        | 1 and 2 become passive in phase 1.
+            hirschberg-sinclair, ids: [1,4,2,3]              |                        | 3 becomes passive in phase 2.
+            itai-rodeh, nodes: 8                             |                        | passive in phase 1.
+            volunteers, nodes: 8                             |                        | TOKEN 0 to
+            """)
+    void stepSaysWhatHappensWithoutRawFields(String cluster, String faults, String sentence) {
+        Scenario scenario = scenario(cluster, faults);
+        assertThat(String.join(
+                        "\n",
+                        story(
+                                TextbookExerciseRunner.runAndRecordRounds(scenario),
+                                new RoundCaptions(false, scenario.cluster().smallestWins()))))
+                .contains(sentence)
+                .doesNotContain("=", "T1", "T2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ring, nodes: 4, starters: [1]                 | {at: 500us, crash: 1}  | ELECTION goes round for ever, because its starter, 1, has crashed
+            ring, nodes: 4, starters: [1]                 | {at: 4500us, crash: 1} | COORDINATOR goes round for ever, because its starter, 1, has crashed
+            ring, ids: [0,1,2,3], starters: [0,2]         | {at: 500us, crash: 0}  | ELECTION goes round for ever, because its starter, 0, has crashed
+            chang-roberts, ids: [1,8,2,3], starters: [1]  | {at: 1500us, crash: 8} | ELECTION goes round for ever, because its candidate, 8, has crashed
+            """)
+    void endlessElectionIsExplainedAndHasNoTurnaroundWheneverTheRunEnds(
+            String cluster, String faults, String sentence) {
+        for (long millis : new long[] {7, 8, 9, 10, 11, 30, 31, 32, 33, 34, 5_000}) {
+            ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(
+                    scenario(cluster, faults).until(millis * 1_000_000));
+            assertThat(rounds.answer().turnaroundNanos())
+                    .as("until %d ms", millis)
+                    .isEmpty();
+            if (millis >= 30) {
+                assertThat(ENGLISH.describeResult(rounds.answer())).anyMatch(line -> line.startsWith(sentence));
+                assertThat(story(rounds, ENGLISH))
+                        .hasSizeLessThan(20)
+                        .last()
+                        .asString()
+                        .endsWith("lap after lap.");
+                assertThat(rounds.laps()).hasSizeLessThan(5);
+            }
+        }
+    }
+
+    @Test
+    void listThatCirclesUntilItsStarterReturnsIsNotEndless() {
+        ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(
+                scenario("ring, nodes: 4, starters: [1]", "{at: 500us, crash: 1, for: 40ms}"));
+        assertThat(rounds.answer().endless()).isEmpty();
+        assertThat(rounds.answer().allAgreeOnLeader()).isTrue();
+        assertThat(rounds.laps()).hasSizeGreaterThan(8);
     }
 
     @ParameterizedTest
@@ -149,6 +230,9 @@ class TextbookExerciseRunnerTest {
     void otherAlgorithmsRefuseWhatTheyWouldGetWrong(String algorithm) {
         assertThatThrownBy(() -> TextbookExerciseRunner.runAndRecordRounds(scenario(algorithm + ", ids: [0,1]", null)))
                 .hasMessageContaining("id 0 is allowed only for");
+        assertThatThrownBy(
+                        () -> TextbookExerciseRunner.runAndRecordRounds(scenario(algorithm + ", wins: smallest", null)))
+                .hasMessageContaining("smallest is allowed only for");
         assertThatThrownBy(() -> TextbookExerciseRunner.runAndRecordRounds(scenario(algorithm, "{at: 1ms, elect: 1}")))
                 .hasMessageContaining("the fault \"elect\" works only with");
     }

@@ -9,6 +9,7 @@ import dev.regente.labs.process.KernelProcess;
 import dev.regente.labs.process.PythonKernelFactory;
 import dev.regente.labs.process.Sandbox;
 import dev.regente.labs.program.CompiledSubmission;
+import dev.regente.labs.program.ShortTimerDetector;
 import dev.regente.labs.source.JavaSource;
 import dev.regente.labs.source.PythonSubmission;
 import dev.regente.labs.source.SourceFile;
@@ -140,7 +141,7 @@ public final class Grader implements AutoCloseable {
 
     private Grade runTests(Submission submission, CompiledSubmission program) {
         try (KernelProcess process = new KernelProcess(program, sandbox, timer, maxSeconds)) {
-            return runTests(submission, lab, process, program.warnings());
+            return runTests(submission, lab, new ShortTimerDetector(process), program.warnings());
         }
     }
 

@@ -151,7 +151,7 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
         all.addAll(List.of(system.successorCheck, system.clients));
         ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run(Choices.seeded(seed), all, MAX_EVENTS);
         kernels.endRun();
-        String reason = findFailure(test, outcome, system.world);
+        String reason = findFailure(test, outcome, system.world, system.view);
         return new Run(outcome, reason == null ? system.clients.findMissingSale() : reason);
     }
 
@@ -166,7 +166,10 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
                     generateRandomIds(scenario.cluster().ids().size(), seed).toString()));
             scenario = test.scenarioForSeed(seed).scenario(settings);
         }
-        return scenario.withSeed(seed);
+        // The order of a timeout and a message at the same instant must not change, or grades could.
+        Scenario.Cluster cluster = scenario.cluster();
+        return scenario.with(cluster.hasTextbookRules() ? cluster.withLegacyTextbook(true) : cluster)
+                .withSeed(seed);
     }
 
     /**
@@ -187,13 +190,13 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
     }
 
     /** Returns the reason why a run failed, or null if it passed. */
-    private static String findFailure(Lab.Test test, ScenarioRun.Outcome outcome, World world) {
+    private static String findFailure(Lab.Test test, ScenarioRun.Outcome outcome, World world, LeaderView view) {
         if (!outcome.held()) {
             return outcome.firstFailure();
         }
         Object leader = outcome.report().get("finalLeader");
         if (test.leader() != Lab.ExpectedLeader.NOT_ASKED && leader == null) {
-            return "leader: the running nodes do not agree on a leader";
+            return explainMissingLeader(world, view);
         }
         IntSummaryStatistics running = world.nodes().stream()
                 .filter(world::isUp)
@@ -222,6 +225,27 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
         return null;
     }
 
+    private static String explainMissingLeader(World world, LeaderView view) {
+        List<NodeId> followed = world.nodes().stream()
+                .filter(world::isUp)
+                .map(view::follows)
+                .distinct()
+                .toList();
+        NodeId named = followed.size() == 1 ? followed.get(0) : null;
+        if (named != null && !world.isUp(named)) {
+            return "leader: all running nodes follow node " + named.number() + ", which has crashed";
+        }
+        return world.nodes().stream()
+                .filter(node -> world.isUp(node)
+                        && node.equals(view.follows(node))
+                        && !view.electedNodes().contains(node))
+                .findFirst()
+                .map(
+                        node -> "leader: node " + node.number()
+                                + " follows itself, but has not called lead(); the winner must call lead(), and only the others follow it")
+                .orElse("leader: the running nodes do not agree on a leader");
+    }
+
     /** The simulated system under test: an election in which every node runs the student's kernel. */
     private final class StudentSystem implements SystemUnderTest {
         private final SuccessorCheck successorCheck = new SuccessorCheck();
@@ -238,6 +262,7 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
 
         private final SimulatedSalesClients clients;
         private World world;
+        private LeaderView view;
 
         StudentSystem(SimulatedSalesClients clients) {
             this.clients = clients;
@@ -255,9 +280,10 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
 
         @Override
         public SystemRun open(Scenario scenario) {
-            return new AlgorithmSystemRun(algorithm, scenario, (simulation, view) -> {
+            return new AlgorithmSystemRun(algorithm, scenario, (simulation, leaders) -> {
                 world = simulation;
-                clients.scheduleRequests(simulation, view);
+                view = leaders;
+                clients.scheduleRequests(simulation, leaders);
             });
         }
     }

@@ -37,7 +37,7 @@ class TextbookIT extends PlaygroundFixture {
     }
 
     private void select(String name, String value) {
-        browser.click("#book-setup [name=" + name + "] option[value='" + value + "']");
+        browser.click("#textbook [name=" + name + "] option[value='" + value + "']");
         settle();
     }
 
@@ -60,7 +60,8 @@ class TextbookIT extends PlaygroundFixture {
         clickNode(5);
         act("next");
         browser.pressKeys(Keys.ARROW_RIGHT);
-        assertThat(browser.readText("#book-caption")).isEqualTo("0 sends ELECTION [5,0] to 1.");
+        browser.awaitText("#book-place", "Round 2 ");
+        assertThat(browser.readText("#book-caption")).startsWith("0 sends ELECTION [5,0] to 1, because");
         assertThat(browser.readText("#book-count")).isEqualTo("Messages: 2 sent (2 ELECTION)");
         browser.saveScreenshot("textbook");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
@@ -95,7 +96,38 @@ class TextbookIT extends PlaygroundFixture {
         act("noticeTool");
         act("last");
         clickNode(20);
-        assertThat(browser.readText("#book-caption")).contains("20 starts an election.");
+        assertThat(browser.readText("#book-caption")).contains("20 starts an election,");
+    }
+
+    @Test
+    void arrowKeysStepThroughTheChosenExampleBesideItsRulesAndWaits() {
+        browser.resizeWindow(1280, 720);
+        enter();
+        select("preset", "worst");
+        browser.executeScript("document.querySelector('#book-setup [name=preset]').focus()");
+        browser.pressKeys(Keys.ARROW_RIGHT);
+        browser.pressKeys(Keys.PAGE_DOWN);
+        browser.awaitText("#book-place", "Round 2 ");
+        assertThat(browser.evaluate("Exercise.preset(playground.page.textbook.exercise)"))
+                .isEqualTo("worst");
+        assertThat(browser.countElements("#book-rules [aria-current]")).isOne();
+        assertThat(browser.readText("#book-rules [aria-current]")).contains("receives ELECTION answers OK");
+        assertThat(browser.readText("#book-waits")).contains("5 waits for an answer from 6.");
+        browser.saveScreenshot("textbook-rules");
+    }
+
+    @Test
+    void smallestIdWinsAlsoInALink() {
+        enter();
+        select("preset", "unordered");
+        select("wins", "smallest");
+        act("last");
+        act("share");
+        String link = saved("link");
+        browser.open("about:blank");
+        open(link);
+        browser.awaitText("#book-answer", "Leader: 0;");
+        assertThat(browser.readText("#book-rules")).contains("its smallest id has won");
     }
 
     @Test

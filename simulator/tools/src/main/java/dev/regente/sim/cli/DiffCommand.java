@@ -48,7 +48,7 @@ final class DiffCommand extends SimSubcommand {
         NodeLabels labels = NodeLabels.of(one.scenario());
         if (!labels.equals(NodeLabels.of(other.scenario()))) {
             throw new IllegalArgumentException(
-                    "the runs cannot be compared: one numbers its nodes from 0 and the other from 1; give both scenarios cluster.from-zero: true");
+                    "the runs cannot be compared: one numbers its nodes from 0 and the other from 1, or they differ in cluster.wins; give both scenarios the same cluster.wins, or cluster.from-zero: true");
         }
         RunDiff diff = new RunDiff(replayEvents(one), replayEvents(other));
         Consumer<String> out = line -> out().println(labels.relabelText(line));

@@ -2,6 +2,7 @@ package dev.regente.sim.cli;
 
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.text.SentenceTranslator;
 import dev.regente.sim.textbook.ElectionFigure;
 import dev.regente.sim.textbook.ElectionRounds;
 import dev.regente.sim.textbook.Round;
@@ -24,11 +25,20 @@ final class RoundOptions {
     @Option(names = "--steps", description = "Describe the election round by round, in sentences.")
     private boolean steps;
 
-    @Option(names = "--svg", paramLabel = "FILE", description = "Draw the election, with a panel for each round.")
+    @Option(
+            names = "--svg",
+            paramLabel = "FILE",
+            description = "Draw the election, with a panel for each round, or for each lap of a ring.")
     private Path svg;
 
-    @Option(names = "--rounds", paramLabel = "FIRST..LAST", description = "With --steps or --svg: only these rounds.")
+    @Option(
+            names = "--rounds",
+            paramLabel = "FIRST..LAST",
+            description = "With --steps or --svg: only these rounds, or all; a ring is then drawn by rounds.")
     private String range;
+
+    @Option(names = "--laps", paramLabel = "FIRST..LAST", description = "With --svg: only these laps of a ring.")
+    private String laps;
 
     @Option(names = "--nodes", split = ",", paramLabel = "ID", description = "With --svg: draw only these nodes.")
     private List<Integer> nodes = new ArrayList<>();
@@ -36,8 +46,7 @@ final class RoundOptions {
     @Option(
             names = "--lang",
             paramLabel = "en|pt",
-            description =
-                    "The language of --steps, --svg and the answer to an exercise (default: the system language).")
+            description = "The language of the output and of --svg (default: the system language).")
     private String language;
 
     /** Returns whether {@code --steps} or {@code --svg} was given. */
@@ -45,8 +54,12 @@ final class RoundOptions {
         return steps || svg != null;
     }
 
-    RoundCaptions createCaptions() {
-        return new RoundCaptions((language == null ? Locale.getDefault().getLanguage() : language).startsWith("pt"));
+    boolean isPortuguese() {
+        return (language == null ? Locale.getDefault().getLanguage() : language).startsWith("pt");
+    }
+
+    RoundCaptions createCaptions(Scenario scenario) {
+        return new RoundCaptions(isPortuguese(), scenario.cluster().smallestWins());
     }
 
     /** Validates the options before the run starts, and throws {@link IllegalArgumentException} if one is invalid. */
@@ -57,13 +70,11 @@ final class RoundOptions {
         if ((range != null && !isRequested()) || (!nodes.isEmpty() && svg == null)) {
             throw new IllegalArgumentException("--rounds requires --steps or --svg, and --nodes requires --svg");
         }
-        if (range != null
-                && (!range.matches("[0-9]{1,9}(\\.\\.[0-9]{1,9})?")
-                        || parseFirstRound() < 1
-                        || parseLastRound() < parseFirstRound())) {
-            throw new IllegalArgumentException(
-                    "--rounds must be a range like 1..6, or one round, not \"" + range + "\"");
+        if (laps != null && (svg == null || range != null)) {
+            throw new IllegalArgumentException("--laps requires --svg, and cannot be combined with --rounds");
         }
+        parseRange("round", range);
+        parseRange("lap", laps);
         if (steps && printsJson) {
             throw new IllegalArgumentException(
                     "--steps and --json - both write to standard output; give --json a file");
@@ -78,43 +89,73 @@ final class RoundOptions {
         }
     }
 
-    private int parseFirstRound() {
-        return range == null ? 1 : Integer.parseInt(range.replaceAll("\\..*", ""));
-    }
+    private record Range(int first, int last) {}
 
-    private int parseLastRound() {
-        return range == null ? Integer.MAX_VALUE : Integer.parseInt(range.replaceAll(".*\\.", ""));
+    /** Reads a range of rounds or laps; null stands for all. */
+    private static Range parseRange(String kind, String text) {
+        if (text == null || text.equals("all")) {
+            return new Range(1, Integer.MAX_VALUE);
+        }
+        Range parsed = text.matches("[0-9]{1,9}(\\.\\.[0-9]{1,9})?")
+                ? new Range(
+                        Integer.parseInt(text.replaceAll("\\..*", "")), Integer.parseInt(text.replaceAll(".*\\.", "")))
+                : null;
+        if (parsed == null || parsed.first() < 1 || parsed.last() < parsed.first()) {
+            throw new IllegalArgumentException(
+                    "--" + kind + "s must be a range like 1..6, one " + kind + ", or all, not \"" + text + "\"");
+        }
+        return parsed;
     }
 
     /** Prints the rounds if {@code --steps} was given. Returns whether they were printed. */
-    boolean printRoundsIfRequested(ElectionRounds rounds, PrintWriter out) {
+    boolean printRoundsIfRequested(ElectionRounds rounds, RoundCaptions captions, PrintWriter out) {
         if (steps) {
-            for (Round round : rounds.selectRounds(parseFirstRound(), parseLastRound())) {
-                out.println(createCaptions().formatHeading(round));
-                createCaptions().describeRound(round).forEach(sentence -> out.println("  " + sentence));
+            Range chosen = parseRange("round", range);
+            for (Round round : rounds.selectRounds(chosen.first(), chosen.last())) {
+                out.println(captions.formatHeading(round));
+                captions.describeRound(round).forEach(sentence -> out.println("  " + sentence));
             }
-            if (rounds.cutShort() && parseLastRound() > rounds.all().size()) {
-                out.println("the run goes on after round " + rounds.all().size() + "; --trace shows all of it");
+            if (rounds.cutShort() && chosen.last() > rounds.all().size()) {
+                out.println(
+                        translate("the run goes on after round " + rounds.all().size() + "; --trace shows all of it"));
             }
         }
         return steps;
     }
 
-    /** Writes the figure if {@code --svg} was given, and prints a hint if it has too many rounds for a slide. */
-    void writeFigureIfRequested(ElectionRounds rounds, PrintWriter err) throws IOException {
+    /** Writes the figure if {@code --svg} was given, and prints a hint if it has too many panels for a slide. */
+    void writeFigureIfRequested(ElectionRounds rounds, RoundCaptions captions, PrintWriter err) throws IOException {
         if (svg == null) {
             return;
         }
+        boolean byLap = laps != null || (range == null && !rounds.laps().isEmpty());
+        String kind = byLap ? "lap" : "round";
+        Range chosen = parseRange(kind, byLap ? laps : range);
+        List<Round> panels = byLap
+                ? rounds.selectLaps(chosen.first(), chosen.last())
+                : rounds.selectRounds(chosen.first(), chosen.last());
+        ElectionFigure figure = new ElectionFigure(rounds, captions, nodes);
         Files.writeString(
                 svg,
-                new ElectionFigure(rounds, createCaptions(), nodes).drawRounds(parseFirstRound(), parseLastRound()));
-        int count = rounds.selectRounds(parseFirstRound(), parseLastRound()).size();
-        if (count > ElectionFigure.SLIDE_PANELS) {
-            String cut =
-                    count > ElectionFigure.MAX_PANELS ? "only the first " + ElectionFigure.MAX_PANELS + " of " : "";
-            err.println(svg + " has " + cut + count + " rounds, too many for one slide; select fewer, like --rounds "
-                    + parseFirstRound() + ".." + (parseFirstRound() + ElectionFigure.SLIDE_PANELS - 1)
-                    + " (--steps lists the rounds)");
+                byLap
+                        ? figure.drawLaps(chosen.first(), chosen.last())
+                        : figure.drawRounds(chosen.first(), chosen.last()));
+        if (panels.size() > 1 && !figure.fitsSlide(panels, byLap)) {
+            int fitting = Math.min(panels.size() - 1, ElectionFigure.SLIDE_PANELS);
+            while (fitting > 1 && !figure.fitsSlide(panels.subList(0, fitting), byLap)) {
+                fitting--;
+            }
+            String cut = panels.size() > ElectionFigure.MAX_PANELS
+                    ? "only the first " + ElectionFigure.MAX_PANELS + " of "
+                    : "";
+            err.println(translate(svg + " has " + cut + panels.size() + " " + kind
+                    + "s, too many for one slide; select fewer, like --" + kind + "s " + chosen.first() + ".."
+                    + (chosen.first() + fitting - 1) + " (--steps lists the rounds)"));
         }
+    }
+
+    /** Returns an English line of {@code sim run} in the chosen language. */
+    String translate(String english) {
+        return isPortuguese() ? SentenceTranslator.toPortuguese(english) : english;
     }
 }

@@ -1,6 +1,8 @@
 package dev.regente.sim.cli;
 
+import dev.regente.sim.core.Trace;
 import dev.regente.sim.core.Traffic;
+import dev.regente.sim.core.Violation;
 import dev.regente.sim.property.Expectations;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Expect;
@@ -9,93 +11,110 @@ import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.SpellingSuggestions;
 import dev.regente.sim.scenario.Units;
+import dev.regente.sim.text.SentenceTranslator;
 import java.io.PrintWriter;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Prints the result of a run in human-readable form: a header, the metrics and the verdict. */
-final class RunPrinter {
-    private RunPrinter() {}
+/** Prints the result of a run for a person, in English or Portuguese: a header, a summary and the verdict. */
+record RunPrinter(PrintWriter out, boolean portuguese) {
+    private static final Pattern NODE = Pattern.compile("\\bn[0-9]+\\b");
 
     static void print(ScenarioRun.Outcome outcome, PrintWriter out) {
-        printHeader(outcome, out);
-        printMetrics(outcome, out);
-        printVerdict(outcome, Optional.empty(), out);
+        RunPrinter printer = new RunPrinter(out, false);
+        printer.printHeader(outcome);
+        printer.printSummary(outcome);
+        printer.printVerdict(outcome, Optional.empty());
     }
 
-    static void printHeader(ScenarioRun.Outcome outcome, PrintWriter out) {
+    String translate(String english) {
+        return portuguese ? SentenceTranslator.toPortuguese(english) : english;
+    }
+
+    void printHeader(ScenarioRun.Outcome outcome) {
+        String name = outcome.scenario().name();
         out.printf(
                 Locale.ROOT,
-                "%s: seed %d, %.3f s of virtual time, %d events, fingerprint %s%n",
-                outcome.scenario().name(),
+                portuguese
+                        ? "%s: semente %d, %s s de tempo virtual, %d eventos, impressão digital %s%n"
+                        : "%s: seed %d, %s s of virtual time, %d events, fingerprint %s%n",
+                portuguese && name.equals("unnamed") ? "sem nome" : name,
                 outcome.scenario().seed(),
-                outcome.virtualNanos() / 1e9,
+                formatSeconds(outcome.virtualNanos()),
                 outcome.events(),
                 outcome.fingerprint());
     }
 
-    static void printMetrics(ScenarioRun.Outcome outcome, PrintWriter out) {
-        outcome.traffic().byType().forEach((type, count) -> out.printf("  %-18s %s%n", type, count));
-        NodeLabels.of(outcome.scenario())
-                .relabelReport(outcome.report())
-                .forEach((key, value) -> printMetric(key, value, out));
+    String formatSeconds(long nanos) {
+        return translate(Trace.seconds(nanos, 3));
+    }
+
+    void printSummary(ScenarioRun.Outcome outcome) {
+        outcome.traffic()
+                .byType()
+                .forEach((type, count) -> out.printf("  %-18s %s%n", type, translate(count.toString())));
+        RunSummary.describe(NodeLabels.of(outcome.scenario()).relabelReport(outcome.report()))
+                .forEach(line -> out.println("  " + translate(line)));
     }
 
     /**
      * Prints the violations, the result of each expectation, and the overall verdict.
      *
-     * @param problem a remark about the election's result that violates no property, for example that there is no
-     *     leader. It is appended to the verdict of a passing run
+     * @param problem a remark in this printer's language about the election's result that violates no property, for
+     *     example that there is no leader. It is appended to the verdict of a passing run
      */
-    static void printVerdict(ScenarioRun.Outcome outcome, Optional<String> problem, PrintWriter out) {
+    void printVerdict(ScenarioRun.Outcome outcome, Optional<String> problem) {
         NodeLabels labels = NodeLabels.of(outcome.scenario());
-        Consumer<String> print = line -> out.println(labels.relabelText(line));
-        outcome.scenario().faults().forEach(fault -> warnIfMessageTypeNeverSent(fault, outcome.traffic(), labels, out));
+        Consumer<String> print = line -> out.println(translate(labels.relabelText(line)));
+        outcome.scenario().faults().forEach(fault -> warnIfMessageTypeNeverSent(fault, outcome.traffic(), labels));
         describeIneffectiveParts(outcome.scenario()).forEach(print);
         outcome.missedFaults().stream()
                 // Faults scheduled after the end of the run were already reported above.
                 .filter(missed -> missed.fault().atNanos() <= outcome.virtualNanos())
                 .forEach(missed ->
                         print.accept("did not happen: " + missed.fault().text() + "; " + missed.why()));
-        outcome.findings().forEach(finding -> print.accept("found: " + finding));
+        printFindings(outcome.findings(), print);
         outcome.violations().forEach(violation -> print.accept("VIOLATED: " + violation));
         printExpectations(outcome.expectations(), print);
         if (outcome.held()) {
-            out.println("all held" + problem.map(text -> ", but " + text).orElse(""));
+            out.println(translate("all held")
+                    + problem.map(text -> (portuguese ? ", mas " : ", but ") + text)
+                            .orElse(""));
         }
     }
 
-    /** Prints a metric, with one line per entry if it is a list. Prints nothing if it was not measured. */
-    private static void printMetric(String name, Object value, PrintWriter out) {
-        if (value instanceof Collection<?> entries && !entries.isEmpty()) {
-            String label = name;
-            for (Object entry : entries) {
-                out.printf("  %-18s %s%n", label, formatValue(entry));
-                label = "";
+    /** Prints a finding once, however often the checks report the same property about the same nodes. */
+    private static void printFindings(List<Violation> findings, Consumer<String> print) {
+        Map<String, List<Violation>> alike = new LinkedHashMap<>();
+        for (Violation each : findings) {
+            String nodes = NODE.matcher(each.detail())
+                    .results()
+                    .map(MatchResult::group)
+                    .sorted()
+                    .distinct()
+                    .toList()
+                    .toString();
+            alike.computeIfAbsent(each.property() + nodes, key -> new ArrayList<>())
+                    .add(each);
+        }
+        for (List<Violation> group : alike.values()) {
+            print.accept("found: " + group.get(0));
+            long again = group.stream().map(Violation::atNanos).distinct().count() - 1;
+            if (again > 0) {
+                Violation last = group.get(group.size() - 1);
+                print.accept("found again: " + last.property()
+                        + (again == 1 ? ", once more, at " : ", " + again + " more times, the last at ")
+                        + Trace.seconds(last.atNanos(), 3) + " s");
             }
-        } else if (value != null) {
-            out.printf("  %-18s %s%n", name, formatValue(value));
         }
-    }
-
-    private static String formatValue(Object value) {
-        Stream<String> parts;
-        if (value instanceof Map<?, ?> map) {
-            parts = map.entrySet().stream()
-                    .filter(entry -> entry.getValue() != null)
-                    .map(entry -> entry.getKey() + " " + formatValue(entry.getValue()));
-        } else if (value instanceof Collection<?> entries) {
-            parts = entries.stream().map(RunPrinter::formatValue);
-        } else {
-            return String.valueOf(value);
-        }
-        return parts.reduce((one, next) -> one + ", " + next).orElse("none");
     }
 
     static void printExpectations(List<Expectations.Result> expectations, Consumer<String> print) {
@@ -105,13 +124,14 @@ final class RunPrinter {
     /**
      * Warns if a fault applies to a message type that was never sent, which usually means that the type is misspelled.
      */
-    private static void warnIfMessageTypeNeverSent(Fault fault, Traffic traffic, NodeLabels labels, PrintWriter out) {
+    private void warnIfMessageTypeNeverSent(Fault fault, Traffic traffic, NodeLabels labels) {
         if (fault instanceof Fault.Match match && match.messages().type() != null) {
             String type = match.messages().type();
             List<String> sent = List.copyOf(traffic.byType().keySet());
             if (sent.stream().noneMatch(type::equalsIgnoreCase)) {
-                out.println("match " + labels.relabelNumbers(match.messages().toString()) + " matched no message: no "
-                        + type + " was sent" + SpellingSuggestions.formatSuggestion(type, sent));
+                out.println(translate(
+                        "match " + labels.relabelNumbers(match.messages().toString()) + " matched no message: no "
+                                + type + " was sent" + SpellingSuggestions.formatSuggestion(type, sent)));
             }
         }
     }

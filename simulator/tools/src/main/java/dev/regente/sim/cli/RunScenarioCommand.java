@@ -1,11 +1,13 @@
 package dev.regente.sim.cli;
 
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.stats.RunReport;
 import dev.regente.sim.textbook.ExerciseResult;
@@ -81,6 +83,7 @@ final class RunScenarioCommand extends SimSubcommand {
         byRound.validate(scenario, "-".equals(json));
         warnIfNonDeterministic(scenario);
         warnIfOrderingAddsLatency(scenario);
+        warnIfKernelSeesOtherIds(scenario);
         Choices choices = Choices.seeded(scenario.seed());
         RunTimeline timeline = new RunTimeline(scenario);
         RoundRecorder rounds = byRound.isRequested() ? new RoundRecorder(scenario) : null;
@@ -100,20 +103,22 @@ final class RunScenarioCommand extends SimSubcommand {
             }
             writeJson(json, report);
         }
+        RunPrinter printer = new RunPrinter(out, byRound.isPortuguese());
+        RoundCaptions captions = byRound.createCaptions(scenario);
         if (!"-".equals(json)) {
-            RunPrinter.printHeader(outcome, out);
-            if (rounds == null || !byRound.printRoundsIfRequested(rounds.buildElectionRounds(), out)) {
-                timeline.print(out);
+            printer.printHeader(outcome);
+            if (rounds == null || !byRound.printRoundsIfRequested(rounds.buildElectionRounds(), captions, out)) {
+                timeline.print(printer);
             }
-            RunPrinter.printMetrics(outcome, out);
+            printer.printSummary(outcome);
             if (answer != null) {
-                byRound.createCaptions().describeResult(answer).forEach(out::println);
+                // The verdict of a run that held ends with the problem, so the answer does not tell it too.
+                captions.describeResult(answer, !outcome.held()).forEach(out::println);
             }
-            RunPrinter.printVerdict(
-                    outcome, Optional.ofNullable(answer).flatMap(new RoundCaptions(false)::describeProblem), out);
+            printer.printVerdict(outcome, Optional.ofNullable(answer).flatMap(captions::describeProblem));
         }
         if (rounds != null) {
-            byRound.writeFigureIfRequested(rounds.buildElectionRounds(), err());
+            byRound.writeFigureIfRequested(rounds.buildElectionRounds(), captions, err());
         }
         if (record != null) {
             RunFiles.save(RunFile.of(run, outcome), record);
@@ -121,10 +126,20 @@ final class RunScenarioCommand extends SimSubcommand {
         Path file = record == null ? failures.resolve(GeneratedRun.fileName(outcome)) : record;
         if (!outcome.held() && (record != null || trySave(() -> RunFiles.save(RunFile.of(run, outcome), file)))) {
             Path kept = file.toAbsolutePath();
-            err().println("replay it: " + formatShellCommand(scenario, "replay", kept));
-            err().println("shrink it: " + formatShellCommand(scenario, "shrink", kept));
+            err().println(printer.translate("replay it: " + formatShellCommand(scenario, "replay", kept)));
+            err().println(printer.translate("shrink it: " + formatShellCommand(scenario, "shrink", kept)));
             err().flush();
         }
         return outcome.held() ? SUCCESS : VIOLATED;
+    }
+
+    private void warnIfKernelSeesOtherIds(Scenario scenario) {
+        NodeLabels labels = NodeLabels.of(scenario);
+        if (AlgorithmCatalog.usesUserKernel(scenario.cluster()) && !labels.equals(NodeLabels.SAME)) {
+            String id = labels.reversed() ? labels.shift() + " - i" : "i + " + labels.shift();
+            err().println(byRound.translate("note: your kernel sees the node i as " + id
+                    + "; the output shows i, except for plain numbers in fields whose names do not suggest a node"));
+            err().flush();
+        }
     }
 }

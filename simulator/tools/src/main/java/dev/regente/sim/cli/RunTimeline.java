@@ -14,7 +14,6 @@ import dev.regente.sim.scenario.Scenario;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -162,15 +161,16 @@ final class RunTimeline implements Checker {
         return nodes.stream().map(labels::labelOf).sorted().toList();
     }
 
-    void print(PrintWriter out) {
+    void print(RunPrinter printer) {
+        PrintWriter out = printer.out();
         for (Line line : lines) {
-            out.printf(Locale.ROOT, "%9.3f s  %s%n", line.atNanos() / 1e9, line.text());
+            out.printf("%9s s  %s%n", printer.formatSeconds(line.atNanos()), printer.translate(line.text()));
         }
         if (omitted > 0) {
-            out.println("             and so on: " + omitted + " more");
+            out.println("             " + printer.translate("and so on: " + omitted + " more"));
         }
         if (leaders.isEmpty()) {
-            out.println("   at the end  nobody leads" + describeMissingMajority());
+            out.println("   " + printer.translate("at the end  nobody leads" + describeMissingMajority()));
         }
     }
 

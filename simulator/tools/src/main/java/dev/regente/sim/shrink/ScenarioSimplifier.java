@@ -3,6 +3,7 @@ package dev.regente.sim.shrink;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.scenario.Units;
@@ -67,16 +68,17 @@ public final class ScenarioSimplifier {
                 faults.add(fault);
             }
         }
+        NodeLabels labels = NodeLabels.of(scenario);
         String ids = scenario.cluster().ids().stream()
                 .filter(nodes::contains)
-                .map(NodeId::number)
+                .map(labels::labelOf)
                 .toList()
                 .toString();
         String regions = scenario.network().regions().regions().stream()
                 .map(region -> region.name() + ": "
                         + region.nodes().stream()
                                 .filter(nodes::contains)
-                                .map(NodeId::number)
+                                .map(labels::labelOf)
                                 .toList())
                 .collect(Collectors.joining(", ", "{ ", " }"));
         return withSettings(scenario.withFaults(faults), List.of("cluster.ids=" + ids, "network.regions=" + regions));

@@ -25,13 +25,13 @@ class Story {
   static of(trace, all = false) { return trace.size === 0 ? [] : new Story(trace).tell(all); }
 
   constructor(trace) {
-    const {algorithm, safety, system} = trace.head;
+    const {algorithm, safety, system, wins} = trace.head;
     this.trace = trace;
     this.say = StoryWords[Words.language];
     this.elects = system !== "heartbeats";
     this.ring = Story.RINGS.has(algorithm) && (safety === "classic" || algorithm !== "ring");
-    this.bully = String(algorithm).startsWith("bully") && !this.hasPriorities();
-    this.highest = ["bully", "ring"].includes(algorithm) && !this.hasPriorities(); // whether the node with the highest number should lead
+    this.bully = String(algorithm).startsWith("bully") && !wins && !this.hasPriorities();
+    this.highest = ["bully", "ring"].includes(algorithm) && !wins && !this.hasPriorities(); // whether the node with the highest number should lead
     this.majority = ["raft-like", "view-change"].includes(algorithm) || ["bully", "ring", "random"].includes(algorithm) && safety !== "classic";
     this.database = algorithm === "database";
     this.store = this.database && trace.head.origin === "simulation" ? trace.nodes.length - 1 : -1; // the lane of the database

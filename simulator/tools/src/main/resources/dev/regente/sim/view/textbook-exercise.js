@@ -1,5 +1,5 @@
 /**
- * An exercise of the textbook mode: {algorithm, ids, down, starters, later}. `later` has the events after the start, each
+ * An exercise of the textbook mode: {algorithm, ids, down, starters, later, smallest}. `smallest` is true if the smallest id wins. `later` has the events after the start, each
  * {at, kind, node} with its time in latencies. The functions return new exercises, and throw a RangeError with the key of a
  * problem and, as its cause, the value.
  */
@@ -46,11 +46,11 @@ const Exercise = {
     const valid = Exercise.ALGORITHMS.includes(algorithm) && numbers(ids) && ids.length > 1 && new Set(ids).size === ids.length && known(down) && known(starters) &&
       Array.isArray(later) && later.length <= Exercise.MAX_EVENTS && later.every(isEvent);
     if (!valid) throw new RangeError("link");
-    return {algorithm, ids, down, starters, later: later.map(({at, kind, node}) => ({at, kind, node}))};
+    return {algorithm, ids, down, starters, later: later.map(({at, kind, node}) => ({at, kind, node})), smallest: given.smallest === true};
   },
 
   /** Returns the exercise with these nodes, all running, and nobody who notices. */
-  fresh(algorithm, ids) { return {algorithm, ids, down: [], starters: [], later: []}; },
+  fresh(exercise, ids) { return {...exercise, ids, down: [], starters: [], later: []}; },
 
   /** Crashes or recovers a node ("down"), or lets it notice or not ("starters"), before the election. */
   toggled(exercise, list, node) {
@@ -68,19 +68,19 @@ const Exercise = {
 
   /** Returns the key of the preset that an exercise equals; "" for none. */
   preset(exercise) {
-    const text = ({algorithm, ids, down, starters, later}) => JSON.stringify([algorithm, ids, down, starters, later]);
+    const text = ({algorithm, ids, down, starters, later, smallest}) => JSON.stringify([algorithm, ids, down, starters, later, !!smallest]);
     return Object.keys(Exercise.PRESETS).find(key => text(Exercise.PRESETS[key]) === text(exercise)) ?? "";
   },
 
   /** Returns the scenario for `sim run`. As in the books, the timeout is one round trip, and nothing announces a crash. */
-  yaml({algorithm, ids, down, starters, later}, name) {
+  yaml({algorithm, ids, down, starters, later, smallest}, name) {
     const faults = later.map(({at, kind, node}) => `  - { at: ${at}ms, ${kind}: ${node}${kind === "crash" ? ", silent: true" : ""} }`);
     return [
       `name: ${JSON.stringify(name)}`,
       `until: ${Math.max(0, ...later.map(event => event.at)) + 200}ms`,
       "cluster:",
       ...algorithm === "coulouris" ? ["  algorithm: bully", "  settings: { form: coulouris }"] : [`  algorithm: ${algorithm}`],
-      "  safety: classic", "  heartbeat: off", "  timeout: 2ms",
+      "  safety: classic", "  heartbeat: off", "  timeout: 2ms", ...smallest ? ["  wins: smallest"] : [],
       `  ids: [${ids.join(", ")}]`, `  down: [${down.join(", ")}]`, `  starters: [${starters.join(", ")}]`,
       "network: { latency: 1ms }",
       ...faults.length ? ["faults:", ...faults] : [],

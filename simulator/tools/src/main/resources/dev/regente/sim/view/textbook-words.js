@@ -1,4 +1,7 @@
-/** What the textbook mode says. The captions of the rounds come from the simulator. */
+/**
+ * What the textbook mode says. The captions of the rounds come from the simulator, whose class Reason has the numbers of
+ * the rules. Brackets in a rule enclose the words for an election that the highest and the smallest id wins.
+ */
 const TextbookWords = {
   en: {
     enter: "Textbook", title: "Bully and Ring, round by round", example: "Example", algorithm: "Algorithm", ids: "Ids, in the order of the ring",
@@ -6,7 +9,32 @@ const TextbookWords = {
     click: "A click on a node:", crashTool: "crashes or recovers it", noticeTool: "makes it notice", clear: "Start over",
     first: "Start", back: "◂ Back", next: "Next round ▸", last: "End", place: "Round {0} of {1}",
     save: "Save figure", scenario: "Save scenario", share: "Copy link", copied: "Link copied.", saved: "Saved as {0}.",
-    part: "Rounds in the figure", allRounds: "All rounds", someRounds: "Rounds {0} to {1} (one slide)", firstRounds: "The first {0} rounds",
+    part: "Panels of the figure", roundParts: ["All rounds", "The first {0} rounds", "Rounds {0} to {1} (one slide)"],
+    lapParts: ["All laps", "The first {0} laps", "Laps {0} to {1} (one slide)"],
+    wins: "Winner", highest: "highest id", smallest: "smallest id", rulesTitle: "The rules of the algorithm",
+    rules: {
+      bully: [
+        "A node that misses the leader, or comes back, sends ELECTION to all [higher|smaller] nodes.",
+        "A node that receives ELECTION answers OK, and holds its own election.",
+        "A node that gets no answer has won, and tells the others with COORDINATOR.",
+        "A node that gets OK waits for COORDINATOR. If none comes, it starts again.",
+      ],
+      coulouris: "A node that knows that all [higher|smaller] nodes have crashed wins at once.",
+      ring: [
+        "A node that misses the leader, or comes back, sends ELECTION with its id to the next node.",
+        "Each node adds its id to the list, and passes it on.",
+        "When the list is back at its starter, its [highest|smallest] id has won.",
+        "COORDINATOR goes round once, and tells all.",
+        "A node that does not answer is skipped.",
+      ],
+      "chang-roberts": [
+        "A node that misses the leader, or comes back, sends ELECTION with its id to the next node.",
+        "A node passes on an id that is [higher|smaller] than its own.",
+        "It replaces a [lower|larger] id with its own, or discards it if it already takes part.",
+        "A node whose own id comes back has won. ELECTED goes round once, and tells all.",
+        "A node that does not answer is skipped.",
+      ],
+    },
     node: "Node {0}", downNode: "Node {0}, crashed", allUp: "All nodes are running.", noticing: "Noticed by: {0}.",
     hints: {
       crash: "Click the node that has crashed.", notice: "Now click the node that notices, or several.", step: "Go on with “Next round” or the arrow keys.",
@@ -30,7 +58,32 @@ const TextbookWords = {
     click: "Clicar em um nó:", crashTool: "derruba ou recupera", noticeTool: "faz perceber a falha", clear: "Recomeçar",
     first: "Início", back: "◂ Voltar", next: "Próxima rodada ▸", last: "Fim", place: "Rodada {0} de {1}",
     save: "Salvar figura", scenario: "Salvar cenário", share: "Copiar link", copied: "Link copiado.", saved: "Salvo como {0}.",
-    part: "Rodadas na figura", allRounds: "Todas as rodadas", someRounds: "Rodadas {0} a {1} (um slide)", firstRounds: "As primeiras {0} rodadas",
+    part: "Quadros da figura", roundParts: ["Todas as rodadas", "As primeiras {0} rodadas", "Rodadas {0} a {1} (um slide)"],
+    lapParts: ["Todas as voltas", "As primeiras {0} voltas", "Voltas {0} a {1} (um slide)"],
+    wins: "Vence", highest: "o maior", smallest: "o menor", rulesTitle: "As regras do algoritmo",
+    rules: {
+      bully: [
+        "Quem percebe a falta do líder, ou se recupera, envia ELECTION a todos os nós [maiores|menores].",
+        "Quem recebe ELECTION responde OK e faz a própria eleição.",
+        "Quem não recebe resposta vence e avisa os outros com COORDINATOR.",
+        "Quem recebe OK espera por COORDINATOR. Se ele não vier, recomeça.",
+      ],
+      coulouris: "Quem sabe que todos os nós [maiores|menores] caíram vence de imediato.",
+      ring: [
+        "Quem percebe a falta do líder, ou se recupera, envia ELECTION com o seu identificador ao nó seguinte.",
+        "Cada nó acrescenta o seu identificador à lista e a repassa.",
+        "Quando a lista volta à origem, vence o [maior|menor] identificador.",
+        "COORDINATOR dá uma volta para avisar a todos.",
+        "O nó que não responde é pulado.",
+      ],
+      "chang-roberts": [
+        "Quem percebe a falta do líder, ou se recupera, envia ELECTION com o seu identificador ao nó seguinte.",
+        "Um identificador [maior|menor] que o do nó é repassado.",
+        "Um [menor|maior] é trocado pelo do nó, ou descartado se o nó já participa da eleição.",
+        "Vence quem recebe de volta o próprio identificador. ELECTED dá uma volta para avisar a todos.",
+        "O nó que não responde é pulado.",
+      ],
+    },
     node: "Nó {0}", downNode: "Nó {0}, fora do ar", allUp: "Todos os nós estão ativos.", noticing: "Quem percebe a falha: {0}.",
     hints: {
       crash: "Clique no nó que caiu.", notice: "Agora clique no nó que percebe a falha; pode ser mais de um.", step: "Avance com “Próxima rodada” ou com as setas do teclado.",

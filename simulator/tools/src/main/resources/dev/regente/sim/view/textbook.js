@@ -11,6 +11,7 @@ class Textbook {
     this.tool = "crash";
     this.requests = 0;
     this.busy = false;
+    this.loaded = Promise.resolve();
     this.byKeyboard = false;
     this.commands = {
       first: () => this.go(0), back: () => this.go(this.round - 1), next: () => this.go(this.round + 1), last: () => this.go(Infinity),
@@ -45,10 +46,12 @@ class Textbook {
   }
 
   speak() {
-    const {words} = this, {preset, algorithm} = this.form.elements;
+    const {words} = this, {preset, algorithm, wins} = this.form.elements;
     this.root.querySelectorAll("[data-book]").forEach(element => { element.textContent = words[element.dataset.book]; });
     preset.replaceChildren(...Object.keys(Exercise.PRESETS).map(key => new Option(words.presets[key], key)), new Option(words.own, ""));
     algorithm.replaceChildren(...Exercise.ALGORITHMS.map(key => new Option(words.algorithms[key], key)));
+    wins.replaceChildren(new Option(words.highest, "highest"), new Option(words.smallest, "smallest"));
+    this.element("rules").setAttribute("aria-label", words.rulesTitle);
     this.element("part").setAttribute("aria-label", words.part);
     document.title = words.title + " · Regente";
     return this.change(() => this.exercise, this.round);
@@ -57,7 +60,12 @@ class Textbook {
   // ---- changing the exercise
 
   /** Runs the exercise that `make` returns and shows this round of it, or says why there is none. */
-  async change(make, round) {
+  change(make, round) {
+    this.loaded = this.load(make, round); // a key that is pressed meanwhile steps through the new exercise
+    return this.loaded;
+  }
+
+  async load(make, round) {
     const request = ++this.requests;
     this.busy = true;
     try {
@@ -84,7 +92,7 @@ class Textbook {
 
   startOver(ids) {
     this.tool = "crash";
-    return this.change(() => Exercise.fresh(this.exercise.algorithm, ids), 0);
+    return this.change(() => Exercise.fresh(this.exercise, ids), 0);
   }
 
   typeIds() {
@@ -95,7 +103,7 @@ class Textbook {
       input.setAttribute("aria-invalid", "false");
       if (String(ids) === String(this.exercise.ids)) return this.exercise;
       this.tool = "crash";
-      return Exercise.fresh(this.exercise.algorithm, ids);
+      return Exercise.fresh(this.exercise, ids);
     }, 0);
   }
 
@@ -139,7 +147,10 @@ class Textbook {
     const isEnd = round === last && last > 0;
     this.form.elements.preset.value = Exercise.preset(exercise);
     this.form.elements.algorithm.value = exercise.algorithm;
+    this.form.elements.wins.value = exercise.smallest ? "smallest" : "highest";
     this.drawPanel(shown);
+    this.showRules(shown.rules);
+    this.write("waits", shown.waits);
     this.write("heading", shown.heading);
     this.write("caption", [shown.caption || words.allUp, round === 0 && exercise.starters.length ? Words.fill(words.noticing, [exercise.starters.join(", ")]) : ""].join("\n").trim());
     this.write("count", isEnd ? "" : shown.count);
@@ -150,6 +161,18 @@ class Textbook {
     this.button("noticeTool").setAttribute("aria-pressed", String(this.tool === "notice"));
     this.button("first").disabled = this.button("back").disabled = round === 0;
     this.button("next").disabled = this.button("last").disabled = round === last;
+  }
+
+  /** Lists the algorithm's rules, and marks those whose numbers the simulator gives for this round. */
+  showRules(inUse) {
+    const {words, exercise: {algorithm, smallest}} = this;
+    const rules = algorithm === "coulouris" ? [...words.rules.bully, words.rules.coulouris] : words.rules[algorithm];
+    this.element("rules").replaceChildren(...rules.map((rule, place) => {
+      const item = document.createElement("li");
+      item.textContent = rule.replace(/\[([^|]*)\|([^\]]*)]/g, smallest ? "$2" : "$1");
+      if (inUse.includes(place + 1)) item.setAttribute("aria-current", "step");
+      return item;
+    }));
   }
 
   /** Shows the simulator's drawing, and makes its nodes buttons. */
@@ -166,15 +189,21 @@ class Textbook {
     }
   }
 
-  /** Offers the whole figure, and parts of it that fit a slide. */
+  /** Offers the whole figure and parts of it that fit a slide: by laps for a ring, and by rounds. */
   offerParts() {
-    const {words} = this, {rounds, mostPanels, slidePanels} = this.result, last = rounds.length - 1, select = this.element("part");
-    select.replaceChildren(new Option(last > mostPanels ? Words.fill(words.firstRounds, [mostPanels]) : words.allRounds, "1 " + Math.max(1, last)));
-    for (let first = 1; first <= last; first += slidePanels) {
-      const end = Math.min(last, first + slidePanels - 1);
-      select.append(new Option(Words.fill(words.someRounds, [first, end]), first + " " + end));
-    }
-    select.hidden = last <= slidePanels;
+    const {words} = this, {rounds, laps, mostPanels, slidePanels} = this.result, select = this.element("part");
+    const offer = (last, [all, firstOnes, some], more) => {
+      const option = (text, from, to) => new Option(text, JSON.stringify({first: from, last: to, ...more}));
+      select.append(option(last > mostPanels ? Words.fill(firstOnes, [mostPanels]) : all, 1, Math.max(1, last)));
+      for (let first = 1; first <= last && last > slidePanels; first += slidePanels) {
+        const end = Math.min(last, first + slidePanels - 1);
+        select.append(option(Words.fill(some, [first, end]), first, end));
+      }
+    };
+    select.replaceChildren();
+    if (laps > 0) offer(laps, words.lapParts, {laps: true});
+    offer(rounds.length - 1, words.roundParts, {});
+    select.hidden = select.length === 1;
   }
 
   element(name) { return document.getElementById("book-" + name); }
@@ -186,9 +215,9 @@ class Textbook {
   // ---- keeping it
 
   async saveFigure() {
-    const [first, last] = this.element("part").value.split(" ").map(Number);
+    const part = JSON.parse(this.element("part").value);
     try {
-      this.saveFile("svg", (await this.ask({first, last})).figure, "image/svg+xml");
+      this.saveFile("svg", (await this.ask(part)).figure, "image/svg+xml");
     } catch (error) {
       this.write("problem", error.message);
     }
@@ -206,11 +235,12 @@ class Textbook {
   }
 
   listen() {
-    const {preset, algorithm, ids} = this.form.elements;
+    const {preset, algorithm, wins, ids} = this.form.elements;
     this.root.querySelectorAll("[data-act]").forEach(button => button.addEventListener("click", () => this.commands[button.dataset.act]()));
     this.form.addEventListener("submit", event => { event.preventDefault(); ids.blur(); });
     preset.addEventListener("change", () => { this.choosePreset(preset.value); });
     algorithm.addEventListener("change", () => this.change(() => ({...this.exercise, algorithm: algorithm.value, later: []}), 0));
+    wins.addEventListener("change", () => this.change(() => ({...this.exercise, smallest: wins.value === "smallest", later: []}), 0));
     ids.addEventListener("input", () => this.typeIds());
     ids.addEventListener("focus", () => ids.select());
     this.element("panel").addEventListener("click", event => {
@@ -222,11 +252,12 @@ class Textbook {
 
   key(event) {
     const {target, key} = event, {first, back, next, last} = this.commands;
-    if (event.ctrlKey || event.metaKey || event.altKey || ["INPUT", "SELECT"].includes(target.tagName)) return;
+    // A list that was just used still has the focus. It keeps the keys up and down; the keys that step are not for it.
+    if (event.ctrlKey || event.metaKey || event.altKey || target.tagName === "INPUT") return;
     const command = {Home: first, ArrowLeft: back, PageUp: back, ArrowRight: next, PageDown: next, End: last}[key];
     this.byKeyboard = true;
     if (target.dataset.node && (key === "Enter" || key === " ")) this.clickNode(Number(target.dataset.node));
-    else if (command) command();
+    else if (command) this.loaded.then(command);
     else return;
     event.preventDefault();
   }

@@ -83,9 +83,10 @@ class Thoughts {
   }
 
   /** Returns what a message says: {words: [says, then, heard], values}; null if the words for it are not known. */
-  static meaning({type, text = ""}, {algorithm}) {
+  static meaning({type, text = ""}, {algorithm, wins}) {
     const {messages} = ThoughtWords, values = Object.create(null);
     if (!/^[\w-]+$/.test(algorithm || "")) return null; // a kernel of one's own
+    if (wins && type === "ELECTION") return null; // its words say that the higher number wins
     for (const [, name, value] of text.matchAll(/(\w+)=(\[[^\]]*\]|[^,\]]*)/g)) if (!(name in values)) values[name] = value.replace(/[[\]]/g, "").replace(/\bn(?=\d)/g, "");
     const yes = values.yes === "true" || values.granted === "true" || algorithm === "volunteers" && values.drawn === "1" ? " yes" : values.next === "null" ? " reads" : "";
     const name = algorithm === "bully-1982" && type.endsWith("-REPLY") ? "REPLY" : Thoughts.SAME[type] || type;

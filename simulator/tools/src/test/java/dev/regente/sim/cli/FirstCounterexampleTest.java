@@ -36,10 +36,14 @@ class FirstCounterexampleTest {
     @Test
     void commandsPrintWhatThePageShows() throws IOException {
         String page = page("first-counterexample.md");
+        assertThat(commands(page)).hasSizeGreaterThan(8);
+        assertOutput(page, commands(page));
+        assertThat(folder.resolve("split-brain.html")).isNotEmptyFile();
+    }
+
+    private void assertOutput(String page, List<Shown> commands) throws IOException {
         Files.writeString(
                 folder.resolve("split-brain.yaml"), blocks(page, "yaml").get(0));
-        List<Shown> commands = commands(page);
-        assertThat(commands).hasSizeGreaterThan(8);
         int status = 0;
         for (Shown shown : commands) {
             if (shown.command().equals(STATUS)) {
@@ -73,14 +77,23 @@ class FirstCounterexampleTest {
                 next = at + 1;
             }
         }
-        assertThat(folder.resolve("split-brain.html")).isNotEmptyFile();
     }
 
     @Test
     void portuguesePageHasTheSameCommandsAndOutput() throws IOException {
         String english = page("first-counterexample.md");
         String portuguese = page("first-counterexample.pt-BR.md");
-        assertThat(commands(portuguese)).isEqualTo(commands(english));
+        List<Shown> translated = commands(portuguese).stream()
+                .filter(each -> each.command().endsWith(" --lang pt"))
+                .toList();
+        assertThat(translated).hasSize(2);
+        assertOutput(portuguese, translated);
+        assertThat(commands(portuguese).stream()
+                        .filter(each -> !translated.contains(each))
+                        .toList())
+                .isEqualTo(commands(english).stream()
+                        .filter(each -> !each.command().startsWith(SIM + "run "))
+                        .toList());
         assertThat(blocks(portuguese, "yaml")).isEqualTo(blocks(english, "yaml"));
     }
 

@@ -55,7 +55,7 @@ class RoundOptionsTest extends CommandTest {
                         "leader at 500ms: 2",
                         "the replay is identical to the recording")
                 .contains("n2->>n0: ELECTION [0,2]")
-                .doesNotContainPattern("\\b(n|node |finalLeader +)[139]\\b");
+                .doesNotContainPattern("\\b(n|node |final leader: )[139]\\b");
         assertThat(Files.readString(folder.resolve("a.jsonl")))
                 .contains("\"nodes\":[0,2,8]", "\"leader\":\"2\"")
                 .doesNotContainPattern("\\bn[139]\\b|(node|from|to|leader|ids)\":\"?\\[?[139]\\b");
@@ -84,7 +84,7 @@ class RoundOptionsTest extends CommandTest {
         assertThat(run("--svg", file("a.svg"), "--steps", "--rounds", "2..3", "--lang", "pt"))
                 .isZero();
         assertThat(out.toString())
-                .contains("Rodada 2", "2 envia ELECTION [0,2] para 8.", "Líder: 2;")
+                .contains("Rodada 2", "2 envia ELECTION [0,2] para 8, pois", "Líder: 2;")
                 .doesNotContain("Rodada 1", "Rodada 4");
         Document svg = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
@@ -100,6 +100,41 @@ class RoundOptionsTest extends CommandTest {
     }
 
     @Test
+    void ringIsDrawnByLapsWhichCanBeChosen() throws IOException {
+        assertThat(run(
+                        "--svg",
+                        file("a.svg"),
+                        "--set",
+                        "ids=[0,1,2,3,4,5,6,8]",
+                        "--set",
+                        "starters=all",
+                        "--set",
+                        "expect={}"))
+                .isZero();
+        assertThat(err.toString()).contains("has 14 laps, too many for one slide; select fewer, like --laps 1..6");
+        assertThat(run("--svg", file("a.svg"), "--laps", "2")).isZero();
+        assertThat(Files.readString(folder.resolve("a.svg")))
+                .contains("Lap 2: COORDINATOR from 0", "Laps 2 to 2 of 2")
+                .doesNotContain("Lap 1");
+    }
+
+    @Test
+    void shrunkRunKeepsItsIds() throws IOException {
+        assertThat(run(
+                        "--set",
+                        "ids=[0,2,8,5,6]",
+                        "--set",
+                        "wins=smallest",
+                        "--set",
+                        "expect={always: [not leads(0)]}",
+                        "--record",
+                        file("a.run")))
+                .isOne();
+        assertThat(sim("shrink", file("a.run"), "--time", "1h")).isZero();
+        assertThat(out.toString()).contains("after:  2 nodes", "n0 starts").doesNotContain("99999");
+    }
+
+    @Test
     void longRunGetsAdvice() throws IOException {
         assertThat(run(
                         "--svg",
@@ -110,6 +145,7 @@ class RoundOptionsTest extends CommandTest {
                         "starters=[1]",
                         "--set",
                         "expect={}",
+                        "--rounds=all",
                         "--nodes",
                         "1,2,3"))
                 .isZero();
@@ -124,6 +160,9 @@ class RoundOptionsTest extends CommandTest {
             --nodes 0,1                              | there is no node 1
             --rounds 3..2                            | --rounds must be a range
             --rounds 50..60                          | there is no round 50; the last round of this run is 7
+            --laps 3                                 | there is no lap 3; the last lap of this run is 2
+            --laps 1 --rounds 1                      | cannot be combined with --rounds
+            --laps 1 --set algorithm=bully           | this election has no laps
             --lang de                                | --lang must be en or pt
             """)
     void wrongChoiceIsRefused(String options, String message) throws IOException {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,14 +29,25 @@ class RunPrinterTest extends CommandTest {
                 "run",
                 Files.writeString(directory.resolve("a.yaml"), "{ until: 3s, " + keys + " }")
                         .toString());
-        assertThat(out.toString()).contains("leaders", "all held").doesNotContain("null", "{", "[", "=");
+        assertThat(out.toString())
+                .contains("elections won", "all held")
+                .doesNotContain("null", "{", "[", "=")
+                .doesNotContainPattern("[a-z][A-Z]|\\.[0-9]*[1-9][0-9]{3}");
+    }
+
+    @Test
+    void findingIsToldOnce() {
+        assertThat(sim("run", "a-slow-clock-stretches-a-lease")).isZero();
+        assertThat(out.toString()).containsOnlyOnce("found: ").containsOnlyOnce("found again: one-leader-at-a-time, ");
+        assertThat(sim("run", "a-partition-makes-two-leaders")).isZero();
+        assertThat(out.toString()).containsOnlyOnce("led at the same time").contains("all held, but 2 and 5 led");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "README.pt-BR.md"})
     void scenarioOfTheReadmePrintsWhatItShows(String page) throws Exception {
         String text = Files.readString(Path.of(System.getProperty("regente.home"), page));
-        List<String> blocks = Pattern.compile("(?s)```yaml\n(.*?)```.*?sim run split.yaml\n(.*?)```")
+        List<String> blocks = Pattern.compile("(?s)```yaml\n(.*?)```.*?sim run split.yaml[^\n]*\n(.*?)```")
                 .matcher(text)
                 .results()
                 .map(found -> List.of(found.group(1), found.group(2)))
@@ -43,6 +55,7 @@ class RunPrinterTest extends CommandTest {
                 .orElseThrow();
         assertThat(sim(
                         "run",
+                        page.contains("pt-BR") ? "--lang=pt" : "--lang=en",
                         Files.writeString(directory.resolve("split.yaml"), blocks.get(0))
                                 .toString()))
                 .isZero();

@@ -54,7 +54,7 @@ class ScenarioKeysIT extends CommandTest {
     /** The keys from which the kernels are made, in a search as in a run. */
     private static final String KERNELS = "name system cluster.algorithm cluster.safety cluster.nodes cluster.ids"
             + " cluster.shuffle cluster.down cluster.heartbeat cluster.timeout cluster.lease cluster.preemption"
-            + " cluster.starters cluster.without cluster.settings cluster.stagger cluster.from-zero cluster.legacy-textbook";
+            + " cluster.starters cluster.without cluster.settings cluster.stagger cluster.from-zero cluster.wins cluster.legacy-textbook";
 
     /** The keys that every simulated run uses. */
     private static final String RUNS = KERNELS

@@ -76,10 +76,10 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
         higher = setting.higher();
         lower = setting.lower();
         String form = setting.text(FORM, TANENBAUM);
-        if (!form.equals(TANENBAUM) && !form.equals(COULOURIS)) {
+        if (!form.equalsIgnoreCase(TANENBAUM) && !form.equalsIgnoreCase(COULOURIS)) {
             throw new ScenarioException("cluster.settings.form must be tanenbaum or coulouris, not \"" + form + "\"");
         }
-        skipsKnownDead = form.equals(COULOURIS);
+        skipsKnownDead = form.equalsIgnoreCase(COULOURIS);
     }
 
     @Override

@@ -41,8 +41,15 @@ import java.util.function.Consumer;
  * @param exclusivity what the safety level guarantees about two leaders at the same instant
  * @param expected the properties that the scenario expects to hold. If one step violates several properties, these are
  *     reported first
+ * @param onlyExpected whether the other properties are left unchecked
  */
-public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> expected) implements StateChecks {
+public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> expected, boolean onlyExpected)
+        implements StateChecks {
+    /** Creates checks of all properties that the safety level guarantees. */
+    public ElectionStateChecks(Exclusivity exclusivity, List<Proposition> expected) {
+        this(exclusivity, expected, false);
+    }
+
     /** What the safety level guarantees about two leaders at the same instant. */
     public enum Exclusivity {
         /** No guarantee: leaders may overlap, and fencing tokens tell them apart. */
@@ -115,6 +122,11 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
     @Override
     public Object updateMemory(Object memory, Step step, Consumer<BrokenProperty> broken) {
         Memory now = new Memory(new TreeMap<>(((Memory) memory).held()), new TreeMap<>(((Memory) memory).open()));
+        Consumer<BrokenProperty> report = each -> {
+            if (!onlyExpected || isExpected(each)) {
+                broken.accept(each);
+            }
+        };
         NodeId node = step.node();
         if (endsProcess(step)) {
             now.open().remove(node);
@@ -123,16 +135,19 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
             if (notice instanceof ElectionNotice.Elected elected) {
                 List<BrokenProperty> found = new ArrayList<>();
                 recordElection(new Holder(node, step.after().life()), elected.token(), now, found::add);
-                found.sort(Comparator.comparing(each ->
-                        expected.stream().noneMatch(what -> what.toString().equals(each.property()))));
-                found.forEach(broken);
+                found.sort(Comparator.comparing(each -> !isExpected(each)));
+                found.forEach(report);
             } else if (notice instanceof ElectionNotice.Revoked revoked
                     && !now.open().remove(node, revoked.token())) {
-                broken.accept(new BrokenProperty(
+                report.accept(new BrokenProperty(
                         "paired-notices", node + ": revoked " + revoked.token() + ", open are " + now.open()));
             }
         }
         return now;
+    }
+
+    private boolean isExpected(BrokenProperty broken) {
+        return expected.stream().anyMatch(what -> what.toString().equals(broken.property()));
     }
 
     private void recordElection(Holder holder, long token, Memory now, Consumer<BrokenProperty> broken) {

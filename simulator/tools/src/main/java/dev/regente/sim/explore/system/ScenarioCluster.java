@@ -20,6 +20,7 @@ import dev.regente.sim.explore.system.ElectionStateChecks.Exclusivity;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.ArrayList;
@@ -63,8 +64,11 @@ final class ScenarioCluster implements ExploredCluster {
         Exclusivity exclusivity = !confirms
                 ? Exclusivity.SELF_DECLARED
                 : scenario.cluster().safety().equals("leased") ? Exclusivity.LEASED : Exclusivity.NOT_PROMISED;
+        // Nobody but the scenario knows what a user's kernel guarantees. If it names some guarantees, they are all.
+        boolean onlyExpected = AlgorithmCatalog.usesUserKernel(scenario.cluster())
+                && goals.always().stream().anyMatch(Proposition::isCheck);
         this.checks = ExpectationChecks.of(
-                new ElectionStateChecks(exclusivity, goals.always()), goals, nodes(), this::messageType);
+                new ElectionStateChecks(exclusivity, goals.always(), onlyExpected), goals, nodes(), this::messageType);
     }
 
     private Program createProgram() {

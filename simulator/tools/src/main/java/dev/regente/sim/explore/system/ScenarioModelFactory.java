@@ -59,6 +59,10 @@ public final class ScenarioModelFactory {
         if (scenario.cluster().fromZero()) {
             throw new IllegalArgumentException("explore numbers nodes from 1; add 1 to each id of the scenario");
         }
+        if (scenario.cluster().smallestWins()) {
+            throw new IllegalArgumentException(
+                    "explore lets the highest id win; remove cluster.wins from the scenario");
+        }
         long jump = bounds.get(Bound.TICK_MILLIS) * 1_000_000L;
         long half =
                 Math.max(scenario.cluster().timeoutNanos(), scenario.cluster().leaseNanos()) / 2;

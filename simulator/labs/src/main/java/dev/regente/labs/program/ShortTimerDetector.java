@@ -1,0 +1,128 @@
+package dev.regente.labs.program;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.kernel.Value;
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.judge.KernelFactory;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.labs.text.PlainText;
+import dev.regente.sim.algorithm.paper.Setting;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Wraps a factory of Java kernels to warn of a timer that is so short that the student probably meant milliseconds. It
+ * never fails a test. Regente's Python module gives the same warning itself.
+ */
+public final class ShortTimerDetector implements KernelFactory {
+    private static final long SHORTEST_LIKELY_NANOS = 10_000;
+
+    private record Timer(String name, long nanos) {}
+
+    private final KernelFactory kernels;
+    private volatile Timer first;
+
+    public ShortTimerDetector(KernelFactory kernels) {
+        this.kernels = kernels;
+    }
+
+    @Override
+    public List<String> warnings(LocalizedTexts texts) {
+        List<String> warnings = new ArrayList<>(kernels.warnings(texts));
+        Timer timer = first;
+        if (timer != null) {
+            warnings.add(texts.format("short-timer", PlainText.truncate(timer.name()), Long.toString(timer.nanos())));
+        }
+        return warnings;
+    }
+
+    @Override
+    public void beginRun(Lab lab, Lab.Test test, long seed) {
+        kernels.beginRun(lab, test, seed);
+    }
+
+    @Override
+    public void endRun() {
+        kernels.endRun();
+    }
+
+    @Override
+    public Kernel<?> createKernel(Setting setting) {
+        return watch(kernels.createKernel(setting));
+    }
+
+    private <M> Kernel<M> watch(Kernel<M> kernel) {
+        return new Kernel<>() {
+            @Override
+            public void on(Event<M> event, Host<M> host) {
+                kernel.on(event, new WatchingHost<>(host));
+            }
+
+            @Override
+            public Value save() {
+                return kernel.save();
+            }
+
+            @Override
+            public void restore(Value state) {
+                kernel.restore(state);
+            }
+        };
+    }
+
+    private final class WatchingHost<M> implements Host<M> {
+        private final Host<M> host;
+
+        WatchingHost(Host<M> host) {
+            this.host = host;
+        }
+
+        @Override
+        public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
+            host.startTimer(timer, atLeastNanos, atMostNanos);
+            if (first == null && atMostNanos > 0 && atMostNanos < SHORTEST_LIKELY_NANOS) {
+                first = new Timer(timer, atMostNanos);
+            }
+        }
+
+        @Override
+        public long now() {
+            return host.now();
+        }
+
+        @Override
+        public void send(NodeId to, M message) {
+            host.send(to, message);
+        }
+
+        @Override
+        public void stopTimer(String timer) {
+            host.stopTimer(timer);
+        }
+
+        @Override
+        public long persist(String store, Value record) {
+            return host.persist(store, record);
+        }
+
+        @Override
+        public int choose(String label, int n) {
+            return host.choose(label, n);
+        }
+
+        @Override
+        public void publish(Notice notice) {
+            host.publish(notice);
+        }
+
+        @Override
+        public void explain(Explanation explanation) {
+            host.explain(explanation);
+        }
+    }
+}

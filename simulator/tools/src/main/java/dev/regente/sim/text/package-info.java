@@ -1,0 +1,2 @@
+/** Translates the output of the simulator. */
+package dev.regente.sim.text;
