@@ -27,7 +27,9 @@ public final class KeyCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
 
-    @Parameters(paramLabel = "FILE", description = "The file to create; only you will be able to read it.")
+    @Parameters(
+            paramLabel = "FILE",
+            description = "The file to create. Only you can read it; on Windows, restrict access yourself.")
     Path file;
 
     @Option(names = "--add", description = "Add a new key to an existing file, as its first key.")
@@ -41,9 +43,21 @@ public final class KeyCommand implements Callable<Integer> {
             PrintWriter out = spec.commandLine().getOut();
             out.println("key " + id + " is in " + file + "; copy the file to all nodes, and let nobody else read it");
             out.flush();
+            warnIfUnusable(keys);
             return ExitCode.OK;
         } catch (CredentialException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** Reads the key as a node does, because some file systems ignore the permissions of a new file. */
+    private void warnIfUnusable(SharedKeyFile keys) {
+        try {
+            keys.load();
+        } catch (CredentialException e) {
+            PrintWriter err = spec.commandLine().getErr();
+            err.println(spec.qualifiedName() + ": a node will refuse this file: " + e.getMessage());
+            err.flush();
         }
     }
 }

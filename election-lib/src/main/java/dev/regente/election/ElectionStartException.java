@@ -4,11 +4,17 @@ import dev.regente.election.lease.runtime.RegistrationException;
 import dev.regente.election.storage.StorageException;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.cert.CertificateNotYetValidException;
-import java.util.Set;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown if the node cannot start, for example because its port is in use, its data directory belongs to another node,
@@ -17,13 +23,6 @@ import java.util.Set;
  */
 public final class ElectionStartException extends Exception {
     private static final long serialVersionUID = 1L;
-
-    /**
-     * The operating system's messages for failures that a person must fix. If the system's language is not English,
-     * these failures count as temporary.
-     */
-    private static final Set<String> PERMANENT =
-            Set.of("Permission denied", "Operation not permitted", "Not a directory", "Is a directory");
 
     private final boolean temporary;
 
@@ -63,7 +62,7 @@ public final class ElectionStartException extends Exception {
                     || cause instanceof RegistrationException
                     || cause instanceof UnknownHostException
                     || cause instanceof CertificateNotYetValidException // the clock is not set yet
-                    || (cause instanceof BindException && !PERMANENT.contains(cause.getMessage()))
+                    || (cause instanceof BindException && !lacksPrivilege(cause))
                     || isDiskFailure(cause);
             if (passes) {
                 return true;
@@ -73,17 +72,52 @@ public final class ElectionStartException extends Exception {
     }
 
     /**
+     * Returns whether a port was refused because it is privileged. Java reports that with the same exception as a port
+     * in use, and in the system's language, so the message is compared with the one for port 1.
+     */
+    private static boolean lacksPrivilege(Throwable refusal) {
+        try (Socket probe = new Socket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
+            return false;
+        } catch (IOException e) {
+            return Objects.equals(e.getMessage(), refusal.getMessage());
+        }
+    }
+
+    /**
      * Returns whether the disk is read-only, full or failing, which may be temporary. A wrong path or permission is
      * not temporary.
      */
     private static boolean isDiskFailure(Throwable cause) {
-        boolean readOrWriteFailed = cause.getClass() == IOException.class
-                && cause.getCause() == null
-                && !PERMANENT.contains(cause.getMessage());
-        return readOrWriteFailed
-                || (cause instanceof FileSystemException file
-                        && file.getReason() != null
-                        && !(file instanceof AccessDeniedException)
-                        && !PERMANENT.contains(file.getReason()));
+        if (cause instanceof FileSystemException failure) {
+            return failure.getReason() != null
+                    && !(failure instanceof AccessDeniedException)
+                    && !isWrongPath(failure.getFile())
+                    && !isWrongPath(failure.getOtherFile());
+        }
+        return cause.getClass() == IOException.class && cause.getCause() == null;
+    }
+
+    /**
+     * Returns whether the path itself explains a failure: it is a directory, lies below a file, or may not be written.
+     * The exception's reason cannot decide that, because the system translates it.
+     */
+    private static boolean isWrongPath(@Nullable String file) {
+        if (file == null) {
+            return false;
+        }
+        try {
+            Path path = Path.of(file).toAbsolutePath();
+            Path existing = path;
+            while (existing.getParent() != null && !Files.exists(existing)) {
+                existing = existing.getParent();
+            }
+            boolean isWrongKind = Files.isDirectory(existing) == existing.equals(path);
+            return (isWrongKind || !Files.isWritable(existing))
+                    && !Files.getFileStore(existing).isReadOnly();
+        } catch (IOException e) {
+            return false; // The disk does not answer.
+        }
     }
 }

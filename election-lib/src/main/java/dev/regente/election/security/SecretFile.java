@@ -38,6 +38,9 @@ public final class SecretFile {
      * @param what how error messages refer to the file, such as {@code "the key file"}
      */
     static byte[] read(String what, Path file) throws CredentialException {
+        if (Files.isDirectory(file)) {
+            throw new CredentialException(what + " " + file + " cannot be read: it is a directory");
+        }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
@@ -67,7 +70,9 @@ public final class SecretFile {
             if (isOpenToOthers(permissions, ownedByRoot)) {
                 throw new CredentialException(what + " " + file + " is open to other users ("
                         + PosixFilePermissions.toString(permissions) + "): "
-                        + formatAdvice(file, Files.getOwner(file).getName(), System.getProperty("user.name")));
+                        + formatAdvice(file, Files.getOwner(file).getName(), System.getProperty("user.name"))
+                        + ". If chmod changes nothing, as on a Windows drive in WSL or Docker Desktop, first move the"
+                        + " file to a Linux file system, such as your home directory");
             }
         } catch (UnsupportedOperationException | IllegalArgumentException e) {
             // This file system has no POSIX permissions, so the check is skipped, as docs/library/security.md
