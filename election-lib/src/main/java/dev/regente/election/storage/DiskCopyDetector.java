@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
@@ -39,6 +40,9 @@ final class DiskCopyDetector {
     /** The system property that overrides the path of the file with the virtual machine's generation id. */
     static final String GENERATION_PROPERTY = "regente.generationFile";
 
+    /** The system property that is {@code false} on a file system whose inode numbers change at each mount. */
+    static final String INODES_PROPERTY = "regente.stableInodes";
+
     /** The logger keeps its name from earlier releases, because operators configure loggers by name. */
     private static final Log LOG = Log.of("dev.regente.election.storage.DiskMarks");
 
@@ -50,6 +54,9 @@ final class DiskCopyDetector {
      * not get by chance. Systems that do not record a creation time report this time as the creation time.
      */
     private static final FileTime CHANGED = FileTime.fromMillis(946_684_800_000L);
+
+    /** The creation time that is set on the marker file on Windows. */
+    private static final FileTime CREATED = FileTime.fromMillis(915_148_800_000L);
 
     private DiskCopyDetector() {}
 
@@ -68,15 +75,16 @@ final class DiskCopyDetector {
             }
             Path file = files.get(0);
             Map<String, String> recorded = readMarker(file);
-            Map<String, String> present = readIdentifyingAttributes(file);
-            List<String> changed = findChangedAttributes(recorded, present);
+            List<String> changed = findChangedAttributes(recorded, readIdentifyingAttributes(file));
             if (files.size() == 1 && recorded.containsKey("copy") && changed.isEmpty()) {
                 long known = Long.parseUnsignedLong(recorded.get("copy"), 16);
-                if (recorded.keySet().containsAll(present.keySet())) {
-                    renameMarker(directory);
-                } else {
-                    // The system reports more attributes than before, for example with a newer Java.
-                    replaceMarkers(files, known);
+                renameMarker(directory);
+                List<Path> renamed = findMarkerFiles(directory);
+                if (!recorded.entrySet()
+                        .containsAll(readIdentifyingAttributes(renamed.get(0)).entrySet())) {
+                    // The system reports more attributes than before, for example with a newer Java; or an overlay
+                    // file system has copied the file to its upper layer in order to rename it.
+                    replaceMarkers(renamed, known);
                 }
                 return known;
             }
@@ -85,13 +93,17 @@ final class DiskCopyDetector {
             LOG.warn(
                     "The data directory {} was replaced by a copy ({}), so this node's latest votes may be missing."
                             + " The node will not vote until it has heard from all other voters; make sure that they"
-                            + " are all running",
+                            + " are all running{}",
                     directory,
                     files.size() > 1
                             ? "another data directory was copied over it"
                             : changed.isEmpty()
                                     ? "its file " + file.getFileName() + " is damaged"
-                                    : "changed: " + String.join(", ", changed));
+                                    : "changed: " + String.join(", ", changed),
+                    changed.equals(List.of("inode"))
+                            ? ". If it was not copied, its file system changes inode numbers, as FAT and gVisor do:"
+                                    + " use another one, or start Java with -D" + INODES_PROPERTY + "=false"
+                            : "");
             return copy;
         } catch (IOException e) {
             throw new StorageException("cannot read or write the files " + directory.resolve(PREFIX) + "*", e);
@@ -153,7 +165,7 @@ final class DiskCopyDetector {
     private static Map<String, String> readIdentifyingAttributes(Path file) throws IOException {
         Map<String, String> marks = new TreeMap<>();
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-        if (file.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+        if (hasInodes(file) && !"false".equals(System.getProperty(INODES_PROPERTY))) {
             marks.put("inode", Files.getAttribute(file, "unix:ino").toString());
         }
         marks.put("changed", formatSeconds(attributes.lastModifiedTime()));
@@ -165,6 +177,10 @@ final class DiskCopyDetector {
             marks.put("machine", generation);
         }
         return marks;
+    }
+
+    private static boolean hasInodes(Path file) {
+        return file.getFileSystem().supportedFileAttributeViews().contains("unix");
     }
 
     /** Formats a time in whole seconds, because Java versions differ in the precision of file times. */
@@ -236,7 +252,9 @@ final class DiskCopyDetector {
 
     private static boolean trySetFixedModificationTime(Path file) {
         try {
-            Files.setLastModifiedTime(file, CHANGED);
+            // Without inodes only the creation time reveals a copy, which may be made within the same second.
+            Files.getFileAttributeView(file, BasicFileAttributeView.class)
+                    .setTimes(CHANGED, null, hasInodes(file) ? null : CREATED);
             return true;
         } catch (IOException e) {
             LOG.debug("cannot set the modification time of {}, which helps to detect a copied data directory", file, e);

@@ -2,21 +2,31 @@ package dev.regente.election.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.files.FileBytes;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a copied data directory is recognised, and one that was only moved or restarted is not. */
 class DiskCopyDetectorTest {
+    private static final String NO_CREATION_TIME = "under Wine, files have no creation time";
+
     @TempDir
     Path parent;
 
@@ -32,6 +42,7 @@ class DiskCopyDetectorTest {
     @AfterEach
     void hideGeneration() {
         System.clearProperty(DiskCopyDetector.GENERATION_PROPERTY);
+        System.clearProperty(DiskCopyDetector.INODES_PROPERTY);
     }
 
     /** Opens the directory as a node does, and returns the copy that its stores report. */
@@ -65,6 +76,7 @@ class DiskCopyDetectorTest {
     }
 
     @Test
+    @DisabledIfEnvironmentVariable(named = "WINEHOMEDIR", matches = ".*", disabledReason = NO_CREATION_TIME)
     void everyCopyHasNumberOfItsOwn() throws Exception {
         start("n1");
         copy("n1", "exact", StandardCopyOption.COPY_ATTRIBUTES);
@@ -125,6 +137,7 @@ class DiskCopyDetectorTest {
     }
 
     @Test
+    @DisabledIfEnvironmentVariable(named = "WINEHOMEDIR", matches = ".*", disabledReason = NO_CREATION_TIME)
     void directoryOfEarlierReleaseGetsMarks() throws Exception {
         start("n1");
         Files.delete(marksOf("n1"));
@@ -141,5 +154,20 @@ class DiskCopyDetectorTest {
             Files.write(marksOf("n1"), java.util.Arrays.copyOf(whole, length));
             assertThat(start("n1")).as("%s bytes", length).isPositive();
         }
+    }
+
+    /** The marker gets the inode number of another file, as a remount of FAT could give it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @DisabledOnOs(OS.WINDOWS)
+    void changedInodeIsCopyUnlessInodesAreCalledUnstable(boolean stable) throws Exception {
+        start("n1");
+        Path marker = marksOf("n1");
+        String text = Files.readString(marker).replaceFirst("inode ", "inode 9").replaceFirst("crc .*\n", "");
+        int checksum = FileBytes.checksum(StandardCharsets.ISO_8859_1.encode(text));
+        FileTime changed = Files.getLastModifiedTime(marker);
+        Files.setLastModifiedTime(Files.writeString(marker, text + String.format("crc %08x\n", checksum)), changed);
+        System.setProperty(DiskCopyDetector.INODES_PROPERTY, Boolean.toString(stable));
+        assertThat(start("n1") > 0).isEqualTo(stable);
     }
 }
