@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,7 +150,7 @@ public final class DatabaseCopier {
         SQLiteConfig config = new SQLiteConfig();
         config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
         config.setJournalMode(SQLiteConfig.JournalMode.DELETE);
-        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + copy, config.toProperties());
+        try (Connection connection = DatabaseFile.open(copy, config);
                 StatementRunner writing = new StatementRunner(connection)) {
             connection.setAutoCommit(false);
             Position end = DatabaseFile.readPosition(writing);
@@ -174,6 +173,6 @@ public final class DatabaseCopier {
     }
 
     private static StatementRunner open(Path file) throws SQLException {
-        return new StatementRunner(DriverManager.getConnection("jdbc:sqlite:" + file));
+        return new StatementRunner(DatabaseFile.open(file, new SQLiteConfig()));
     }
 }

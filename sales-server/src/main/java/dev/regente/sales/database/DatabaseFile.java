@@ -1,12 +1,15 @@
 package dev.regente.sales.database;
 
+import dev.regente.election.files.NativeLibrary;
 import dev.regente.sales.replica.Position;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteJDBCLoader;
 
 /**
  * Opens and prepares a node's SQLite file, and reads its metadata.
@@ -29,7 +32,32 @@ final class DatabaseFile {
      */
     private static final int WRITER_TIMEOUT_MILLIS = 1_000;
 
+    private static final NativeLibrary SQLITE = new NativeLibrary("org.sqlite.tmpdir", SQLiteJDBCLoader::initialize);
+
     private DatabaseFile() {}
+
+    /** Loads SQLite's native library; {@code directory} is one of the places where it may be unpacked. */
+    static void loadLibrary(Path directory) throws SQLException {
+        try {
+            SQLITE.load(directory);
+        } catch (IOException e) {
+            throw new SQLException(e.getMessage(), e.getCause());
+        }
+    }
+
+    /** Opens a connection with the given settings. */
+    static Connection open(Path file, SQLiteConfig config) throws SQLException {
+        loadLibrary(file.toAbsolutePath().getParent());
+        Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file, config.toProperties());
+        try (Statement statement = connection.createStatement()) {
+            // On macOS, an ordinary fsync leaves the data in the drive's cache.
+            statement.execute("PRAGMA fullfsync = ON");
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+    }
 
     /** Opens a connection whose commits do not wait for the disk. */
     static Connection connect(Path file, boolean readOnly) throws SQLException {
@@ -40,7 +68,7 @@ final class DatabaseFile {
         config.enforceForeignKeys(false);
         // Otherwise the driver queries the generated keys after each insert.
         config.setGetGeneratedKeys(false);
-        Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file, config.toProperties());
+        Connection connection = open(file, config);
         try (Statement statement = connection.createStatement()) {
             if (readOnly) {
                 statement.execute("PRAGMA query_only = true");

@@ -1,5 +1,6 @@
 package dev.regente.sales.database;
 
+import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
@@ -11,7 +12,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -84,6 +84,18 @@ public final class SalesDatabase implements SalesDataReader {
     private SalesDatabase(Path file, String node) {
         this.file = file;
         this.node = node;
+    }
+
+    /**
+     * Loads SQLite ahead of time, so that a temporary database can be opened even if only the node's data directory
+     * allows that. A failure is left for the opening of the real database to report.
+     */
+    public static void tryLoadLibrary(Path data) {
+        try {
+            DatabaseFile.loadLibrary(data);
+        } catch (SQLException e) {
+            return;
+        }
     }
 
     private void open() throws SQLException {
@@ -314,7 +326,7 @@ public final class SalesDatabase implements SalesDataReader {
                         true);
             }
             Files.deleteIfExists(wal);
-            Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.replace(copy, file);
             open();
             logins = new ConcurrentHashMap<>();
             return true;

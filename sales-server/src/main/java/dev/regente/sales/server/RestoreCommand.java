@@ -1,5 +1,6 @@
 package dev.regente.sales.server;
 
+import dev.regente.election.files.AtomicFiles;
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.PrivateFiles;
@@ -7,7 +8,6 @@ import dev.regente.sales.replica.Position;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -93,7 +93,7 @@ final class RestoreCommand extends DataFileCommand {
             members.writeRestoredFile(data);
             Position end = DatabaseCopier.assignToNode(part, "n" + id);
             PrivateFiles.copyOwnerFromParent(part);
-            Files.move(part, data.resolve("sales.db"), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.replace(part, data.resolve("sales.db"));
             return printResult("Restored node " + id + " up to log entry " + end.index()
                     + (members.peers().isEmpty()
                             ? ""

@@ -131,6 +131,7 @@ public final class SalesNode implements AutoCloseable {
             LOG.info(
                     "Node {} is warming up the JVM for a few seconds, so that its first failover is fast",
                     election.config().self().number());
+            SalesDatabase.tryLoadLibrary(settings.data);
             ServerWarmUp.warmUpJvm(settings.zone);
         }
         LOG.info(

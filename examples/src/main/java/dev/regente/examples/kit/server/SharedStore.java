@@ -1,9 +1,12 @@
 package dev.regente.examples.kit.server;
 
 import dev.regente.election.fencing.JdbcGuard;
+import dev.regente.election.files.NativeLibrary;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Set;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -11,12 +14,15 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
 import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteJDBCLoader;
 
 /**
  * The database that all nodes share: a SQLite file for nodes on one machine, or PostgreSQL. Every write is fenced:
  * {@link JdbcGuard} checks the writer's fencing token in the same transaction. Thread-safe.
  */
 public final class SharedStore implements AutoCloseable {
+    private static final NativeLibrary SQLITE = new NativeLibrary("org.sqlite.tmpdir", SQLiteJDBCLoader::initialize);
+
     private static final int WAIT_MILLIS = 3000;
     private static final int TRANSACTION_MILLIS = 10_000;
 
@@ -49,7 +55,13 @@ public final class SharedStore implements AutoCloseable {
         openConnection = database.getConnection();
     }
 
-    private static DataSource createSqliteSource(String location) {
+    private static DataSource createSqliteSource(String location) throws SQLException {
+        Path file = Path.of(location).toAbsolutePath();
+        try {
+            SQLITE.load(file.getParent());
+        } catch (IOException e) {
+            throw new SQLException(e.getMessage(), e.getCause());
+        }
         SQLiteConfig config = new SQLiteConfig();
         // With a write-ahead log, reads never wait for writes.
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);
@@ -57,8 +69,21 @@ public final class SharedStore implements AutoCloseable {
         config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
         config.setTransactionMode(SQLiteConfig.TransactionMode.IMMEDIATE);
         config.setBusyTimeout(WAIT_MILLIS);
-        SQLiteDataSource source = new SQLiteDataSource(config);
-        source.setUrl("jdbc:sqlite:" + Path.of(location).toAbsolutePath());
+        SQLiteDataSource source = new SQLiteDataSource(config) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                Connection connection = super.getConnection();
+                try (Statement statement = connection.createStatement()) {
+                    // On macOS, an ordinary fsync leaves the data in the drive's cache.
+                    statement.execute("PRAGMA fullfsync = ON");
+                    return connection;
+                } catch (SQLException e) {
+                    connection.close();
+                    throw e;
+                }
+            }
+        };
+        source.setUrl("jdbc:sqlite:" + file);
         return source;
     }
 
