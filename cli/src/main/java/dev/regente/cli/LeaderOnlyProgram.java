@@ -2,20 +2,16 @@ package dev.regente.cli;
 
 import dev.regente.election.Lead;
 import dev.regente.election.loop.ThreadUtils;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Runs the user's program for the command {@code regente run}, but only while this node is the leader. The program must
@@ -44,6 +40,16 @@ final class LeaderOnlyProgram {
         Duration get() throws InterruptedException;
     }
 
+    /**
+     * A jump of the wall clock that has ended the leadership.
+     *
+     * @param leaseEndNanos until when the node keeps the others from leading
+     * @param stopped tells the election that the program has stopped
+     */
+    private record ClockJump(Duration size, long leaseEndNanos, CompletableFuture<Void> stopped) {}
+
+    private final AtomicReference<ClockJump> clockJump = new AtomicReference<>();
+    private final String name;
     private final List<String> command;
     private final Map<String, String> environment;
     private final Duration grace;
@@ -55,17 +61,21 @@ final class LeaderOnlyProgram {
     /**
      * Creates a runner for a program, without starting the program.
      *
+     * @param name how the log calls the program
+     * @param command the words for {@link ProcessBuilder}
      * @param environment additional environment variables for the program, which also inherits the environment of this
      *     process
      * @param grace the time between SIGTERM and SIGKILL
      * @param log receives a message each time the program starts or stops; it must not block
      */
     LeaderOnlyProgram(
+            String name,
             List<String> command,
             Map<String, String> environment,
             Duration grace,
             ProgramProcesses.Tools tools,
             Consumer<String> log) {
+        this.name = name;
         this.command = List.copyOf(command);
         this.environment = new HashMap<>(environment);
         this.grace = grace;
@@ -104,33 +114,60 @@ final class LeaderOnlyProgram {
         variables.put("REGENTE_TOKEN", Long.toString(lead.token()));
         try (ProgramProcesses program = new ProgramProcesses(command, variables, tools)) {
             Process main = program.mainProcess();
-            log.accept("this node leads, with token " + lead.token() + ": started " + command.get(0) + ", process "
-                    + main.pid());
+            log.accept("this node leads, with token " + lead.token() + ": started " + name + ", process " + main.pid());
             while (mayRun(lead)) {
                 if (main.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-                    log.accept(command.get(0) + " ended with status " + main.exitValue());
+                    log.accept(name + " ended with status " + main.exitValue());
                     stopProgram(program, leaseLeft);
                     return OptionalInt.of(main.exitValue());
                 }
             }
-            String why = closed
-                    ? "this node is shutting down"
-                    : transferWanted ? "leadership is being transferred" : "the lease is about to expire";
-            log.accept(why + ": stopping " + command.get(0));
+            log.accept(describeWhyItStops() + ": stopping " + name);
             stopProgram(program, leaseLeft);
             return OptionalInt.empty();
         }
+    }
+
+    private String describeWhyItStops() {
+        ClockJump jump = clockJump.get();
+        if (closed) {
+            return "this node is shutting down";
+        } else if (jump != null) {
+            return "the wall clock jumped ahead by " + jump.size().toMillis() + " ms, which ends the leadership";
+        }
+        return transferWanted ? "leadership is being transferred" : "the lease is about to expire";
+    }
+
+    /** Implements {@link dev.regente.election.ClockJumpHandler}. The answer comes with {@link #releaseLease}. */
+    CompletableFuture<Void> onClockJump(Duration size, Duration leaseLeft) {
+        ClockJump jump = new ClockJump(size, System.nanoTime() + leaseLeft.toNanos(), new CompletableFuture<>());
+        clockJump.set(jump);
+        return jump.stopped();
+    }
+
+    /** Gives up what a clock jump has left of the lease, because the program has stopped or the lease is lost. */
+    void releaseLease() {
+        ClockJump jump = clockJump.getAndSet(null);
+        if (jump != null) {
+            jump.stopped().complete(null);
+        }
+    }
+
+    private boolean hasTimeToStop(RemainingLease leaseLeft) throws InterruptedException {
+        Duration left = leaseLeft.get();
+        ClockJump jump = clockJump.get();
+        return (jump == null ? left.toNanos() : jump.leaseEndNanos() - System.nanoTime()) > MARGIN.toNanos();
     }
 
     private void stopProgram(ProgramProcesses program, RemainingLease leaseLeft) throws InterruptedException {
         CompletableFuture<Void> ended = program.terminate();
         long end = System.nanoTime() + grace.toNanos();
         // Check the lease on every iteration, because it may be shortened or renewed during the wait.
-        while (!ended.isDone() && System.nanoTime() - end < 0 && leaseLeft.get().compareTo(MARGIN) > 0) {
+        while (!ended.isDone() && System.nanoTime() - end < 0 && hasTimeToStop(leaseLeft)) {
             ThreadUtils.await(ended, POLL_MILLIS);
         }
         if (!program.listKnownRunningProcesses().isEmpty()) {
-            log.accept(command.get(0) + " did not end in time after SIGTERM, so it was killed with SIGKILL");
+            log.accept(name + " did not end in time after SIGTERM, so it was killed with SIGKILL");
         }
         program.kill();
         if (!ThreadUtils.await(ended, KILL_MILLIS)
@@ -163,20 +200,5 @@ final class LeaderOnlyProgram {
 
     boolean isTransferWanted() {
         return transferWanted;
-    }
-
-    /** Finds a program by its path, or by its name in {@code PATH}. */
-    static Optional<Path> findExecutable(String program) {
-        if (program.indexOf('/') >= 0 || program.indexOf('\\') >= 0) {
-            return Optional.of(Path.of(program)).filter(Files::isExecutable).filter(Files::isRegularFile);
-        }
-        List<String> endings = System.getProperty("os.name").startsWith("Windows")
-                ? List.of("", ".exe", ".cmd", ".bat", ".com")
-                : List.of("");
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .filter(directory -> !directory.isEmpty())
-                .flatMap(directory -> endings.stream().map(ending -> Path.of(directory, program + ending)))
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst();
     }
 }

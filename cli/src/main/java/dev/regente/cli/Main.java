@@ -120,7 +120,7 @@ public final class Main {
         }
         int status;
         try {
-            status = runCommand(args, System.out, System.err);
+            status = runCommand(readTypedArguments(args), System.out, System.err);
         } catch (RuntimeException | Error e) {
             // Errors such as a missing class get their own exit code. If they were not caught, the JVM would exit with
             // status 1, which commands use for ordinary failures.
@@ -129,6 +129,14 @@ public final class Main {
         }
         System.out.flush();
         System.exit(status);
+    }
+
+    /** Returns the arguments, which {@code regente.cmd} passes in a variable for the command {@code run}. */
+    private static String[] readTypedArguments(String[] args) {
+        String typed = System.getenv(WindowsCommandLine.ARGUMENTS);
+        return typed != null && List.of(args).equals(List.of("run"))
+                ? WindowsCommandLine.split(typed).toArray(String[]::new)
+                : args;
     }
 
     /**

@@ -90,6 +90,8 @@ final class ProgramProcesses implements AutoCloseable {
      */
     ProgramProcesses(List<String> command, Map<String, String> environment, Tools tools) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(tools.prlimit() ? wrapWithFileLockLimit(marker, command) : command);
+        builder.environment().remove(WindowsCommandLine.ARGUMENTS);
+        builder.environment().remove(WindowsCommandLine.JAVA);
         builder.environment().putAll(environment);
         builder.environment().put(VARIABLE, Long.toString(marker));
         hasShell = tools.shell();

@@ -108,12 +108,10 @@ public final class RunCommand implements Callable<Integer> {
             throw new IllegalArgumentException("the program must end before the lease does: --grace " + grace.toMillis()
                     + "ms needs a --lease of " + needed.toMillis() + "ms or more");
         }
-        if (LeaderOnlyProgram.findExecutable(program.get(0)).isEmpty()) {
-            throw new IllegalArgumentException("there is no program " + program.get(0) + " on this machine");
-        }
+        List<String> command = ProgramCommand.resolve(program);
         ProgramProcesses.Tools tools = ProgramProcesses.Tools.detect();
         LeaderOnlyProgram runner = new LeaderOnlyProgram(
-                program, Map.of("REGENTE_CLUSTER", node.cluster), grace, tools, this::printQueued);
+                program.get(0), command, Map.of("REGENTE_CLUSTER", node.cluster), grace, tools, this::printQueued);
         Semaphore elected = new Semaphore(0);
         Election election;
         try {
@@ -123,6 +121,8 @@ public final class RunCommand implements Callable<Integer> {
                     .safety(Safety.LEASED)
                     .preemption(Preemption.sticky())
                     .onElected(lead -> elected.release())
+                    .onClockJump(runner::onClockJump)
+                    .onRevoked((lead, reason) -> runner.releaseLease())
                     .listener(event -> {
                         if (event.kind() == ElectionEvent.Kind.HALTED) {
                             haltReason = event.reason();
@@ -176,6 +176,7 @@ public final class RunCommand implements Callable<Integer> {
     private int runWhileLeading(Election election, Semaphore elected, LeaderOnlyProgram runner)
             throws IOException, InterruptedException {
         while (!runner.isClosed()) {
+            runner.releaseLease();
             if (runner.isTransferWanted()) {
                 // The program has stopped, so the transfer can go ahead. If no other node takes over, the program
                 // restarts on this node.

@@ -17,6 +17,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.regente.election.files.AtomicFiles;
+import dev.regente.election.files.NativeLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +40,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * explorer.
  */
 class ArchitectureTest {
+    /** These deal with operating systems and not with elections, so the servers need no copies of their own. */
+    private static final DescribedPredicate<JavaClass> FILE_TOOLS =
+            JavaClass.Predicates.belongToAnyOf(AtomicFiles.class, NativeLibrary.class);
 
     /** Packages whose code must not use clocks, random numbers or the machine. */
     private static final String[] PURE = {
@@ -178,6 +183,7 @@ class ArchitectureTest {
                 "NamedMajorityDriver",
                 "MajorityDriver",
                 "ElectionDriver",
+                "ClockJumpGrace",
                 "NetworkSettings",
                 "ElectionState",
                 "Callbacks",
@@ -329,7 +335,8 @@ class ArchitectureTest {
                                 "dev.regente.election.observe",
                                 "dev.regente.election.picocli",
                                 "dev.regente.election.tls",
-                                "dev.regente.election.kernel"))))
+                                "dev.regente.election.kernel")))
+                        .and(DescribedPredicate.not(FILE_TOOLS)))
                 .allowEmptyShould(true)
                 .check(main);
     }
@@ -349,7 +356,8 @@ class ArchitectureTest {
                                 "dev.regente.election.picocli",
                                 "dev.regente.election.tls",
                                 "dev.regente.kit", // starts their processes
-                                "dev.regente.election.kernel"))))
+                                "dev.regente.election.kernel")))
+                        .and(DescribedPredicate.not(FILE_TOOLS)))
                 .check(main);
         slices().matching("dev.regente.examples.(atm|mail|clinic)..")
                 .should()

@@ -43,6 +43,7 @@ class LeaderOnlyProgramIT {
 
     private LeaderOnlyProgram shell(String script, ProgramProcesses.Tools tools) {
         return new LeaderOnlyProgram(
+                "sh",
                 List.of("sh", "-c", script),
                 Map.of("DIR", directory.toString(), "REGENTE_NODE", "3"),
                 grace,
@@ -200,11 +201,11 @@ class LeaderOnlyProgramIT {
     @Test
     void programIsFoundByNameOrPath() throws Exception {
         Path file = Files.createFile(directory.resolve("job"));
-        assertThat(LeaderOnlyProgram.findExecutable(file.toString())).isEmpty();
+        assertThat(ProgramCommand.findExecutable(file.toString())).isEmpty();
         assertThat(file.toFile().setExecutable(true)).isTrue();
-        assertThat(LeaderOnlyProgram.findExecutable(file.toString())).contains(file);
-        assertThat(LeaderOnlyProgram.findExecutable("sh")).isPresent();
-        assertThat(LeaderOnlyProgram.findExecutable("no-such-program")).isEmpty();
-        assertThat(LeaderOnlyProgram.findExecutable(directory.toString())).isEmpty();
+        assertThat(ProgramCommand.findExecutable(file.toString())).contains(file);
+        assertThat(ProgramCommand.findExecutable("sh")).isPresent();
+        assertThat(ProgramCommand.findExecutable("no-such-program")).isEmpty();
+        assertThat(ProgramCommand.findExecutable(directory.toString())).isEmpty();
     }
 }

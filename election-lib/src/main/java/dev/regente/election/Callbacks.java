@@ -33,6 +33,9 @@ final class Callbacks {
     Consumer<Leadership> leaderChanged = leadership -> {};
     Consumer<ElectionEvent> listener = event -> {};
     CompositeMetrics metrics = CompositeMetrics.NONE;
+    /** Null if the lease is released at once after a jump of the wall clock. */
+    @Nullable
+    ClockJumpHandler clockJump;
     /** The application's eligibility check; null if there is none. */
     EligibilityWatch.@Nullable Check check;
     /**
@@ -89,6 +92,7 @@ final class Callbacks {
         copy.leaderChanged = leaderChanged;
         copy.listener = listener;
         copy.metrics = metrics;
+        copy.clockJump = clockJump;
         copy.check = check;
         copy.backOff = backOff;
         copy.trace = trace;

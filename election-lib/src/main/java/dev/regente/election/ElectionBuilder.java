@@ -439,6 +439,18 @@ public final class ElectionBuilder {
         return this;
     }
 
+    /**
+     * Lets work that takes time to stop use the rest of the lease after a jump of the wall clock. A jump may be a
+     * suspension of the machine, so it ends a leadership at {@link Safety#LEASED}, and by default another node takes
+     * over at once. With a handler the {@link Lead} still becomes invalid at once, but this node releases its lease, and
+     * calls {@link #onRevoked}, only when the work has stopped or the lease is over.
+     */
+    public ElectionBuilder onClockJump(ClockJumpHandler handler) {
+        singleElectionMethods.add("onClockJump");
+        callbacks.clockJump = Objects.requireNonNull(handler, "onClockJump");
+        return this;
+    }
+
     /** Sets the function to call on the callback thread when the known leader changes. */
     public ElectionBuilder onLeaderChanged(Consumer<Leadership> callback) {
         singleElectionMethods.add("onLeaderChanged");

@@ -78,6 +78,7 @@ class ElectionDriver implements KernelSetup.Listener {
     private KernelHost<ElectionMessage> host;
     private EligibilityCombiner objections;
     private Runnable onLeaderChanged;
+    private ClockJumpGrace clockJumps;
 
     /**
      * Creates the driver of a kernel that has not started.
@@ -138,6 +139,10 @@ class ElectionDriver implements KernelSetup.Listener {
         this.loop = loop;
         this.host = host;
         this.onLeaderChanged = onLeaderChanged;
+        clockJumps = new ClockJumpGrace(
+                config.safety() == Safety.LEASED ? callbacks.clockJump : null,
+                loop::runOnLoop,
+                nanos -> ask(new ElectionAsk.ClockGap(nanos)));
         objections = new EligibilityCombiner(checks, state::isLeading, this::ask);
         if (previous != null) {
             objections.inheritRequestFrom(previous.objections);
@@ -262,7 +267,9 @@ class ElectionDriver implements KernelSetup.Listener {
     @Override
     public void onNotice(Notice notice, long nanos) {
         if (notice instanceof ElectionNotice.LeadUntil it) {
-            if (!state.beginOrExtendLeadership(it.token(), it.untilNanos()) && it.untilNanos() - nanos > 0) {
+            if (!clockJumps.isWaiting()
+                    && !state.beginOrExtendLeadership(it.token(), it.untilNanos())
+                    && it.untilNanos() - nanos > 0) {
                 ask(new ElectionAsk.Expired(it.token()));
             }
             return;
@@ -304,7 +311,7 @@ class ElectionDriver implements KernelSetup.Listener {
 
     @Override
     public void onClockStopped(long nanos) {
-        ask(new ElectionAsk.ClockGap(nanos));
+        clockJumps.onJump(nanos, state.findValidLead());
     }
 
     /** Returns the members with their addresses. Thread-safe. */
