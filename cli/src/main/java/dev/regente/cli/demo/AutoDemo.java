@@ -85,7 +85,7 @@ final class AutoDemo {
         // Wait until all nodes report the same totals. The followers learn only from the next heartbeat that the last
         // sales are committed.
         watch.pollUntil(seen -> areReplicasEqual(copies), pace.catchUpTimeout());
-        SalesCheckResult verdict = SalesCheckResult.checkAllNodes(ledger, before, nodes.nodeIds(), copies);
+        SalesCheckResult verdict = SalesCheckResult.checkAllNodes(ledger, before, nodes.nodeIds(), copies, progress);
         return DemoReport.of(
                 settings, start, script.kills, script.returns, watch.observedLeaders(), ledger, verdict, problems);
     }

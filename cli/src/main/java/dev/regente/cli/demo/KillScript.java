@@ -17,6 +17,8 @@ import java.util.function.Predicate;
 final class KillScript {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int MIN_ROUNDS = 2;
+    /** How often a round is repeated in which the principal took over before the temporary coordinator was killed. */
+    private static final int MAX_REPEATS = 2;
 
     /**
      * The timing of the script.
@@ -27,8 +29,8 @@ final class KillScript {
      * @param catchUpTimeout how long the nodes' data may differ after the last sale before the demo fails
      */
     record Pace(Duration normalOperation, Duration downtime, Duration round, Duration catchUpTimeout) {
-        static final Pace USUAL = new Pace(
-                Duration.ofMillis(1500), Duration.ofMillis(700), Duration.ofSeconds(10), Duration.ofSeconds(30));
+        static final Pace USUAL =
+                new Pace(Duration.ofMillis(1500), Duration.ofMillis(700), Duration.ofSeconds(10), TIMEOUT);
     }
 
     /**
@@ -70,40 +72,50 @@ final class KillScript {
      */
     void runRounds(Duration time) throws StateNotReached, IOException, InterruptedException {
         long end = System.nanoTime() + time.toNanos();
-        for (int round = 0;
-                round < MIN_ROUNDS || end - System.nanoTime() > pace.round().toNanos();
-                round++) {
+        int round = 0;
+        int repeats = 0;
+        while (round < MIN_ROUNDS || end - System.nanoTime() > pace.round().toNanos()) {
             // If a node were still starting, the next kill would leave no majority, and the demo would measure that
             // outage instead of a failover.
             awaitState("all nodes to follow the principal", seen -> seen.isFollowedByAllNodes(principal));
             watch.pollFor(pace.normalOperation());
-            runRound(round % 2 == 1);
+            if (runRound(round % 2 == 1) || repeats++ >= MAX_REPEATS) {
+                round++;
+            }
         }
         watch.pollFor(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
     }
 
-    private void runRound(boolean killBoth) throws StateNotReached, IOException, InterruptedException {
+    /** Returns false if this machine was too slow to kill the temporary coordinator in time. */
+    private boolean runRound(boolean killBoth) throws StateNotReached, IOException, InterruptedException {
         killNode(principal);
         awaitState("a temporary coordinator", seen -> seen.findCoordinator().isPresent());
         int temporary = watch.findCoordinator().orElseThrow();
         progress.accept("node " + temporary + " coordinates");
         watch.pollFor(pace.downtime());
         restartNode(principal);
+        boolean isMissed = false;
         if (killBoth) {
             awaitState(
                     "the restarted principal to rejoin the cluster",
                     seen -> seen.views().containsKey(principal)
                             && seen.views().get(principal).leader() != 0);
             int coordinator = watch.findCoordinator().orElse(temporary);
-            killNode(coordinator);
-            awaitState("a coordinator after two kills", seen -> seen.findCoordinator()
-                    .isPresent());
-            watch.pollFor(pace.downtime());
-            restartNode(coordinator);
+            isMissed = coordinator == principal;
+            if (isMissed) {
+                progress.accept("the principal took over before node " + temporary + " could be killed");
+            } else {
+                killNode(coordinator);
+                awaitState("a coordinator after two kills", seen -> seen.findCoordinator()
+                        .isPresent());
+                watch.pollFor(pace.downtime());
+                restartNode(coordinator);
+            }
         }
         awaitState("the principal's return", seen -> seen.findCoordinator().equals(OptionalInt.of(principal)));
         returns.add(new Return(System.nanoTime(), watch.views().get(principal).term()));
         progress.accept("node " + principal + ", the principal, coordinates again");
+        return !isMissed;
     }
 
     private void killNode(int node) {

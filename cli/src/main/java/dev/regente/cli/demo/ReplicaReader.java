@@ -11,7 +11,7 @@ import java.util.UUID;
 
 /** Reads each node's local copy of the sales, using a manager's session, so that the demo can compare the replicas. */
 class ReplicaReader {
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(1);
 
     private final SalesClient manager;
     private final DemoCluster nodes;

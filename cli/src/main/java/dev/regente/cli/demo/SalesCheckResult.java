@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * The result of the demo's final check that every node has every acknowledged sale exactly once, with the right amount.
@@ -21,14 +22,20 @@ import java.util.UUID;
  */
 record SalesCheckResult(int lost, long doubled, List<String> faults) {
     private static final int MAX_FAULTS = 20;
+    private static final long PROGRESS_NANOS = 3_000_000_000L;
 
     /**
      * Checks every node against the ledger of sales that the clients sent.
      *
      * @param before the totals of each seller before the first sale, equal on all nodes
+     * @param progress receives a line for each node, and one every few seconds
      */
     static SalesCheckResult checkAllNodes(
-            SaleLedger ledger, Map<String, ReplicaReader.Totals> before, List<Integer> nodes, ReplicaReader copies)
+            SaleLedger ledger,
+            Map<String, ReplicaReader.Totals> before,
+            List<Integer> nodes,
+            ReplicaReader copies,
+            Consumer<String> progress)
             throws InterruptedException {
         List<String> faults = new ArrayList<>();
         ledger.unresolved().forEach(id -> faults.add("sale " + id + ": no server confirmed whether it was recorded"));
@@ -42,11 +49,7 @@ record SalesCheckResult(int lost, long doubled, List<String> faults) {
         long doubled = 0;
         for (int node : nodes) {
             try {
-                for (SaleLedger.Acknowledged sale : ledger.acknowledged()) {
-                    if (!checkSale(node, sale, copies, faults)) {
-                        lost.add(sale.id());
-                    }
-                }
+                lost.addAll(findMissingSales(node, ledger.acknowledged(), copies, faults, progress));
                 long surplus = 0;
                 for (Map.Entry<String, ReplicaReader.Totals> seller : expected.entrySet()) {
                     surplus += checkTotals(node, seller.getKey(), seller.getValue(), copies, faults);
@@ -62,6 +65,29 @@ record SalesCheckResult(int lost, long doubled, List<String> faults) {
             faults.add(more);
         }
         return new SalesCheckResult(lost.size(), doubled, List.copyOf(faults));
+    }
+
+    private static List<UUID> findMissingSales(
+            int node,
+            List<SaleLedger.Acknowledged> sales,
+            ReplicaReader copies,
+            List<String> faults,
+            Consumer<String> progress)
+            throws IOException, InterruptedException {
+        List<UUID> missing = new ArrayList<>();
+        long reported = System.nanoTime();
+        int checked = 0;
+        for (SaleLedger.Acknowledged sale : sales) {
+            if (!checkSale(node, sale, copies, faults)) {
+                missing.add(sale.id());
+            }
+            checked++;
+            if (checked == sales.size() || System.nanoTime() - reported > PROGRESS_NANOS) {
+                progress.accept("  node " + node + ": checked " + checked + " of " + sales.size());
+                reported = System.nanoTime();
+            }
+        }
+        return missing;
     }
 
     /**

@@ -46,7 +46,24 @@ class AutoDemoIT {
             assertThat(json.path("sales").path("lost").asInt()).isZero();
             assertThat(json.path("logins").asInt()).isEqualTo(5).isEqualTo(cluster.logins());
             assertThat(String.join("\n", output))
-                    .contains("kill -9: node 3", "Every acknowledged sale is on every node");
+                    .contains("kill -9: node 3", "  node 2: checked ", "Every acknowledged sale is on every node");
+        }
+    }
+
+    @Test
+    void missedTemporaryCoordinatorIsTriedAgainAndIsNoFailure() throws Exception {
+        try (FakeCluster cluster = new FakeCluster(false)) {
+            cluster.takeOverAtOnce();
+            DemoReport report = runDemo(cluster);
+
+            assertThat(report.failures()).isEmpty();
+            assertThat(report.kills())
+                    .extracting(DemoReport.Kill::role)
+                    .hasSize(4)
+                    .containsOnly("principal");
+            assertThat(report.toText())
+                    .contains("Note: this machine was too busy")
+                    .doesNotContain("FAILED");
         }
     }
 

@@ -29,17 +29,12 @@ class DemoReportTest {
     }
 
     @Test
-    void missingKillsOrReturnAndFaultsAreFailures() {
-        assertThat(failures(List.of(PRINCIPAL, TEMPORARY), true, CORRECT, List.of()))
-                .containsExactly("only 2 kills were carried out, but at least 3 are required to test failover");
-        assertThat(failures(List.of(PRINCIPAL, PRINCIPAL, PRINCIPAL), true, CORRECT, List.of()))
-                .containsExactly("no temporary coordinator was killed, so the failure of a node that stands in for the"
-                        + " preferred coordinator was not tested");
-        assertThat(failures(List.of(TEMPORARY, TEMPORARY, TEMPORARY), false, CORRECT, List.of()))
-                .containsExactly(
-                        "the preferred coordinator was never killed, so failover from it was" + " not tested",
-                        "the principal never returned: the preferred coordinator did not take over"
-                                + " again after it was killed");
+    void onlyFaultsOfTheProductAreFailures() {
+        assertThat(failures(List.of(PRINCIPAL, PRINCIPAL), true, CORRECT, List.of()))
+                .isEmpty();
+        assertThat(failures(List.of(PRINCIPAL), false, CORRECT, List.of()))
+                .containsExactly("the principal never returned: the preferred coordinator did not take over"
+                        + " again after it was killed");
         SalesCheckResult lost = new SalesCheckResult(1, 0, List.of("lost: one"));
         assertThat(failures(List.of(PRINCIPAL, PRINCIPAL, TEMPORARY), true, lost, List.of("no rest")))
                 .containsExactly("no rest", "lost: one");

@@ -37,6 +37,10 @@ final class FakeCluster implements DemoCluster, AutoCloseable {
     private final Map<String, Sold> sales = new TreeMap<>();
     private final List<Sold> counted = new ArrayList<>();
     private final ExecutorService requests = Executors.newCachedThreadPool();
+    private long takeoverNanos = 300_000_000;
+    /** A started node takes over from a running leader only after it was polled, however busy the machine is. */
+    private final Set<Integer> unseen = new TreeSet<>();
+
     private long electAtNanos;
     private int leader;
     private long term;
@@ -80,7 +84,8 @@ final class FakeCluster implements DemoCluster, AutoCloseable {
         server.setExecutor(requests);
         server.start();
         servers.put(id, server);
-        electAtNanos = System.nanoTime() + 300_000_000;
+        unseen.add(id);
+        electAtNanos = System.nanoTime() + takeoverNanos;
     }
 
     @Override
@@ -102,10 +107,15 @@ final class FakeCluster implements DemoCluster, AutoCloseable {
             return;
         }
         int best = servers.keySet().stream().mapToInt(id -> id).max().orElse(0);
-        if (best != leader) {
+        if (best != leader && (leader == 0 || takeoverNanos == 0 || !unseen.contains(best))) {
             leader = best;
             term++;
         }
+    }
+
+    /** Makes a restarted principal take over before anybody can see it as a follower. */
+    synchronized void takeOverAtOnce() {
+        takeoverNanos = 0;
     }
 
     synchronized int logins() {
@@ -133,6 +143,7 @@ final class FakeCluster implements DemoCluster, AutoCloseable {
             throws IOException {
         electIfDue();
         if (path.equals("/api/cluster")) {
+            unseen.remove(id);
             return new Answer(200, cluster(id));
         }
         if (query.contains("stale=true")) {

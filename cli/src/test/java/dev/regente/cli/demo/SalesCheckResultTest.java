@@ -59,7 +59,7 @@ class SalesCheckResultTest {
     }
 
     private SalesCheckResult verdict() throws InterruptedException {
-        return SalesCheckResult.checkAllNodes(ledger, BEFORE, NODES, copies);
+        return SalesCheckResult.checkAllNodes(ledger, BEFORE, NODES, copies, line -> {});
     }
 
     @Test
@@ -124,13 +124,15 @@ class SalesCheckResultTest {
 
         SaleLedger other = new SaleLedger();
         other.addRefused(UUID.randomUUID(), "the session has ended");
-        assertThat(SalesCheckResult.checkAllNodes(other, BEFORE, NODES, copies).faults())
+        assertThat(SalesCheckResult.checkAllNodes(other, BEFORE, NODES, copies, line -> {})
+                        .faults())
                 .hasSize(1);
 
         SaleLedger third = new SaleLedger();
         third.addAcknowledged(new SaleLedger.Acknowledged(UUID.randomUUID(), ANA, 1, 0, 1, false, "a"));
         copies.silentNode = 2;
-        assertThat(SalesCheckResult.checkAllNodes(third, BEFORE, NODES, copies).faults())
+        assertThat(SalesCheckResult.checkAllNodes(third, BEFORE, NODES, copies, line -> {})
+                        .faults())
                 .contains("node 2 could not be checked: no answer");
     }
 }
