@@ -31,6 +31,8 @@ import javax.tools.ToolProvider;
 /** Compiles a student's Java files in memory, so that a submission cannot cause a file to be written anywhere. */
 public final class ClassCompiler {
     private static final int MAX_ERRORS = 10;
+    /** The newest release of Java whose class files the bundled ASM reads, with which solutions are checked. */
+    private static final int NEWEST_RELEASE = 27;
 
     private ClassCompiler() {}
 
@@ -109,7 +111,7 @@ public final class ClassCompiler {
                                     errors.add(formatDiagnostic(found, texts));
                                 }
                             },
-                            List.of("-proc:none", "-nowarn", "-g", "-implicit:none", "-cp", buildClassPath()),
+                            buildOptions(Runtime.version().feature()),
                             null,
                             files)
                     .call();
@@ -125,6 +127,16 @@ public final class ClassCompiler {
             throw new UnusableSubmissionException(
                     texts.format("not-compiled") + "\n" + PlainText.truncate(String.valueOf(e)));
         }
+    }
+
+    /** Returns the options for the compiler of the given JDK. */
+    static List<String> buildOptions(int jdk) {
+        List<String> options =
+                new ArrayList<>(List.of("-proc:none", "-nowarn", "-g", "-implicit:none", "-cp", buildClassPath()));
+        if (jdk > NEWEST_RELEASE) {
+            options.addAll(List.of("--release", Integer.toString(NEWEST_RELEASE)));
+        }
+        return options;
     }
 
     private static String formatDiagnostic(Diagnostic<? extends JavaFileObject> found, LocalizedTexts texts) {
