@@ -3,7 +3,7 @@ rem Starts Regente. In a checkout it builds it on first use and after a new comm
 rem
 rem   JAVA_HOME          the JDK to use (17 or later); without it, the java on the PATH
 rem   REGENTE_JAVA_OPTS  more options for the JVM, after ours
-rem   REGENTE_CLASSPATH  more classes for "sim", of kernels that a scenario names by class
+rem   REGENTE_CLASSPATH  more classes: kernels that a scenario of "sim" names, or a JDBC driver for "node" and "run"
 rem   REGENTE_PRINT      when set, prints the JVM's command line, one word a line, in place of running it
 rem
 rem A path may contain parentheses, exclamation marks and ampersands. So a variable with a path is always in quotes, and there is no
@@ -45,7 +45,8 @@ goto fail
 
 set "version="
 for %%j in ("%java%") do set "release=%%~dpj..\release"
-if exist "%release%" for /f "usebackq tokens=1,2 delims==" %%a in ("%release%") do if "%%a"=="JAVA_VERSION" set "version=%%~b"
+if exist "%release%" for /f "usebackq tokens=1,2 delims==" %%a in ("%release%") do if "%%a"=="JAVA_VERSION" set "version=%%b"
+if defined version set "version=%version:"=%"
 if defined version goto known
 rem not every java has that file beside it; its answer goes through a file, because for would cut this command at a parenthesis
 set "answer=%TEMP%\regente-%RANDOM%.txt"
@@ -81,7 +82,8 @@ if "%from%"=="%commit%" goto built
 echo regente: building Regente, only on first use and after a new commit; "%state%\build.log" shows the progress>&2
 call :maven cli
 if errorlevel 1 goto fail
-del /q "%state%\*.jsa" 2>nul
+rem Java makes them read-only
+del /f /q "%state%\*.jsa" 2>nul
 :stamp
 >"%state%\commit" echo %commit%
 :built
@@ -108,11 +110,13 @@ rem the young generation of a server is no larger than it has to be: the less th
 if "%~1"=="server" set "flags=-Xmn80m -Xmx256m"
 if "%~1"=="bench" set "flags=-Xmx256m"
 if "%~1"=="node" goto node
+if "%~1"=="run" goto node
 if "%~1"=="sim" goto sim
 goto archive
 :node
 set "kind=node"
 set flags="-XX:TieredStopAtLevel=1" -Xms8m -Xmn2m -Xmx32m -Xss512k "-XX:ReservedCodeCacheSize=8m" "-XX:MaxMetaspaceSize=48m"
+if defined REGENTE_CLASSPATH set "more=;%REGENTE_CLASSPATH%"
 goto archive
 :sim
 set "kind=sim"
@@ -149,7 +153,15 @@ exit /b 0
 
 :begin
 if defined clicked goto clicked
+if "%~1"=="run" goto typed
 endlocal & "%java%" %common% %flags% "-Dregente.launcher=%home%\regente.cmd" %REGENTE_JAVA_OPTS% -cp "%jars%%more%" dev.regente.cli.Main %*
+exit /b %ERRORLEVEL%
+
+rem java.exe would replace a pattern such as *.yaml with the names of files, so these arguments are passed in a variable
+:typed
+endlocal & setlocal DisableDelayedExpansion & set REGENTE_STARTS="%java%" %common% %flags% "-Dregente.launcher=%home%\regente.cmd" %REGENTE_JAVA_OPTS% -cp "%jars%%more%"
+set REGENTE_TYPED=%*
+%REGENTE_STARTS% dev.regente.cli.Main run
 exit /b %ERRORLEVEL%
 
 :clicked
@@ -177,7 +189,7 @@ if not defined maven (
     exit /b 2
 )
 pushd "%home%"
-call "%maven%" -B -T1C -Dstyle.color=never -pl %1 -am -Dregente.lean -Dmaven.test.skip=true -Dspotless.check.skip=true -Dcompiler.checks=-XDunchecked package >"%state%\build.log" 2>&1
+call "%maven%" -B -T1C -Dstyle.color=never -pl %1 -am -Parchives -Dregente.lean -Dmaven.test.skip=true package >"%state%\build.log" 2>&1
 set "status=%ERRORLEVEL%"
 popd
 if "%status%"=="0" exit /b 0

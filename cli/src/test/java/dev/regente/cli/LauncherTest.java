@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.support.Programs;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,13 +19,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launch scripts in a checkout without code: the command that they would run, and their error messages. */
+@Tag("locale")
 class LauncherTest {
+    /** Without a locale, Java cannot name a file with an accent. */
+    private static final String ACCENT =
+            Charset.forName(System.getProperty("sun.jnu.encoding")).newEncoder().canEncode('é') ? "é" : "e";
+
     @TempDir
     Path dir;
 
@@ -34,7 +41,7 @@ class LauncherTest {
 
     @BeforeEach
     void checkout() throws IOException {
-        home = Files.createDirectories(dir.resolve("my projects/é regente"));
+        home = Files.createDirectories(dir.resolve("my projects/" + ACCENT + " regente"));
         Files.createDirectories(home.resolve("cli/target/lib"));
         Files.copy(Checkout.ROOT.resolve("regente"), home.resolve("regente"), StandardCopyOption.COPY_ATTRIBUTES);
     }
@@ -86,11 +93,51 @@ class LauncherTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
+    void javaBehindShimIsAskedEachTime() throws Exception {
+        Path shim = fakeJdk("shim");
+        Files.writeString(shim.resolve("bin/java"), "#!/bin/sh\nexec \"$CHOSEN/bin/java\" \"$@\"\n");
+        for (String version : List.of("25", "17", "25")) {
+            Map<String, String> environment = Map.of(
+                    "JAVA_HOME", shim.toString(), "CHOSEN", fakeJdk(version).toString());
+            assertThat(run(home, environment, "./regente", "node").out().contains("--enable-native-access"))
+                    .as("an option that only Java 24 and later get, on Java " + version)
+                    .isEqualTo(version.equals("25"));
+        }
+    }
+
+    /** Java falls back to the locale C as a whole if one variable names a locale that is not installed. */
+    @ParameterizedTest
+    @CsvSource({"C, ''", "xx_XX.UTF-8, ''", "C.UTF-8, xx_XX.UTF-8"})
+    @EnabledOnOs(OS.LINUX)
+    void javaGetsLocaleThatWorks(String lang, String time) throws Exception {
+        Programs.require("locale", "apt-get install libc-bin");
+        Path jdk = fakeJdk("21");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        Files.writeString(jdk.resolve("bin/java"), "#!/bin/sh\nlocale charmap\n");
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME",
+                jdk + "",
+                "REGENTE_PRINT",
+                "",
+                "LC_ALL",
+                "",
+                "LC_CTYPE",
+                "",
+                "LANG",
+                lang,
+                "LC_TIME",
+                time);
+        assertThat(run(home, environment, "./regente", "key").out()).isEqualTo("UTF-8\n");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
     void launcherFindsItsDirectoryFromAnywhere() throws Exception {
         Map<String, String> environment =
                 Map.of("JAVA_HOME", fakeJdk("21").toString(), "CDPATH", dir.resolve("my projects") + ":" + dir);
-        Path link = Files.createSymbolicLink(dir.resolve("link"), Path.of("my projects/é regente/regente"));
-        for (String launcher : List.of("my projects/é regente/regente", link.toString(), "./link")) {
+        Path link =
+                Files.createSymbolicLink(dir.resolve("link"), Path.of("my projects/" + ACCENT + " regente/regente"));
+        for (String launcher : List.of("my projects/" + ACCENT + " regente/regente", link.toString(), "./link")) {
             assertThat(run(dir, environment, "sh", launcher, "key", "a \"b\" 'c'", "*", "")
                             .out())
                     .as(launcher)
@@ -151,7 +198,7 @@ class LauncherTest {
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void unpackedArchiveNeedsOnlyJava() throws Exception {
-        Path archive = dir.resolve("é/regente 1");
+        Path archive = dir.resolve(ACCENT + "/regente 1");
         Path bin = Files.createDirectories(archive.resolve("bin"));
         Path jar = Files.createDirectories(archive.resolve("lib")).resolve("cli-1.jar");
         Files.createFile(jar);

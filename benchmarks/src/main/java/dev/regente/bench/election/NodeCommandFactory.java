@@ -31,10 +31,19 @@ record NodeCommandFactory(ClusterOptions options, Path launcher, List<String> jv
             throw new IllegalArgumentException(
                     "benchmarks must be started with the launcher script: run regente bench ...");
         }
-        ProcessBuilder query = new ProcessBuilder(launcher, "node").redirectError(ProcessBuilder.Redirect.INHERIT);
+        // With /u, cmd prints Unicode in place of the console's code page, which Java does not know.
+        boolean windows = File.separatorChar == '\\';
+        File script = new File(launcher);
+        ProcessBuilder query = windows
+                ? new ProcessBuilder("cmd", "/d", "/u", "/c", ".\\" + script.getName(), "node")
+                        .directory(script.getParentFile())
+                : new ProcessBuilder(launcher, "node");
+        query.redirectError(ProcessBuilder.Redirect.INHERIT);
         query.environment().put("REGENTE_PRINT", "1");
-        List<String> words = new ArrayList<>(
-                query.start().inputReader(StandardCharsets.UTF_8).lines().toList());
+        List<String> words = new ArrayList<>(query.start()
+                .inputReader(windows ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8)
+                .lines()
+                .toList());
         if (!words.contains(MAIN)) {
             throw new IOException(launcher + " did not print the command line of a node when run with REGENTE_PRINT=1");
         }
