@@ -25,10 +25,13 @@
     </developer>
   </developers>
 
-  <!-- The library and its add-ons. All other modules are in the profile "products". -->
+  <!-- The library, its add-ons and the test kit with the simulator. All other modules are in the profile "products". -->
   <modules>
     <module>release/bom</module>
     <module>election-lib</module>
+    <module>simulator/core</module>
+    <module>simulator/tools</module>
+    <module>addons/test-kit</module>
     <module>addons/micrometer</module>
     <module>addons/picocli</module>
     <module>addons/testing</module>
@@ -56,7 +59,9 @@
     <regente.tests.without>slow,browser</regente.tests.without>
     <regente.classes.without>**/*IT.java</regente.classes.without>
     <!-- How many processes share the test classes of a module. -->
-    <regente.forks>2</regente.forks>
+    <regente.forks>${regente.forks.quick}</regente.forks>
+    <!-- Each takes seconds to warm up, so only the large modules, for which the others wait, have two. -->
+    <regente.forks.quick>1</regente.forks.quick>
     <!-- In the thorough build: more where most of the time goes into waiting for sockets and processes. -->
     <regente.forks.thorough>2</regente.forks.thorough>
     <!-- The long test classes of a module come first, so that no process is left alone with one at the end. -->
@@ -66,8 +71,13 @@
     <!-- The quick build prints failures and each module's totals. Each class's result and output are in target/surefire-reports. -->
     <regente.totals.only>true</regente.totals.only>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <!-- The phase of the checks of format and released API. -->
+    <!-- The phase of the check of the released API. -->
     <regente.checks.phase>verify</regente.checks.phase>
+    <!-- The formatter reaches into the compiler, as Error Prone does, so only the profile "thorough" runs its check. -->
+    <regente.format.phase>none</regente.format.phase>
+    <!-- No quick test needs the simulator for browsers or the archives, so the quick build makes neither. -->
+    <regente.engine.phase>none</regente.engine.phase>
+    <regente.archives.phase>none</regente.archives.phase>
     <!-- No second try: a test that sometimes fails has found a defect, its own or the product's. -->
     <surefire.rerunFailingTestsCount>0</surefire.rerunFailingTestsCount>
     <!-- Only what is a module itself is documented as one: the others use what it does not export. -->
@@ -569,6 +579,8 @@
           <systemPropertyVariables>
             <regente.long>${regente.long}</regente.long>
             <regente.home>${maven.multiModuleProjectDirectory}</regente.home>
+            <!-- on Windows, picocli takes the variable TERM for a terminal -->
+            <picocli.ansi>false</picocli.ansi>
             <java.awt.headless>true</java.awt.headless>
             <!-- or each answer of the JDK's HTTP server waits 40 ms for an acknowledgement of its header -->
             <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
@@ -606,7 +618,7 @@
         <executions>
           <execution>
             <id>format</id>
-            <phase>${regente.checks.phase}</phase>
+            <phase>${regente.format.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -629,7 +641,6 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <regente.checks.phase>none</regente.checks.phase>
-        <regente.library.only>true</regente.library.only>
       </properties>
     </profile>
     <profile>
@@ -642,11 +653,8 @@
       </activation>
       <modules>
         <module>testing/support</module>
-        <module>simulator/core</module>
         <module>testing/pages</module>
-        <module>simulator/tools</module>
         <module>simulator/playground</module>
-        <module>addons/test-kit</module>
         <module>simulator/labs</module>
         <module>sales-file</module>
         <module>sales-server</module>
@@ -751,14 +759,46 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- mvn clean verify -Pthorough: all tests and checks. Also with -Dtest, so that a test that is named runs whatever its tags. -->
+    <!-- mvn -DskipTests package: builds all that is shipped -->
     <profile>
-      <id>thorough</id>
+      <id>archives</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <regente.engine.phase>process-classes</regente.engine.phase>
+        <regente.archives.phase>package</regente.archives.phase>
+      </properties>
+    </profile>
+    <!-- A test that -Dtest names runs whatever its tags and its module. -->
+    <profile>
+      <id>named-tests</id>
       <activation>
         <property>
           <name>test</name>
         </property>
       </activation>
+      <modules>
+        <!-- as in the profile "thorough" -->
+        <module>examples/spring-boot</module>
+        <module>examples/spring-boot/boot3</module>
+        <module>testing/spring-boot</module>
+        <module>testing/spring-boot/oldest</module>
+        <module>testing/spring-boot/jobs</module>
+      </modules>
+      <properties>
+        <regente.tests.without>nothing</regente.tests.without>
+        <regente.totals.only>false</regente.totals.only>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <regente.engine.phase>process-classes</regente.engine.phase>
+        <regente.archives.phase>package</regente.archives.phase>
+      </properties>
+    </profile>
+    <!-- mvn clean verify -Pthorough: all tests and checks -->
+    <profile>
+      <id>thorough</id>
       <modules>
         <!-- projects with a parent of their own, whose tests start whole applications -->
         <module>examples/spring-boot</module>
@@ -772,6 +812,9 @@
         <regente.classes.without>nothing</regente.classes.without>
         <regente.forks>${regente.forks.thorough}</regente.forks>
         <compiler.checks>${compiler.checks.all}</compiler.checks>
+        <regente.format.phase>${regente.checks.phase}</regente.format.phase>
+        <regente.engine.phase>process-classes</regente.engine.phase>
+        <regente.archives.phase>package</regente.archives.phase>
         <regente.totals.only>false</regente.totals.only>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
@@ -817,9 +860,24 @@
         </plugins>
       </build>
     </profile>
+    <!-- Error Prone and the formatter are known to work up to JDK 25, and fail on JDK 27. -->
+    <profile>
+      <id>newer-compiler</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <compiler.checks>-XDunchecked</compiler.checks>
+        <regente.format.phase>none</regente.format.phase>
+      </properties>
+    </profile>
     <!-- mvn -Prelease package: also jars of sources and of Javadoc -->
     <profile>
       <id>release</id>
+      <properties>
+        <regente.engine.phase>process-classes</regente.engine.phase>
+        <regente.archives.phase>package</regente.archives.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -13,6 +13,7 @@
   <name>Regente command line</name>
 
   <properties>
+    <regente.forks.quick>2</regente.forks.quick>
     <regente.forks.thorough>4</regente.forks.thorough>
     <regente.order>reversealphabetical</regente.order>
   </properties>
@@ -145,8 +146,9 @@
             </goals>
             <configuration>
               <exportAntProperties>true</exportAntProperties>
-              <target>
-                <exec executable="git" dir="${project.basedir}" outputproperty="commit" errorproperty="commit.error" resultproperty="commit.result" failifexecutionfails="false">
+              <target xmlns:if="ant:if">
+                <available file="${maven.multiModuleProjectDirectory}/.git" property="has.git"/>
+                <exec if:set="has.git" executable="git" dir="${project.basedir}" outputproperty="commit" errorproperty="commit.error" resultproperty="commit.result" failifexecutionfails="false">
                   <arg line="describe --always --dirty --abbrev=10 --exclude=*"/>
                 </exec>
                 <!-- sources without git have a version without a commit -->

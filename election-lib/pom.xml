@@ -14,6 +14,7 @@
   <description>Leader election with leases and fencing tokens</description>
 
   <properties>
+    <regente.forks.quick>2</regente.forks.quick>
     <regente.forks.thorough>4</regente.forks.thorough>
     <javadoc.on.class.path>false</javadoc.on.class.path>
   </properties>

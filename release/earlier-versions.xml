@@ -73,7 +73,7 @@
   <lead from="election-picocli"/>
   <lead from="election-spring-boot-starter"/>
   <lead from="election-testing"/>
-  <lead from="simulator" unless:set="regente.library.only"/>
-  <lead from="simulator-core" unless:set="regente.library.only"/>
-  <lead from="test-kit" unless:set="regente.library.only"/>
+  <lead from="simulator"/>
+  <lead from="simulator-core"/>
+  <lead from="test-kit"/>
 </project>

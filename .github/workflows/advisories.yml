@@ -26,7 +26,7 @@ jobs:
           java-version: '17'
           cache: maven
       - name: List the libraries of the archives
-        run: mvn -B -ntp -pl release/archives -am package -DskipTests -Dcompiler.checks=-XDunchecked
+        run: mvn -B -ntp -pl release/archives -am package -DskipTests
       - name: Look them up in the database of open source vulnerabilities
         run: |
           go install github.com/google/osv-scanner/v2/cmd/osv-scanner@v2

@@ -1,4 +1,4 @@
-# Checks that take too long for each change: sweeps, searches, larger models and fuzzing
+# Checks that take too long for each change: sweeps, searches, larger models, the whole build under Wine, and fuzzing
 name: long
 
 on:
@@ -17,6 +17,8 @@ jobs:
         include:
           - name: sweeps
             command: .ci/install && mvn -B -ntp verify -Pthorough -Dregente.long=true -Dregente.test.jvm=-XX:+UseSerialGC
+          - name: wine
+            command: .ci/install && .ci/windows check
           - name: fuzzing
             command: .ci/fuzz 600
     name: ${{ matrix.name }}

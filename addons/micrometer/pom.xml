@@ -75,6 +75,13 @@
                   <groupId>io.micrometer</groupId>
                   <artifactId>micrometer-core</artifactId>
                   <version>${micrometer.newest}</version>
+                  <exclusions>
+                    <!-- the oldest Micrometer has brought it -->
+                    <exclusion>
+                      <groupId>org.hdrhistogram</groupId>
+                      <artifactId>HdrHistogram</artifactId>
+                    </exclusion>
+                  </exclusions>
                 </additionalClasspathDependency>
               </additionalClasspathDependencies>
             </configuration>

@@ -42,10 +42,18 @@
   <properties>
     <!-- The built site, which release/make names. Other builds pack only the Markdown. -->
     <regente.site>target/no-site</regente.site>
+    <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
+      </plugin>
       <plugin>
         <!-- the tests install the archive, so they run after it is made -->
         <groupId>org.apache.maven.plugins</groupId>
@@ -70,7 +78,7 @@
         <executions>
           <execution>
             <id>third-party</id>
-            <phase>prepare-package</phase>
+            <phase>${regente.archives.phase}</phase>
             <goals>
               <goal>add-third-party</goal>
             </goals>
@@ -90,7 +98,7 @@
         <executions>
           <execution>
             <id>sbom</id>
-            <phase>prepare-package</phase>
+            <phase>${regente.archives.phase}</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>
@@ -111,7 +119,7 @@
         <executions>
           <execution>
             <id>repository</id>
-            <phase>prepare-package</phase>
+            <phase>${regente.archives.phase}</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>
@@ -145,7 +153,7 @@
           </execution>
           <execution>
             <id>texts</id>
-            <phase>prepare-package</phase>
+            <phase>${regente.archives.phase}</phase>
             <goals>
               <goal>run</goal>
             </goals>
@@ -182,7 +190,7 @@
         <executions>
           <execution>
             <id>archives</id>
-            <phase>package</phase>
+            <phase>${regente.archives.phase}</phase>
             <goals>
               <goal>single</goal>
             </goals>

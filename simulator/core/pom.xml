@@ -14,6 +14,10 @@
   <name>Regente simulator core</name>
   <description>Virtual time, faults, algorithms and checks; runs in a browser too</description>
 
+  <properties>
+    <regente.forks.quick>2</regente.forks.quick>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.regente</groupId>

@@ -48,7 +48,7 @@
         <executions>
           <execution>
             <id>engine</id>
-            <phase>process-classes</phase>
+            <phase>${regente.engine.phase}</phase>
             <goals>
               <goal>run</goal>
             </goals>

@@ -14,6 +14,10 @@
   <name>Regente simulator</name>
   <description>Deterministic simulation of leader election: scenarios, sweeps, search and replay</description>
 
+  <properties>
+    <regente.forks.quick>2</regente.forks.quick>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.regente</groupId>

@@ -128,4 +128,19 @@ class DocsTest {
                         .replace(' ', '-'))
                 .toList();
     }
+
+    /** PowerShell splits an unquoted option at its first dot, and cmd knows neither single quotes nor comments. */
+    @Test
+    void firstCommandsWorkInTheShellsOfWindows() throws IOException {
+        for (Path page : Checkout.files(".md")) {
+            String name = Checkout.ROOT.relativize(page).toString().replace('\\', '/');
+            String text = Files.readString(page);
+            if (name.matches("(README|docs/start/|examples/worker/).*")) {
+                assertThat(text).as(name).doesNotContainPattern("mvn [^`\\n]*(?<= )-D\\w+\\.");
+            }
+            if (name.startsWith("README")) {
+                assertThat(text).as(name).doesNotContainPattern("(?m)^(mvn|java|\\./regente) .*['#]");
+            }
+        }
+    }
 }

@@ -10,6 +10,7 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.Setting;
 import dev.regente.sim.jvm.HandlerWatchdog;
+import dev.regente.sim.replay.ShellCommandFormatter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,9 +202,10 @@ class KernelRunsTest {
                 .contains("fifty is too many")
                 .contains("(run 1 of 100, seed 7, ")
                 .containsPattern("\nreplay it: .*REGENTE_CLASSPATH=.*[/\\\\]regente sim replay ")
-                .contains("\nreplay it: mvn test -Dtest=Examples#breaking -Dregente.replay=")
+                .contains("\nreplay it: mvn test -Dtest=Examples#breaking "
+                        + ShellCommandFormatter.quote("-Dregente.replay=" + findRecordedRun(message)))
                 .contains("how it ended:");
-        Path file = Path.of(message.replaceAll("(?s).*sim replay ([^\\s\"]+).*", "$1"));
+        Path file = Path.of(findRecordedRun(message));
         assertThat(Files.readString(file)).contains("class:" + Breaking.class.getName());
         System.setProperty("regente.replay", file.toString());
         try {
@@ -226,7 +228,7 @@ class KernelRunsTest {
                 .isInstanceOf(AssertionError.class)
                 .satisfies(error -> message[0] = error.getMessage())
                 .hasMessageStartingWith("not as expected: eventually agreed-leader");
-        System.setProperty("regente.replay", message[0].replaceAll("(?s).*sim replay (\\S+).*", "$1"));
+        System.setProperty("regente.replay", findRecordedRun(message[0]));
         try {
             assertThatThrownBy(runs("leaderless")::check)
                     .isInstanceOf(AssertionError.class)
@@ -276,5 +278,10 @@ class KernelRunsTest {
     @Test
     void missingScenarioIsReportedByName() {
         assertThatThrownBy(() -> runs("lost")).hasMessageContaining("no-such-scenario");
+    }
+
+    /** Returns the file that the command for Maven names, without the quotes of the shell. */
+    private static String findRecordedRun(String message) {
+        return message.replaceFirst("(?s).*?-Dregente.replay=(.*?\\.run)['\"]?\\R.*", "$1");
     }
 }

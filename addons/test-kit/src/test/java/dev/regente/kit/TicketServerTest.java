@@ -71,10 +71,11 @@ class TicketServerTest {
         assertThat(message)
                 .contains(
                         "no-number-twice at ",
-                        "mvn test -Dtest=TicketServerTest#duplicateNumbersAreFoundAndTheirRunCanBeReplayed -Dregente.replay=",
+                        "mvn test -Dtest=TicketServerTest#duplicateNumbersAreFoundAndTheirRunCanBeReplayed ",
                         "what happened:",
                         "publishes Handed");
-        System.setProperty("regente.replay", message.replaceAll("(?s).*-Dregente\\.replay=(\\S+).*", "$1"));
+        System.setProperty(
+                "regente.replay", message.replaceAll("(?s).*-Dregente\\.replay=(.*?\\.run)['\"]?\\R.*", "$1"));
         try {
             assertThat(failure(() -> cluster(false).runs(10))).startsWith("no-number-twice at ");
         } finally {

@@ -29,7 +29,7 @@ class SlowTrialRecorderTest {
         CommandLine line = new CommandLine(new Bench()).setOut(new PrintWriter(out));
         line.parseArgs();
         slow.reportOutliers(MarkdownReport.of(line.getCommandSpec(), null), new Kind("ring", "tokens", 3, "kill"), all);
-        assertThat(out.toString())
+        assertThat(out.toString().replace(System.lineSeparator(), "\n"))
                 .startsWith("\n51 ms, ring of 3 nodes, kill: longest stall of the machine ")
                 .endsWith(" ms; event 51\n")
                 .doesNotContain("event 50");

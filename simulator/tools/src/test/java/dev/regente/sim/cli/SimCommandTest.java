@@ -109,7 +109,7 @@ class SimCommandTest extends CommandTest {
         assertThat(lines.get(1))
                 .startsWith("shrink it: " + ShellCommandFormatter.formatRegenteCommand("", "sim", "shrink") + " ");
         assertThat(lines.get(0)).startsWith(prefix);
-        assertThat(sim("replay", lines.get(0).substring(prefix.length()), "--trace"))
+        assertThat(sim("replay", lines.get(0).substring(prefix.length()).replaceAll("^['\"]|['\"]$", ""), "--trace"))
                 .isEqualTo(1);
         assertThat(out.toString())
                 .contains("the replay is identical to the recording")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.sim.explore.search.Model;
 import dev.regente.sim.explore.search.SearchResult;
 import dev.regente.sim.explore.system.PackedRingModel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ class GoldenCountsTest {
     @ParameterizedTest
     @CsvSource({"7, 1, 1385875, 333161, 36", "8, 1, 15292587, 3095363, 45", "8, 2, 15292587, 3095363, 45"})
     @EnabledIfSystemProperty(named = "regente.long", matches = "true")
+    @Tag("slow")
     void countsOfLargerRingsEqualThoseOfTlc(int nodes, int threads, long generated, long distinct, int depth) {
         assertCounts(PackedRingModel.withAscendingIds(nodes), threads, generated, distinct, depth);
     }

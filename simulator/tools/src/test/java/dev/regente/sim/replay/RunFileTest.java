@@ -174,7 +174,9 @@ class RunFileTest {
                             .filter(line -> line.startsWith("replay it: "))
                             .findFirst()
                             .orElseThrow()
-                            .substring(32);
+                            .substring(32)
+                            .replaceAll("^['\"]|['\"]$", "");
+                    assertThat(message).contains(ShellCommandFormatter.formatRegenteCommand("", "sim", "replay", path));
                     assertThat(Path.of(path)).isRegularFile();
                     Files.delete(Path.of(path));
                 });

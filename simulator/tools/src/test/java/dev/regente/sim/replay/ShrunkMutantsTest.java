@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,6 +51,7 @@ class ShrunkMutantsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void shrunkRunIsShorter(Mutant mutant) {
         if (BY_HAND.contains(mutant.schedules())) {
             return;
