@@ -154,7 +154,7 @@ final class FailoverTrials implements AutoCloseable {
             return false;
         }
         int old = cluster.lastReportedLeader(0, 1);
-        if (all.size() == 0 && nodes.process(old).descendants().findAny().isPresent()) {
+        if (all.size() == 0 && hasChild(nodes.process(old))) {
             throw new IllegalArgumentException("the command of " + kind.program()
                     + " runs the node in a child process, which signals would not reach. If it is a script, start the node with"
                     + " exec");
@@ -220,5 +220,11 @@ final class FailoverTrials implements AutoCloseable {
 
     private Optional<NodeCluster.Report> findFirstProbeResult(int old, long since) {
         return cluster.findFirstReport(NodeCluster.FIRST_PROBE, old, since, any -> true);
+    }
+
+    /** Windows gives every process a child for its console, which does not count. */
+    private static boolean hasChild(ProcessHandle node) {
+        return node.descendants()
+                .anyMatch(child -> !child.info().command().orElse("").endsWith("conhost.exe"));
     }
 }
