@@ -2,6 +2,7 @@ package dev.regente.bench;
 
 import dev.regente.bench.election.ColdStartBench;
 import dev.regente.bench.election.DatabaseChaosBench;
+import dev.regente.bench.election.DeploymentBench;
 import dev.regente.bench.election.FailoverBench;
 import dev.regente.bench.election.IdleBench;
 import dev.regente.bench.election.ManyElectionsBench;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Spec;
             DatabaseChaosBench.class,
             IdleBench.class,
             ColdStartBench.class,
+            DeploymentBench.class,
             ManyElectionsBench.class,
             SalesBench.class,
             ChaosBench.class,
@@ -42,6 +44,6 @@ public final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "name a benchmark to run: failover, database, rest, cold, elections, sales, import, chaos, volume or crowd");
+                "name a benchmark to run: failover, database, rest, cold, deploy, elections, sales, import, chaos, volume or crowd");
     }
 }

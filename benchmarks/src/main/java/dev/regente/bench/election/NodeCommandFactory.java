@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -59,24 +60,37 @@ record NodeCommandFactory(ClusterOptions options, Path launcher, List<String> jv
     /** Returns the command that runs {@code regente node} through the launcher. */
     NodeCluster.Command createLauncherCommand(String algorithm, String level) {
         return (id, peers, data) -> CommandLineArguments.of(
-                launcher, "node", buildNodeOptions(algorithm, level), "--id", id, "--peers", peers, "--data", data);
+                launcher,
+                "node",
+                buildNodeOptions(algorithm, level, options.timing.lease()),
+                "--id",
+                id,
+                "--peers",
+                peers,
+                "--data",
+                data);
     }
 
     /** Returns the command that runs {@code regente node} without the launcher. */
     NodeCluster.Command createNodeCommand(String algorithm, String level, String... more) {
+        return createNodeCommand(algorithm, level, options.timing.lease(), List.of(more));
+    }
+
+    /** Returns the command that runs {@code regente node} without the launcher, and with another lease. */
+    NodeCluster.Command createNodeCommand(String algorithm, String level, Duration lease, List<String> more) {
         List<String> start =
-                CommandLineArguments.of(jvm, MAIN, "node", buildNodeOptions(algorithm, level), List.of(more));
+                CommandLineArguments.of(jvm, MAIN, "node", buildNodeOptions(algorithm, level, lease), more);
         return (id, peers, data) -> CommandLineArguments.of(start, "--id", id, "--peers", peers, "--data", data);
     }
 
-    private List<String> buildNodeOptions(String algorithm, String level) {
+    private List<String> buildNodeOptions(String algorithm, String level, Duration lease) {
         List<String> times = CommandLineArguments.of(
                 "--heartbeat",
                 DurationConverter.format(options.timing.heartbeat()),
                 "--timeout",
                 DurationConverter.format(options.timing.timeout()),
                 "--lease",
-                DurationConverter.format(options.timing.lease()));
+                DurationConverter.format(lease));
         return CommandLineArguments.of("--events", "json", "--algorithm", algorithm, "--safety", level, times);
     }
 
