@@ -44,7 +44,7 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
         StringBuilder text = new StringBuilder();
         for (Explanation.Detail detail : state.details()) {
             if (detail.name().equals(Explanation.NON_VOTING)) {
-                text.append(LogPhrases.describeNonVotingReason(detail.value()));
+                text.append(state.detail(Explanation.NON_VOTING_IN_WORDS).orElse(detail.value()));
             } else if (text.length() > 0
                     && detail.name().matches("n[0-9]+")
                     && !detail.value().equals("connected")) {

@@ -186,6 +186,8 @@ class ArchitectureTest {
                 "ClockJumpGrace",
                 "NetworkSettings",
                 "ElectionState",
+                "LeaderTaskRunner",
+                "VotingReport",
                 "Callbacks",
                 "CompositeMetrics");
         String root = "dev.regente.election";

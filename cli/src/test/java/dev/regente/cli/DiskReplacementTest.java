@@ -9,6 +9,7 @@ class DiskReplacementTest {
     private static Explanation state(long millisAgo) {
         return Explanation.of("no-leader")
                 .with("mute", "replaces a lost disk: waits for the records of [n2, n3]")
+                .with("inWords", "it is replacing a lost disk, and is waiting to hear from nodes 2 and 3")
                 .with("latelyMillisAgo", millisAgo)
                 .with("n2", "connected")
                 .with("n3", "it has not connected yet");

@@ -22,6 +22,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -84,6 +86,32 @@ class ElectionLogIT {
         two.close();
         one.close();
         assertLogged("4-shutdown.txt");
+    }
+
+    @Test
+    void pauseThatEndsALeadershipIsNamedWithItsLength() throws Exception {
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        AtomicBoolean pauses = new AtomicBoolean();
+        Election node = Election.builder("paused")
+                .node(1)
+                .peers(LoopbackPorts.peers(1))
+                .data(directory.resolve("paused"))
+                .withoutWarmUp()
+                // The receiver of the trace runs on the event loop.
+                .trace(line -> {
+                    long end = System.nanoTime() + (pauses.getAndSet(false) ? 1_500_000_000 : 0);
+                    while (System.nanoTime() < end) {
+                        LockSupport.parkNanos(end - System.nanoTime());
+                    }
+                })
+                .build();
+        nodes.add(node.start());
+        await(() -> {
+            pauses.set(node.isLeader());
+            return log.toString(StandardCharsets.UTF_8)
+                    .matches(
+                            "(?s).*no longer the leader \\(token \\d+\\): its own process was paused for about \\d{4,} ms.*");
+        });
     }
 
     @Test

@@ -28,6 +28,13 @@ final class Callbacks {
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
 
+    static final Duration TASK_LIMIT = Duration.ofSeconds(30);
+
+    /** See {@link ElectionBuilder#whileLeader(LeaderTask)}; null if there is none. */
+    @Nullable
+    LeaderTask task;
+
+    Duration taskLimit = TASK_LIMIT;
     Consumer<Lead> elected = lead -> {};
     BiConsumer<Lead, RevokeReason> revoked = (lead, reason) -> {};
     Consumer<Leadership> leaderChanged = leadership -> {};
@@ -58,7 +65,7 @@ final class Callbacks {
     /** The requests that the election's state machine receives at each start, before any network message. */
     final List<ElectionAsk> firstRequests = new ArrayList<>();
 
-    private @Nullable Duration nextPause;
+    private @Nullable Duration lastPause;
     private volatile @Nullable String electedFailure;
 
     /**
@@ -79,6 +86,12 @@ final class Callbacks {
                                 + ") must not be longer than the longest one (" + Durations.format(most) + ")");
             }
         }
+
+        /** Returns the back-off that follows {@code previous}, which is null before the first failure. */
+        Duration after(@Nullable Duration previous) {
+            Duration next = previous == null ? first : previous.multipliedBy(2);
+            return next.compareTo(most) > 0 ? most : next;
+        }
     }
 
     /**
@@ -87,6 +100,8 @@ final class Callbacks {
      */
     Callbacks copy() {
         Callbacks copy = new Callbacks();
+        copy.task = task;
+        copy.taskLimit = taskLimit;
         copy.elected = elected;
         copy.revoked = revoked;
         copy.leaderChanged = leaderChanged;
@@ -109,10 +124,20 @@ final class Callbacks {
             throw new IllegalArgumentException(
                     "eligibleWhen: the safety level classic has no eligibility checks; use tokens or leased");
         }
+        if (safety == Safety.CLASSIC && task != null) {
+            throw new IllegalArgumentException(
+                    "whileLeader: at the safety level classic a successor does not wait for the leader; use tokens or leased");
+        }
         if (safety == Safety.CLASSIC && backOff != null) {
             throw new IllegalArgumentException(
                     "stepDownWhenOnElectedFails: a leader cannot step down at the safety level classic; use tokens or leased");
         }
+    }
+
+    void setTask(LeaderTask work, Duration limit) {
+        Durations.checkSettingRange(limit, "time to wait for the whileLeader task");
+        task = Objects.requireNonNull(work, "whileLeader");
+        taskLimit = limit;
     }
 
     void setEligibilityCheck(EligibilityCheck question, Duration every, Duration atMost) {
@@ -179,15 +204,13 @@ final class Callbacks {
         try {
             elected.accept(lead);
             electedFailure = null;
-            nextPause = null;
+            lastPause = null;
         } catch (Throwable e) {
             String text = e.toString().lines().findFirst().orElse("");
             electedFailure = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "..." : text;
             if (backOff != null) {
-                Duration pause = nextPause == null ? backOff.first() : nextPause;
-                Duration twice = pause.multipliedBy(2);
-                nextPause = twice.compareTo(backOff.most()) > 0 ? backOff.most() : twice;
-                giveUp.accept(lead, pause);
+                lastPause = backOff.after(lastPause);
+                giveUp.accept(lead, lastPause);
             }
             throw e;
         }

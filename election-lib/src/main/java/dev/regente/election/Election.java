@@ -183,7 +183,7 @@ public final class Election implements LeaderElection, AutoCloseable {
      * Stops this election, and releases the leadership so that another node can take over without waiting for the lease
      * to expire. If this election belongs to an {@link ElectionNode}, that node continues with its other elections.
      *
-     * <p>This method waits up to 5 seconds for the election to stop. Unless it is called from a callback, it then waits
+     * <p>This method first waits for a {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task}. It then waits up to 5 seconds for the election to stop. Unless it is called from a callback, it waits
      * up to 5 more seconds for the callbacks. It waits even if the calling thread is interrupted. Afterwards this node
      * does not lead, and no callback starts except a pending {@code onRevoked}. May be called more than once; a call
      * before {@link #start} prevents the start.
@@ -213,15 +213,23 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Returns why this node is currently a non-voting ("mute") voter, and what to do about it. That happens, for
-     * instance, after the node has lost its disk or while a disk write hangs. The result is empty if the node may vote,
-     * or is an observer.
+     * Returns whether this node may vote, and why not. Never waits for the event loop or a disk: if the loop has stood
+     * still for seconds, the node counts as {@link VotingState.Kind#NOT_RESPONDING}.
+     */
+    public VotingState votingState() {
+        ElectionDriver driver = local.last;
+        return driver == null ? VotingReport.STOPPED : driver.votingState();
+    }
+
+    /**
+     * Returns why this node is currently a non-voting ("mute") voter, and what to do about it: the description of an
+     * impaired {@link #votingState}. The result is empty if the node may vote, is an observer, or does not run.
      */
     public Optional<String> whyMute() {
-        ElectionDriver driver = local.last;
-        return driver == null
-                ? Optional.empty()
-                : driver.loop().readOnLoop(driver::nonVotingReason).flatMap(why -> why);
+        VotingState voting = votingState();
+        return voting.isImpaired() && voting.kind() != VotingState.Kind.STOPPED
+                ? Optional.of(voting.description())
+                : Optional.empty();
     }
 
     /**

@@ -396,6 +396,33 @@ public final class ElectionBuilder {
     }
 
     /**
+     * Sets the leader's work. The task runs on a thread of its own for each leadership, after {@link #onElected}, and is
+     * interrupted when the leadership is lost or about to be given up. Two never run at once.
+     *
+     * <p>Before a shutdown, a transfer or a step-down, the node renews its lease until the task has returned, so the
+     * successor's work does not overlap with it. After 30 seconds a warning shows the task's stack; a transfer is then
+     * refused, and anything else proceeds. If a transfer is refused, the task starts again once it has returned. A lost
+     * lease waits for nothing, and neither does a call that the task itself makes.
+     *
+     * <p>If the task returns by itself, the node goes on leading. If it throws, the node steps down, with the back-off of
+     * {@link #stepDownWhenOnElectedFails()}.
+     */
+    public ElectionBuilder whileLeader(LeaderTask task) {
+        return whileLeader(task, Callbacks.TASK_LIMIT);
+    }
+
+    /**
+     * Sets the leader's work; see {@link #whileLeader(LeaderTask)}.
+     *
+     * @param limit how long the node waits for the interrupted task to return
+     */
+    public ElectionBuilder whileLeader(LeaderTask task, Duration limit) {
+        singleElectionMethods.add("whileLeader");
+        callbacks.setTask(task, limit);
+        return this;
+    }
+
+    /**
      * Sets the function to call on the callback thread when this node becomes the leader. The leadership may already
      * have ended when the function is called.
      */

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -103,6 +104,16 @@ public final class ElectionControl {
      */
     public Set<NodeId> foreignNodes() {
         return local.last instanceof MajorityDriver driver ? driver.listForeignNodes() : Set.of();
+    }
+
+    /**
+     * Returns how many voters this node is connected with, itself included if it is one; 0 if it does not run. The result
+     * is empty if no majority confirms the leader. Does not block.
+     */
+    public OptionalInt reachableVoters() {
+        return local.last instanceof MajorityDriver driver
+                ? OptionalInt.of(driver.countReachableVoters())
+                : OptionalInt.empty();
     }
 
     /** Sends a request to the election. Returns false if the node does not run. */

@@ -54,6 +54,11 @@ class ElectionDriver implements KernelSetup.Listener {
      */
     private static final long REVOKED_MILLIS = 3_000;
 
+    /** The reason for a transfer that was refused because the leader's task has not returned. */
+    private static final String TASK_RUNS = "the-task-has-not-returned";
+
+    private static final String TRANSFER_REFUSED = "the leadership is not transferred";
+
     /**
      * The dependencies of a driver.
      *
@@ -143,7 +148,7 @@ class ElectionDriver implements KernelSetup.Listener {
                 config.safety() == Safety.LEASED ? callbacks.clockJump : null,
                 loop::runOnLoop,
                 nanos -> ask(new ElectionAsk.ClockGap(nanos)));
-        objections = new EligibilityCombiner(checks, state::isLeading, this::ask);
+        objections = new EligibilityCombiner(checks, state::isLeading, this::askAfterTask);
         if (previous != null) {
             objections.inheritRequestFrom(previous.objections);
         }
@@ -201,7 +206,37 @@ class ElectionDriver implements KernelSetup.Listener {
 
     /** Queues a request for the kernel. Returns false if the node has stopped. */
     boolean queueRequest(ElectionRequest request) {
-        return host.request(() -> toKernelRequest(request));
+        if (!state.task.mustBeAwaited()) {
+            return host.request(() -> toKernelRequest(request));
+        }
+        return host.request(() -> {
+            requestNow(request);
+            return null;
+        });
+    }
+
+    /** Passes a request to the kernel. One that would end the leadership first waits for the leader's task to return. */
+    private void askAfterTask(Ask ask) {
+        boolean isTransfer = ask instanceof ElectionAsk.HandOff;
+        if (callbacks.task == null || !state.isLeading() || !(isTransfer || ask instanceof ElectionAsk.StepDown)) {
+            ask(ask);
+            return;
+        }
+        state.task.pause();
+        ThreadUtils.runInBackground("regente-" + config.self() + "-transfer", () -> {
+            boolean proceeds =
+                    state.task.awaitReturn(isTransfer ? TRANSFER_REFUSED : "the node steps down now") || !isTransfer;
+            loop.submit(() -> {
+                        ask(
+                                proceeds
+                                        ? ask
+                                        : new ElectionAsk.DeclineHandOff(
+                                                ((ElectionAsk.HandOff) ask).target(), TASK_RUNS));
+                        return true;
+                    })
+                    .join();
+            state.task.resume();
+        });
     }
 
     /**
@@ -209,7 +244,7 @@ class ElectionDriver implements KernelSetup.Listener {
      * kernel, without queueing it. Called on the event loop.
      */
     void requestNow(ElectionRequest request) {
-        ask(toKernelRequest(request));
+        askAfterTask(toKernelRequest(request));
     }
 
     private Ask toKernelRequest(ElectionRequest request) {
@@ -217,17 +252,18 @@ class ElectionDriver implements KernelSetup.Listener {
         return ask instanceof ElectionAsk.Eligible eligible ? objections.applyRequest(eligible) : ask;
     }
 
-    /** Gives up a leadership whose {@code onElected} has failed. */
-    void stepDownAfterFailedCallback(Lead lead, Duration pause) {
+    /** Gives up a leadership whose {@code onElected} or task has failed; {@code failed} says which. */
+    void stepDownAfterFailure(Lead lead, Duration pause, String failed) {
         loop.runOnLoop(() -> {
             // A later leadership has its own onElected call, and must not be ended by this failure.
             if (state.isLeading(lead)) {
                 LOG.warn(
-                        "{} gives up its {} because onElected failed, and will not be a candidate for {}",
+                        "{} gives up its {} because {} failed, and will not be a candidate for {}",
                         config.self(),
                         lead,
+                        failed,
                         Durations.format(pause));
-                ask(new ElectionAsk.StepDown(Durations.toClampedNanos(pause), "onElected failed"));
+                ask(new ElectionAsk.StepDown(Durations.toClampedNanos(pause), failed + " failed"));
             }
         });
     }
@@ -241,19 +277,33 @@ class ElectionDriver implements KernelSetup.Listener {
         // callback thread while it waits for the result, so the result must not wait for onRevoked.
         boolean followsRevoked = !thread.isCurrentThread();
         CompletableFuture<HandOffResult> answer = new CompletableFuture<>();
-        CompletableFuture<Optional<HandOffResult>> decision = loop.submit(() -> {
+        Supplier<HandOffResult> transfer = () -> {
             HandOffResult result = state.handOff(target, () -> ask(new ElectionAsk.HandOff(target)));
             if (result.done() && followsRevoked) {
                 thread.add("the result of a leadership transfer", () -> answer.complete(result));
             }
             return result;
-        });
+        };
+        boolean awaitsTask = state.task.mustBeAwaited();
+        CompletableFuture<Optional<HandOffResult>> atOnce = awaitsTask ? null : loop.submit(transfer);
+        if (awaitsTask) {
+            state.task.pause();
+        }
         // Use a new thread: the application may have blocked every pool, and the code that it chains to the future may
         // block too.
         ThreadUtils.runInBackground("regente-" + config.self() + "-transfer", () -> {
+            CompletableFuture<Optional<HandOffResult>> decision = atOnce;
+            if (awaitsTask) {
+                decision = state.task.awaitReturn(TRANSFER_REFUSED)
+                        ? loop.submit(transfer)
+                        : CompletableFuture.completedFuture(Optional.of(new HandOffResult(false, target, TASK_RUNS)));
+            }
             String why = ThreadUtils.await(decision, ThreadUtils.LIMIT_MILLIS) ? "stopped" : "does-not-answer";
             decision.complete(Optional.empty());
             HandOffResult result = decision.join().orElse(new HandOffResult(false, target, why));
+            if (awaitsTask) {
+                state.task.resume();
+            }
             if (result.done() && followsRevoked) {
                 ThreadUtils.await(answer, REVOKED_MILLIS);
             }
@@ -272,6 +322,11 @@ class ElectionDriver implements KernelSetup.Listener {
                     && it.untilNanos() - nanos > 0) {
                 ask(new ElectionAsk.Expired(it.token()));
             }
+            return;
+        }
+        if (notice instanceof ElectionNotice.HandOffWanted it && !config.asksBeforeHandOff()) {
+            // The kernel has asked only because of the leader's task, and not for the application's consent.
+            askAfterTask(new ElectionAsk.HandOff(it.target()));
             return;
         }
         ElectionEvent event = state.onNotice(notice, nanos);
@@ -319,15 +374,19 @@ class ElectionDriver implements KernelSetup.Listener {
         return config.members();
     }
 
-    // --- queries, on the loop
-
-    /** Returns why this voter may not vote now; empty if it may, or if this kind of election has no voters. */
-    Optional<String> nonVotingReason() {
-        return Optional.empty();
+    /** Returns whether this node may vote. Thread-safe, and does not block. */
+    VotingState votingState() {
+        return hasStopped() ? VotingReport.STOPPED : VotingReport.NOT_A_VOTER;
     }
 
+    final boolean hasStopped() {
+        return state.hasLeft() || !loop.isRunning();
+    }
+
+    // --- queries, on the loop
+
     /** Returns how long this voter cannot support the leader that it knows; empty if it can, or has no vote. */
-    final Optional<String> findEarlierLeaseMillis() {
+    private Optional<String> findEarlierLeaseMillis() {
         long nanos =
                 setup.election() == null ? 0 : setup.election().remainingBarrierAgainstLeaderNanos(NanoClock.nanos());
         return nanos == 0 ? Optional.empty() : Optional.of(Long.toString(nanos / 1_000_000));

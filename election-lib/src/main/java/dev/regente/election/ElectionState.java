@@ -32,7 +32,17 @@ final class ElectionState {
     private static final long NO_TOKEN = -1;
     private static final Leadership NO_LEADER = new Leadership(Optional.empty(), 0, false, false, Instant.EPOCH);
 
+    /** Ends a leadership after a failure of the application. */
+    interface StepDown {
+        /**
+         * @param pause how long this node stays out of elections
+         * @param failed the name of the callback that has failed
+         */
+        void afterFailure(Lead lead, Duration pause, String failed);
+    }
+
     final Callbacks callbacks;
+    final LeaderTaskRunner task;
 
     private final BiConsumer<Lead, Duration> giveUp;
     /** Notified when {@link #ownLead}, {@link #leadership} or {@link #leftReason} changes, for {@link #awaitLeader}. */
@@ -88,12 +98,16 @@ final class ElectionState {
     /**
      * Creates the state of an election that has no leader yet.
      *
-     * @param giveUp ends a leadership whose {@code onElected} callback has failed. Its second argument is how long this
-     *     node then stays out of elections
+     * @param name the name of the election; empty if it is the only one of its node
      */
-    ElectionState(Callbacks callbacks, BiConsumer<Lead, Duration> giveUp) {
+    ElectionState(String name, Callbacks callbacks, StepDown stepDown) {
         this.callbacks = callbacks;
-        this.giveUp = giveUp;
+        this.giveUp = (lead, pause) -> stepDown.afterFailure(lead, pause, "onElected");
+        this.task = new LeaderTaskRunner(
+                name,
+                callbacks,
+                () -> findValidLead() != null,
+                (lead, pause) -> stepDown.afterFailure(lead, pause, "whileLeader"));
     }
 
     // --- on any thread
@@ -159,6 +173,7 @@ final class ElectionState {
             }
             changed.notifyAll();
         }
+        task.end();
     }
 
     CallbackThread callbackThread() {
@@ -280,6 +295,9 @@ final class ElectionState {
             try {
                 callbacks.callOnElected(lead, giveUp);
             } finally {
+                if (callbacks.backOff == null || callbacks.electedFailure() == null) {
+                    task.begin(lead);
+                }
                 leaseEnd.start(0);
             }
         }));
@@ -296,6 +314,7 @@ final class ElectionState {
             return;
         }
         ended.end();
+        task.end();
         if (ownLead != null && ownLead.lead() == ended) {
             ownLead = null;
         }
@@ -358,6 +377,7 @@ final class ElectionState {
             current.lead().end();
             ownLead = null;
         }
+        task.end();
         leadership = NO_LEADER;
         Runnable queueCallback = revokeAfterFailure;
         revokeAfterFailure = null;
@@ -421,6 +441,7 @@ final class ElectionState {
         if (left > 0) {
             leaseEnd.start(left);
         } else {
+            task.end();
             thread.add(
                     "onRevoked",
                     createRevocationCallback(lead, hasLeft() ? RevokeReason.CLOSED : RevokeReason.QUORUM_LOST));

@@ -23,6 +23,7 @@ import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -139,7 +140,8 @@ final class Generation implements NodeLoop.Owner {
         if (!config.cluster().equals(MeshConfig.WARM_UP)) {
             long driftPpm = config.safety() == Safety.LEASED ? config.driftPpm() : 0;
             boolean needsMajority = config.leaseStore() == null && config.safety() != Safety.CLASSIC;
-            loop.enableLeaderLog(config.roster(), needsMajority, driftPpm, config.clockTolerance());
+            Duration lease = config.safety() == Safety.LEASED ? config.lease() : config.timeout();
+            loop.enableLeaderLog(config.roster(), needsMajority, driftPpm, config.clockTolerance(), lease);
         }
         loop.listen();
     }

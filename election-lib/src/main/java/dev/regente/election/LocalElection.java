@@ -35,8 +35,8 @@ final class LocalElection {
         this.name = name;
         this.configured = config;
         this.attachments = attachments;
-        this.state =
-                new ElectionState(callbacks, (lead, pause) -> requireDriver().stepDownAfterFailedCallback(lead, pause));
+        this.state = new ElectionState(
+                name, callbacks, (lead, pause, failed) -> requireDriver().stepDownAfterFailure(lead, pause, failed));
     }
 
     ElectionConfig config() {
@@ -67,7 +67,10 @@ final class LocalElection {
             return new ElectionDriver(
                     parts, algorithm.createClassicKernel(config.createSettings()), now -> explainClassic(), null);
         }
-        ElectionKernel kernel = new ElectionKernel(config.createSettings(), algorithm.nominatorFactory());
+        // A task must return before another node takes over, so the kernel asks first.
+        boolean asksFirst = config.asksBeforeHandOff() || state.callbacks.task != null;
+        ElectionKernel kernel = new ElectionKernel(
+                config.createSettings().withTransferConsent(asksFirst), algorithm.nominatorFactory());
         return name.isEmpty() ? new MajorityDriver(parts, kernel) : new NamedMajorityDriver(parts, kernel);
     }
 

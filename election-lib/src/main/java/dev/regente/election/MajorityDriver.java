@@ -1,6 +1,7 @@
 package dev.regente.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.NonVoting;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.founding.FoundingAsk;
 import dev.regente.election.founding.Voters;
@@ -8,7 +9,6 @@ import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.members.MemberService;
 import dev.regente.election.members.StoredMembersFormatter;
@@ -57,6 +57,9 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
     /** The members with which this node runs until a leader changes them. */
     private volatile List<Member> planned;
 
+    /** Written on the event loop after each event of the kernel. */
+    private volatile VotingReport voting;
+
     private ElectionAsk.Participate participation;
     /** The promised term when this election was first asked for its progress after its start; negative before that. */
     private long firstTerm = -1;
@@ -66,6 +69,7 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
     MajorityDriver(Dependencies parts, ElectionKernel kernel) {
         super(parts, kernel, kernel::explainState, kernel);
         this.kernel = kernel;
+        this.voting = new VotingReport(kernel.findObstacle(), kernel.hasVote(), 0);
         this.planned = config.members();
         this.participation = new ElectionAsk.Participate(config.roster(), "", true);
     }
@@ -110,6 +114,10 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
                 kernel.leader(),
                 firstTerm >= 0 && stored.promisedTerm() > firstTerm,
                 changed == null ? Voters.UNKNOWN : new Voters(changed.members()));
+    }
+
+    final boolean isHeld() {
+        return !participation.whyHeld().isEmpty();
     }
 
     boolean wasRemoved() {
@@ -164,10 +172,7 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
     @Override
     public void onExplanation(Explanation explanation, long nanos) {
         if (explanation.key().equals(Explanation.STALE_DISK)) {
-            LOG.error(
-                    "Node {} can no longer lead or vote: {}.",
-                    config.self().number(),
-                    nonVotingReason().orElse(""));
+            LOG.error("Node {} can no longer lead or vote: {}.", config.self().number(), describeNonVoting());
         } else if (explanation.key().equals(Explanation.OTHER_HISTORY)) {
             String peer = explanation.detail("of").orElse("");
             LOG.warn(
@@ -189,15 +194,61 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
                 loop().reconnect("this node reconnects, because its data may be an old copy");
             }
         }
-        super.onExplanation(explanation, nanos);
+        super.onExplanation(addNonVotingWords(explanation, nanos), nanos);
     }
 
     @Override
-    Optional<String> nonVotingReason() {
-        return Optional.ofNullable(kernel.findNonVotingReason())
-                .map(LogPhrases::describeNonVotingReason)
-                .or(() -> findEarlierLeaseMillis()
-                        .map(any -> "it waits for an earlier lease to end, as is normal after a restart"));
+    public void afterEvent(long nanos) {
+        long waitNanos = kernel.remainingWaitAfterRestartNanos(nanos);
+        VotingReport now =
+                new VotingReport(kernel.findObstacle(), kernel.hasVote(), waitNanos == 0 ? 0 : nanos + waitNanos);
+        if (!now.equals(voting)) {
+            voting = now;
+        }
+    }
+
+    @Override
+    VotingState votingState() {
+        VotingState last = voting.toState(NanoClock.nanos(), hasNamedElections());
+        if (hasStopped()) {
+            return VotingReport.STOPPED;
+        }
+        return loop().isStalled() && last.kind() != VotingState.Kind.NOT_A_VOTER ? VotingReport.NOT_RESPONDING : last;
+    }
+
+    @Override
+    public String describeNonVoting() {
+        NonVoting obstacle = kernel.findObstacle();
+        return obstacle == null || obstacle.cause() == NonVoting.Cause.STARTING
+                ? ""
+                : VotingReport.describe(obstacle, hasNamedElections()).description();
+    }
+
+    /** Thread-safe. */
+    int countReachableVoters() {
+        return (int) members().stream()
+                .filter(each -> each.votes() && !hasStopped())
+                .filter(each -> each.id().equals(config.self()) || loop().isConnected(each.id()))
+                .count();
+    }
+
+    boolean hasNamedElections() {
+        return false;
+    }
+
+    /** Adds the sentence for people to an explanation that has the kernel's own text on why this node may not vote. */
+    Explanation addNonVotingWords(Explanation explanation, long nanos) {
+        NonVoting obstacle = kernel.findExplainedObstacle(nanos);
+        String text = obstacle == null ? null : obstacle.toRecordedText();
+        boolean isMentioned = text != null
+                && (explanation.detail(Explanation.NON_VOTING).isPresent()
+                        || explanation.details().stream()
+                                .anyMatch(each -> each.value().equals(text)));
+        return isMentioned
+                ? explanation.with(
+                        Explanation.NON_VOTING_IN_WORDS,
+                        VotingReport.describe(obstacle, hasNamedElections()).description())
+                : explanation;
     }
 
     @Override
@@ -213,7 +264,8 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
     }
 
     @Override
-    Explanation addConfirmationDetails(Explanation known, Map<NodeId, String> links) {
+    Explanation addConfirmationDetails(Explanation ofKernel, Map<NodeId, String> links) {
+        Explanation known = addNonVotingWords(ofKernel, NanoClock.nanos());
         if (!known.key().equals(Explanation.NO_LEADER)) {
             return known;
         }

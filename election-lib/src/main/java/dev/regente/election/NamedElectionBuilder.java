@@ -101,6 +101,17 @@ public final class NamedElectionBuilder {
         return this;
     }
 
+    /** Sets the leader's work; see {@link ElectionBuilder#whileLeader(LeaderTask)}. Each election has a thread for it. */
+    public NamedElectionBuilder whileLeader(LeaderTask task) {
+        return whileLeader(task, Callbacks.TASK_LIMIT);
+    }
+
+    /** Sets the leader's work, and how long to wait for it; see {@link ElectionBuilder#whileLeader(LeaderTask, Duration)}. */
+    public NamedElectionBuilder whileLeader(LeaderTask task, Duration limit) {
+        callbacks.setTask(task, limit);
+        return this;
+    }
+
     /**
      * Sets the callback for when this node becomes the leader; see {@link ElectionBuilder#onElected}. All elections of
      * a node share one callback thread.

@@ -125,10 +125,10 @@ final class NamedElectionsNode<E> extends Node {
 
     @Override
     void close(LocalElection election) {
+        afterTasks(List.of(election), () -> election.state.leaveElection("closed"));
         Future<?> left;
         synchronized (this) {
             open.computeIfPresent(election.name, (name, now) -> now.election() == election ? null : now);
-            election.state.leaveElection("closed");
             ElectionDriver driver = election.requireDriver();
             List<ElectionDriver> running = requireGeneration().drivers;
             // Do this under the monitor. Otherwise the event loop could open a new election with this name before it

@@ -8,7 +8,6 @@ import dev.regente.election.runtime.NamedElectionHost;
 import dev.regente.election.tcp.Mesh;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * A {@link MajorityDriver} for one of a node's named elections. It explains when the election only waits for other nodes
@@ -24,7 +23,7 @@ final class NamedMajorityDriver extends MajorityDriver {
 
     @Override
     Explanation addConfirmationDetails(Explanation known, Map<NodeId, String> links) {
-        Explanation all = super.addConfirmationDetails(adaptAdvice(known), links);
+        Explanation all = super.addConfirmationDetails(known, links);
         return waitsToBeOpened(links)
                 ? all.with(Explanation.NOT_OPEN_ON, findVoters(links, NamedElectionHost.NOT_OPEN))
                 : all;
@@ -41,7 +40,7 @@ final class NamedMajorityDriver extends MajorityDriver {
         int needed = roster().quorum();
         List<NodeId> awaited = kernel.findVotersAwaitedForAdmission();
         // Missing voters or a lost disk are problems of the node, which opening the election elsewhere would not solve.
-        if (open + notOpen.size() < needed || (kernel.findNonVotingReason() != null && awaited.isEmpty())) {
+        if (isHeld() || open + notOpen.size() < needed || (kernel.findNonVotingReason() != null && awaited.isEmpty())) {
             return false;
         }
         return open < needed || (!awaited.isEmpty() && notOpen.containsAll(awaited));
@@ -54,23 +53,20 @@ final class NamedMajorityDriver extends MajorityDriver {
     }
 
     @Override
-    Optional<String> nonVotingReason() {
-        return super.nonVotingReason().map(ReplacementAdvice::forNamedElections);
+    boolean hasNamedElections() {
+        return true;
     }
 
+    /** The kernel's own text names a command, which cannot replace the disk of such a node. */
     @Override
-    public void onExplanation(Explanation explanation, long nanos) {
-        super.onExplanation(adaptAdvice(explanation), nanos);
-    }
-
-    /** Adapts the kernel's reason for not voting, wherever a detail gives it. */
-    private Explanation adaptAdvice(Explanation explanation) {
+    Explanation addNonVotingWords(Explanation explanation, long nanos) {
+        Explanation worded = super.addNonVotingWords(explanation, nanos);
         if (kernel.isAdmitted()) {
-            return explanation;
+            return worded;
         }
         return new Explanation(
-                explanation.key(),
-                explanation.details().stream()
+                worded.key(),
+                worded.details().stream()
                         .map(each ->
                                 new Explanation.Detail(each.name(), ReplacementAdvice.forNamedElections(each.value())))
                         .toList());

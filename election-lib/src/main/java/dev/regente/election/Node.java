@@ -134,7 +134,8 @@ abstract class Node implements Generation.Owner {
      * second.
      */
     Explanation explain(Supplier<Explanation> onLoop, List<LocalElection> concerned) {
-        Optional<Explanation> answer = isRunning() ? generation.loop.readOnLoop(onLoop) : Optional.empty();
+        Optional<Explanation> answer =
+                isRunning() && !generation.loop.isStalled() ? generation.loop.readOnLoop(onLoop) : Optional.empty();
         if (!isRunning()) {
             return Explanation.of(generation == null && !closed ? Explanation.NOT_STARTED : Explanation.STOPPED);
         }
@@ -302,10 +303,24 @@ abstract class Node implements Generation.Owner {
 
     /** Leaves all elections, and waits until the current generation has ended and the queued callbacks have run. */
     void stop() {
-        beginStop();
+        afterTasks(elections(), this::beginStop);
         awaitStopped();
         awaitCallbacks();
         LogQueue.SHARED.flush();
+    }
+
+    /** Interrupts the leader's tasks of these elections, waits for them, and then runs {@code leave}, which must not block. */
+    void afterTasks(List<LocalElection> leaving, Runnable leave) {
+        leaving.forEach(each -> each.state.task.pause());
+        try {
+            // The event loop must go on renewing the lease, so it cannot wait.
+            if (!isOnLoop()) {
+                leaving.forEach(each -> each.state.task.awaitReturn("the node gives up its leadership now"));
+            }
+            leave.run();
+        } finally {
+            leaving.forEach(each -> each.state.task.resume());
+        }
     }
 
     void close() {

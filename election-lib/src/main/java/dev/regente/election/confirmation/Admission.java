@@ -1,5 +1,6 @@
 package dev.regente.election.confirmation;
 
+import dev.regente.election.confirmation.NonVoting.Cause;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
@@ -119,63 +120,51 @@ final class Admission {
         return node.hasVote() && !isAdmitted();
     }
 
-    /**
-     * Returns why this node may not vote, or null if it may. These texts appear in recorded simulations and must not
-     * change; {@code ExplanationSentences} matches them by pattern, and turns them into sentences for people.
-     */
+    /** Returns the text of {@link #findObstacle}, or null if this node may vote. */
     String findNonVotingReason() {
+        NonVoting obstacle = findObstacle();
+        return obstacle == null ? null : obstacle.toRecordedText();
+    }
+
+    /** Returns why this node may not vote, or null if it may. */
+    NonVoting findObstacle() {
         NodeId shownBy = voter.termRecord().conflicts().staleBy();
         if (shownBy != null) {
-            return "its disk is stale: it was old or empty at a start, and " + shownBy + " has later members. Only this"
-                    + " node has what it accepted since then, under tokens up to " + voter.promisedTerm()
-                    + ". Save that, move the data directory away, and run node replace";
+            return NonVoting.of(Cause.STALE, List.of(shownBy), voter.promisedTerm());
         }
         if (!diskProblem.isEmpty() && node.hasVote()) {
-            return diskProblem;
+            return NonVoting.of(Cause.DISK_PROBLEM, diskProblem);
         }
         // A new disk waits for its peers anyway, which says more than that it is looking for them.
         if (!whyHeld.isEmpty() && !(whyHeld.equals(ElectionAsk.Participate.LOOKING) && isNonVoting())) {
-            return whyHeld;
+            return NonVoting.of(Cause.HELD, whyHeld);
         }
         if (replacing && needsMemberList()) {
-            return "replaces a lost disk, and its peers list it as "
-                    + (node.hasVote() ? "the only voter" : "an observer")
-                    + ": waits for a call of a member; if none comes, give the present members as its peers. A "
-                    + "cluster of one node starts with an empty directory, without replace";
+            return NonVoting.of(node.hasVote() ? Cause.REPLACES_AS_ONLY_VOTER : Cause.REPLACES_AS_OBSERVER, "");
         }
         if (!isNonVoting()) {
             return null;
         }
         if (isRestoredFromCopy()) {
-            TreeSet<NodeId> silent = new TreeSet<>(listOtherVotersExcept(accepted.keySet()));
-            return "its data directory returned from a copy and may be older than what it has promised: waits for the"
-                    + " records of " + silent + "; if one of them is lost for good, replace that node";
+            return NonVoting.of(Cause.RESTORED, listOtherVotersExcept(accepted.keySet()), 0);
         }
         if (replacing) {
-            TreeSet<NodeId> silent = new TreeSet<>(listOtherVotersExcept(accepted.keySet()));
-            String waits = "replaces a lost disk: waits for the records of " + silent;
-            if (alsoLost.containsAll(silent)) {
-                return waits
-                        + ", which are lost too, and the rest may not know every term: run node replace --force on one"
-                        + " of them";
-            }
-            silent.retainAll(alsoNew);
-            silent.removeAll(alsoLost);
-            return silent.isEmpty()
-                    ? waits
-                    : waits + "; " + silent + " has a new disk too: run node replace there as well";
+            List<NodeId> silent = List.copyOf(new TreeSet<>(listOtherVotersExcept(accepted.keySet())));
+            List<NodeId> silentAndNew = silent.stream()
+                    .filter(each -> alsoNew.contains(each) && !alsoLost.contains(each))
+                    .toList();
+            return alsoLost.containsAll(silent)
+                    ? NonVoting.of(Cause.REPLACES_WITH_OTHERS_LOST, silent, 0)
+                    : new NonVoting(Cause.REPLACES, silent, silentAndNew, 0, "");
         }
-        if (!knowAnotherDisk.isEmpty()) {
-            return "another disk was node " + node.self().number() + " before (known to " + knowAnotherDisk
-                    + "): run node replace";
-        }
-        return "a new disk: waits to hear whether " + new TreeSet<>(listOtherVotersExcept(knowThisDisk))
-                + " knew another one";
+        return knowAnotherDisk.isEmpty()
+                ? NonVoting.of(Cause.NEW, listOtherVotersExcept(knowThisDisk), 0)
+                : NonVoting.of(Cause.UNKNOWN, knowAnotherDisk, node.self().number());
     }
 
     /** Returns the voters whose answers would admit this disk; empty if it is admitted, or needs an operator. */
     List<NodeId> findAwaitedVoters() {
-        if (!isNonVoting() || isHeld() || (!replacing && !knowAnotherDisk.isEmpty())) {
+        if (!isNonVoting() || (!replacing && !knowAnotherDisk.isEmpty())) {
             return List.of();
         }
         return listOtherVotersExcept(replacing ? accepted.keySet() : knowThisDisk);

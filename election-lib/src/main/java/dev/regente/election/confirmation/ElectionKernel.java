@@ -188,6 +188,40 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return isKnown ? admission.findNonVotingReason() : null;
     }
 
+    /** Returns whether this node is a voter or a witness. */
+    public boolean hasVote() {
+        return node.hasVote();
+    }
+
+    /** Returns why this node may not vote, also before its start; null if it may, or needs no vote. */
+    public @Nullable NonVoting findObstacle() {
+        if (voter.hasWriteFailed()) {
+            return NonVoting.of(NonVoting.Cause.WRITE_FAILED, "");
+        }
+        NonVoting obstacle = admission.findObstacle();
+        if (node.isStarted() || (obstacle != null && obstacle.cause() == NonVoting.Cause.DISK_PROBLEM)) {
+            return obstacle;
+        }
+        // Once the record has been read, it tells whether this disk must wait for other voters.
+        boolean isKnown =
+                obstacle != null && node.boot() > 0 && !node.otherVoters().isEmpty();
+        return isKnown ? obstacle : node.hasVote() ? NonVoting.of(NonVoting.Cause.STARTING, "") : null;
+    }
+
+    /** Returns the reason for not voting that this kernel's explanations give, or null. */
+    public @Nullable NonVoting findExplainedObstacle(long nowNanos) {
+        NonVoting obstacle = admission.findObstacle();
+        long waitNanos = voter.waitAfterStartNanos(nowNanos);
+        return obstacle == null && waitNanos > 0
+                ? NonVoting.of(NonVoting.Cause.NO_DISK, List.of(), LocalNode.toMillis(waitNanos))
+                : obstacle;
+    }
+
+    /** Returns how long this voter still supports nobody, or not the leader that it knows, after its restart (R5). */
+    public long remainingWaitAfterRestartNanos(long nowNanos) {
+        return Math.max(voter.waitAfterStartNanos(nowNanos), remainingBarrierAgainstLeaderNanos(nowNanos));
+    }
+
     /** Returns the voters from which this node must hear before it may vote; empty if their answers are not the obstacle. */
     public List<NodeId> findVotersAwaitedForAdmission() {
         return admission.findAwaitedVoters();
@@ -255,13 +289,9 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         if (roles.members.isRemoved() && !historyCheck.isStale() && !admission.isHeld()) {
             return Explanation.of("no-member-any-more", "voters", node.roster().voters());
         }
-        String mute = admission.findNonVotingReason();
-        long waitNanos = voter.waitAfterStartNanos(nowNanos);
-        if (mute == null && waitNanos > 0) {
-            mute = "it has no disk, so it waits one lease after its start: " + LocalNode.toMillis(waitNanos)
-                    + " ms more";
-        }
-        if (mute != null) {
+        NonVoting obstacle = findExplainedObstacle(nowNanos);
+        if (obstacle != null) {
+            String mute = obstacle.toRecordedText();
             NodeId known = follower.knownLeader();
             return known == null
                     ? Explanation.of(Explanation.NO_LEADER, Explanation.NON_VOTING, mute)

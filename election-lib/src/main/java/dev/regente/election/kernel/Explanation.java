@@ -36,6 +36,8 @@ public record Explanation(String key, List<Detail> details) {
      * explanation of an election's state, that detail gives the reason why the node may not vote.
      */
     public static final String NON_VOTING = "mute";
+    /** The name of a detail that says in plain English why the node may not vote. A running node adds it to {@link #NON_VOTING}. */
+    public static final String NON_VOTING_IN_WORDS = "inWords";
     /**
      * The key that says that this node has stopped for good, because its data directory is older than the cluster's
      * current list of members.

@@ -91,7 +91,9 @@ final class ExplanationSentences {
 
     /** Describes a single step of the protocol, as opposed to the state of an election. */
     private String describeStep() {
-        String reason = describeReason(getDetail("reason"));
+        String reason = explanation
+                .detail(Explanation.NON_VOTING_IN_WORDS)
+                .orElseGet(() -> describeReason(getDetail("reason")));
         return switch (explanation.key()) {
             case Explanation.NON_VOTING -> describeNonVoting(getDetail("reason"));
             case Explanation.NOTHING_TO_REPLACE ->
@@ -200,9 +202,9 @@ final class ExplanationSentences {
         return detail.name().matches("n[0-9]+");
     }
 
-    private static String describeNonVoting(String reason) {
+    private String describeNonVoting(String reason) {
         return (reason.startsWith(NEW_DISK) ? "This node cannot vote yet: " : "This node cannot vote: ")
-                + describeReason(reason);
+                + explanation.detail(Explanation.NON_VOTING_IN_WORDS).orElse(reason);
     }
 
     /** Translates a reason that a kernel gives. Any other text, such as a reason of the application, is unchanged. */
@@ -222,6 +224,7 @@ final class ExplanationSentences {
             case "has-older-members" -> "the target has not stored the current list of members yet";
             case "renews-its-term" -> "the leader is asking for a new token";
             case "the-application-did-not-answer" -> "the application of the leader did not agree in time";
+            case "the-task-has-not-returned" -> "the leader's task has not returned";
             case "leader-alive" -> "it already follows a leader";
             default -> translatePattern(reason);
         };
@@ -237,57 +240,11 @@ final class ExplanationSentences {
                 "(?:pre-check|lap): (\\d+) of (\\d+) needed said yes",
                 "an election needs $2 voters, and $1 agreed to hold one"
             },
-            {
-                NEW_DISK + "waits to hear whether (.*) knew another one",
-                "its data directory is new, and it is waiting to hear from $1. This is normal on a first start"
-            },
-            {
-                "another disk was node \\d+ before \\(known to (.*)\\): run (.*)",
-                "its data directory was wiped or replaced (the old one is known to $1). Restore the old "
-                        + "directory, or run $2 on this node"
-            },
-            {
-                "its data directory returned from a copy .* records of (\\[.*]);.*",
-                "its data directory was restored from a copy, and may lack recent votes. It is waiting to hear from $1."
-                        + " If a node is lost for good, replace that node"
-            },
-            {
-                "its disk is stale: .* and (n\\d+) has later members.* up to (\\d+)\\..*",
-                "its data directory is stale. It was old or empty when the node started, and $1 has a newer list of"
-                        + " members. Writes that this node has accepted since then, with tokens up to $2, exist "
-                        + "only here."
-                        + " Save them, move the data directory away, and run node replace"
-            },
-            {
-                "replaces a lost disk, and its peers list it as (.*?): .*",
-                "it is replacing a lost disk, but --peers lists it as $1, so it is waiting for a member "
-                        + "to connect. If none"
-                        + " does, give the current members in --peers. To restart a cluster of one node, use an empty"
-                        + " directory without 'replace'"
-            },
-            {
-                "replaces a lost disk: waits for the records of (.*), which are lost too.*: run (.*) on one of them",
-                "it is replacing a lost disk, but the disks of $1 are lost too, so some votes may be unknown. To accept"
-                        + " that risk, run $2 on one of these nodes"
-            },
-            {
-                "replaces a lost disk: waits for the records of (.*); (.*) has a new disk too: run (.*) there as well",
-                "it is replacing a lost disk, and is waiting to hear from $1. Run $3 also on $2, where the disk is new too"
-            },
-            {
-                "replaces a lost disk: waits for the records of (.*)",
-                "it is replacing a lost disk, and is waiting to hear from $1"
-            },
-            {
-                "it has no disk, so it waits one lease after its start: (\\d+) ms more",
-                "it stores no votes, so it waits for one lease after each start ($1 ms left)"
-            },
         };
         for (String[] translation : translations) {
             Matcher matcher = Pattern.compile(translation[0]).matcher(reason);
             if (matcher.matches()) {
-                return spellOutNodes(matcher.replaceFirst(translation[1]))
-                        .replaceAll("node replace( --force)?", "'regente $0'");
+                return spellOutNodes(matcher.replaceFirst(translation[1]));
             }
         }
         return reason;

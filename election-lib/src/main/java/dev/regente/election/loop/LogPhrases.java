@@ -1,6 +1,5 @@
 package dev.regente.election.loop;
 
-import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import java.util.Collection;
 import java.util.List;
@@ -26,16 +25,6 @@ public final class LogPhrases {
         return all.size() == 1
                 ? last
                 : String.join(", ", all.subList(0, all.size() - 1)) + " " + conjunction + " " + last;
-    }
-
-    /**
-     * Translates the election protocol's internal reason why a node does not vote into a plain clause, such as "its
-     * data directory is new, ...".
-     */
-    public static String describeNonVotingReason(String kernelReason) {
-        String sentence =
-                Explanation.of(Explanation.NON_VOTING, "reason", kernelReason).toSentence();
-        return sentence.substring(sentence.indexOf(": ") + 2, sentence.length() - 1);
     }
 
     /**

@@ -71,9 +71,17 @@ final class ElectionStatusFormatter {
                         .term()));
         text.writeGauge(
                 "regente_mute",
-                "1 if this node should vote but cannot, because its data directory is new, was restored from a copy,"
-                        + " does not respond or was deleted.",
+                "1 if this node should vote but cannot, for example because its data directory is new, was restored"
+                        + " from a copy, does not respond or was deleted.",
                 mapByElection(all, it -> it.whyMute().isPresent() ? 1 : 0));
+        text.writeGauge(
+                "regente_reachable_voters",
+                "The voters to which this node is connected, itself included. Only with a majority.",
+                mapByElection(
+                        all.stream()
+                                .filter(it -> it.control().reachableVoters().isPresent())
+                                .toList(),
+                        it -> it.control().reachableVoters().orElse(0)));
         text.writeGauge(
                 "regente_foreign_nodes",
                 "Reachable nodes of a second cluster of this name. Above 0 means a split brain.",

@@ -51,6 +51,8 @@ public final class Health {
                 || state.detail("callbackStuck").isPresent()) {
             return Optional.of(state.toSentence());
         }
-        return knowsLeader ? Optional.empty() : Optional.of("No leader is known.");
+        return election.whyMute()
+                .map(why -> "This node cannot vote: " + why + ".")
+                .or(() -> knowsLeader ? Optional.empty() : Optional.of("No leader is known."));
     }
 }

@@ -24,6 +24,7 @@ final class DiskHealthMonitor {
     private final DiskThread disk;
     private final Consumer<String> onChange;
     private final long ticksUntilHung;
+    private final long hungNanos;
     private final String hung;
 
     /**
@@ -48,8 +49,13 @@ final class DiskHealthMonitor {
         this.onChange = onChange;
         this.ticksUntilHung =
                 Math.max(MIN_TICKS_UNTIL_HUNG, TIMEOUTS_UNTIL_HUNG * times.answerNanos() / times.tickNanos());
-        this.hung = "a write to its data directory has not returned for more than "
-                + ticksUntilHung * times.tickNanos() / 1_000_000_000 + " s: check the disk";
+        this.hungNanos = ticksUntilHung * times.tickNanos();
+        this.hung = "a write to its data directory has not returned for more than " + hungNanos / 1_000_000_000
+                + " s: check the disk";
+    }
+
+    boolean countsAsHung(long writeNanos) {
+        return writeNanos >= hungNanos;
     }
 
     Optional<String> currentProblem() {

@@ -129,6 +129,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         }
         try {
             setup.kernel().on(event, this);
+            setup.listener().afterEvent(now());
         } catch (InvariantBroken e) {
             node.stopWithError("invariant " + e.invariant() + " is broken in " + name() + ": " + e.getMessage());
         }

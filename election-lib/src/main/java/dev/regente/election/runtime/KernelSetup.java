@@ -44,6 +44,14 @@ public record KernelSetup<M>(
         /** Called when the kernel has explained why it did, refused or ignored something. */
         void onExplanation(Explanation explanation, long nanos);
 
+        /** Called when the kernel has handled an event. */
+        default void afterEvent(long nanos) {}
+
+        /** Says why this node may not vote in an election, for the log; empty if it may. */
+        default String describeNonVoting() {
+            return "";
+        }
+
         /** Describes the state of an election that has no leader, for the log. */
         default String describeLeaderlessState() {
             return "";

@@ -44,6 +44,11 @@ final class LeaderLog {
         /** Returns why this node cannot vote although it is a voter; null if it can. */
         String nonVotingReason();
 
+        /** Returns the length of a pause of this process that ended at about the given time; 0 if there was none. */
+        default long findPauseNanos(long endedNanos) {
+            return 0;
+        }
+
         /** Describes which wall clocks are wrong, and by how much; empty if none is. */
         Optional<String> describeClockProblem();
 
@@ -248,7 +253,7 @@ final class LeaderLog {
         } else if (notice instanceof ElectionNotice.Revoked it) {
             addEvent(
                     " is no longer the leader",
-                    ": " + describeRevocation(election, it),
+                    ": " + describeRevocation(election, it, now),
                     election,
                     "token " + it.token());
         } else if (notice instanceof ElectionNotice.DiskReturned it) {
@@ -269,9 +274,16 @@ final class LeaderLog {
         }
     }
 
-    private String describeRevocation(String election, ElectionNotice.Revoked revoked) {
+    private String describeRevocation(String election, ElectionNotice.Revoked revoked, long now) {
         String general = LogPhrases.describeRevokeReason(
                 revoked.reason().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        long pauseMillis = view.findPauseNanos(now) / 1_000_000;
+        boolean isLost = revoked.reason() == ElectionNotice.Reason.QUORUM_LOST
+                || revoked.reason() == ElectionNotice.Reason.SUPERSEDED;
+        if (isLost && pauseMillis > 0) {
+            return "its own process was paused for about " + pauseMillis + " ms, as by a garbage collection, an"
+                    + " overloaded machine or a blocked event loop";
+        }
         return switch (revoked.reason()) {
             case QUORUM_LOST -> view.describeRenewalFailure().orElse(general);
             case HANDED_OFF ->

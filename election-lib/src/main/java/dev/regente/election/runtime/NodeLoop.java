@@ -8,6 +8,7 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.Log;
+import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.ThreadUtils;
 import dev.regente.election.loop.Timers;
 import dev.regente.election.protocol.ElectionMessage;
@@ -53,6 +54,7 @@ public final class NodeLoop {
 
     private static final Log LOG = Log.of(NodeLoop.class);
     private static final long QUERY_MILLIS = 1_000;
+    private static final long STALL_NANOS = 1_500_000_000L;
     /** A channel that carries no messages. A node offers it to signal that it supports changes of the member list. */
     private static final String MEMBERS = "regente-members";
     /**
@@ -167,9 +169,11 @@ public final class NodeLoop {
      * @param needsMajority whether a majority of the voters must confirm a leader
      * @param driftPpm the permitted drift of a clock in parts per million; 0 if nothing depends on clocks
      * @param tolerance the largest difference between wall clocks that is not logged
+     * @param lease how long a leadership lasts unless it is renewed
      */
-    public void enableLeaderLog(Roster roster, boolean needsMajority, long driftPpm, Duration tolerance) {
-        node.watch.enableLeaderLog(roster, needsMajority, driftPpm, tolerance);
+    public void enableLeaderLog(
+            Roster roster, boolean needsMajority, long driftPpm, Duration tolerance, Duration lease) {
+        node.watch.enableLeaderLog(roster, needsMajority, driftPpm, tolerance, lease);
     }
 
     /** Adds the kernel that chooses this node's voters, and returns its host. Call it before the start. */
@@ -219,6 +223,17 @@ public final class NodeLoop {
     /** Returns true until the node has ended. */
     public boolean isRunning() {
         return !node.ended.isDone();
+    }
+
+    /** Returns whether the event loop is more than 1.5 s late with its periodic checks. Does not block. */
+    public boolean isStalled() {
+        return !loop.isInEventLoop()
+                && NanoClock.nanos() - node.lastTickNanos > config.times().tickNanos() + STALL_NANOS;
+    }
+
+    /** Returns whether this peer is connected. Does not block. */
+    public boolean isConnected(NodeId peer) {
+        return node.connected.contains(peer);
     }
 
     /** Returns whether the caller runs on the event loop. */

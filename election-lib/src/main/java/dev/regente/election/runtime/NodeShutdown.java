@@ -117,8 +117,13 @@ final class NodeShutdown {
         if (failure == null) {
             awaitLeaseStore();
         }
-        if (awaitDisk()) {
+        if (awaitDisk(failure == null)) {
             owner.closeStores();
+        } else {
+            ThreadUtils.runInBackground("regente-" + node.self + "-unlock", () -> {
+                awaitDisk(false);
+                owner.closeStores();
+            });
         }
         onEnded.run();
         owner.onEnded(failure != null);
@@ -143,10 +148,10 @@ final class NodeShutdown {
     }
 
     /**
-     * Waits for the disk thread to end, and returns true when it has. If a write hangs, a node that has failed keeps
-     * waiting. Any other node gives up after a time limit and returns false; the data directory must then stay locked.
+     * Waits for the disk thread to end, and returns true when it has. If a write hangs and the caller {@code
+     * mayGiveUp}, returns false after a time limit; the data directory must then stay locked.
      */
-    private boolean awaitDisk() {
+    private boolean awaitDisk(boolean mayGiveUp) {
         while (true) {
             try {
                 if (node.disk.awaitStop(ThreadUtils.LIMIT_MILLIS)) {
@@ -160,7 +165,7 @@ final class NodeShutdown {
                             logName,
                             ThreadUtils.LIMIT_MILLIS);
                 }
-                if (failure == null) {
+                if (mayGiveUp) {
                     return false;
                 }
             } catch (InterruptedException e) {

@@ -1,17 +1,14 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.clocks.ClockComparison;
-import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.loop.ClockStopDetector;
 import dev.regente.election.loop.Log;
-import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.ReplacementAdvice;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.tcp.MeshConfig;
@@ -51,6 +48,7 @@ final class NodeWatch implements LeaderLog.NodeStateView {
     private Duration clockTolerance;
     private LoopTimer logTimer;
     private boolean needsMajority;
+    private long leaseNanos;
 
     NodeWatch(RunningNode node, MeshConfig config) {
         this.node = node;
@@ -68,7 +66,8 @@ final class NodeWatch implements LeaderLog.NodeStateView {
      * Turns on the logging of leader changes, and of wall clocks that differ by more than {@code tolerance}. Call it
      * before the start.
      */
-    void enableLeaderLog(Roster roster, boolean needsMajority, long driftPpm, Duration tolerance) {
+    void enableLeaderLog(Roster roster, boolean needsMajority, long driftPpm, Duration tolerance, Duration lease) {
+        leaseNanos = lease.toNanos();
         this.needsMajority = needsMajority;
         clockTolerance = tolerance;
         leaderLog = new LeaderLog(
@@ -192,6 +191,13 @@ final class NodeWatch implements LeaderLog.NodeStateView {
     }
 
     @Override
+    public long findPauseNanos(long endedNanos) {
+        long pauseNanos = node.loop.findPauseEndingAt(endedNanos);
+        // A shorter pause leaves time to renew the lease.
+        return pauseNanos > leaseNanos / 3 ? pauseNanos : 0;
+    }
+
+    @Override
     public Optional<String> describeRenewalFailure() {
         return Optional.ofNullable(node.store.describeRenewalFailure());
     }
@@ -211,16 +217,17 @@ final class NodeWatch implements LeaderLog.NodeStateView {
      */
     Optional<String> describeTimingProblem(ElectionSettings settings, Roster roster) {
         long writeNanos = node.disk.recentWriteNanos(RECENT_WRITE_TIMEOUTS * settings.timeoutNanos());
-        return TimingCheck.describeProblem(settings, peerClocks.majorityRoundTripNanos(roster), writeNanos);
+        // No setting helps against a disk that hangs.
+        long judgedNanos = node.diskWatch.countsAsHung(writeNanos) ? 0 : writeNanos;
+        return TimingCheck.describeProblem(settings, peerClocks.majorityRoundTripNanos(roster), judgedNanos);
     }
 
     @Override
     public String nonVotingReason() {
         for (KernelHost<?> host : node.hosts()) {
-            ElectionKernel election = host.setup().election();
-            if (election != null && election.findNonVotingReason() != null) {
-                String reason = LogPhrases.describeNonVotingReason(election.findNonVotingReason());
-                return node.shared == null ? reason : ReplacementAdvice.forNamedElections(reason);
+            String reason = host.setup().listener().describeNonVoting();
+            if (!reason.isEmpty()) {
+                return reason;
             }
         }
         return null;

@@ -5,6 +5,7 @@ import dev.regente.election.founding.FoundingAsk;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.loop.EventLoop;
+import dev.regente.election.loop.NanoClock;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.tcp.Mesh;
@@ -17,8 +18,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -51,6 +54,11 @@ final class RunningNode implements Mesh.Listener {
 
     /** Runs the kernel that chooses the node's voters; null if no majority confirms the node's leaders. */
     FoundingHost founding;
+
+    /** When the event loop has last run the periodic checks. */
+    volatile long lastTickNanos = NanoClock.nanos();
+    /** The connected peers. Thread-safe. */
+    final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
 
     private final MeshConfig config;
     private final CallbackThread callbacks;
@@ -102,6 +110,7 @@ final class RunningNode implements Mesh.Listener {
 
     /** Starts the kernels in order. */
     void start() {
+        lastTickNanos = loop.now();
         watch.onStarted();
         hosts.forEach(host -> host.start(config.identity()));
         // No election can vote before its first write is durable, so the first decision reaches it in time.
@@ -220,6 +229,7 @@ final class RunningNode implements Mesh.Listener {
     /** Runs the periodic checks of the disk, the clocks and the application's callbacks. Called about once a second. */
     @Override
     public void tick() {
+        lastTickNanos = loop.now();
         if (isRunning()) {
             diskWatch.checkDisk();
         }
@@ -232,6 +242,7 @@ final class RunningNode implements Mesh.Listener {
 
     @Override
     public void onLinkUp(NodeId peer, String profile) {
+        connected.add(peer);
         if (isRunning()) {
             recordLease(peer, profile);
             // Compare clocks first, so that this node knows whether its clock is wrong before the peer's vote can make
@@ -275,6 +286,7 @@ final class RunningNode implements Mesh.Listener {
 
     @Override
     public void onLinkDown(NodeId peer) {
+        connected.remove(peer);
         if (isRunning()) {
             // Tell the kernels first, because a leader may have to be replaced.
             for (KernelHost<?> host : hosts) {

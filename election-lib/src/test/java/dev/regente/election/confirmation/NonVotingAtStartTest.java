@@ -7,11 +7,13 @@ import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.RecordedEffects;
 import dev.regente.election.protocol.SafetyLevel;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,6 +56,19 @@ class NonVotingAtStartTest {
         } else {
             assertThat(whileWriting).startsWith(expected);
         }
+    }
+
+    @Test
+    void onlyVoterNamesAFirstWriteThatHangsAndThenFails() {
+        RecordedEffects effects = new RecordedEffects();
+        ElectionKernel kernel =
+                new ElectionKernel(ElectionSettings.of(N1, Roster.of(1), SafetyLevel.LEASED), BullyNominator::new);
+        kernel.on(new Event.Started<>(contentsOf(Disk.NEW), IDENTITY), effects);
+        assertThat(kernel.findObstacle().cause()).isEqualTo(NonVoting.Cause.STARTING);
+        kernel.on(new Event.Asked<>(new ElectionAsk.DiskProblem("a write hangs")), effects);
+        assertThat(kernel.findObstacle().toRecordedText()).isEqualTo("a write hangs");
+        kernel.on(new Event.PersistFailed<>(effects.lastTicket(), "no space"), effects);
+        assertThat(kernel.findObstacle().cause()).isEqualTo(NonVoting.Cause.WRITE_FAILED);
     }
 
     private static Restored contentsOf(Disk disk) {

@@ -2,30 +2,13 @@ package dev.regente.election.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.loop.ReplacementAdvice;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ExplanationSentencesTest {
     private static final String NEW_DISK = "a new disk: waits to hear whether [n2, n3] knew another one";
 
     private static String sentence(String key, Object... details) {
         return Explanation.of(key, details).toSentence();
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            another disk was node 1 before (known to [n2]): run node replace | 'regente node replace' on this | replacesLostDisk(false) on this
-            replaces a lost disk: waits for the records of [n2]; [n2] has a new disk too: run node replace there as well | 'regente node replace' also on node 2 | replacesLostDisk(false) also on node 2
-            replaces a lost disk: waits for the records of [n2], which are lost too, and the rest may not know every term: run node replace --force on one of them | 'regente node replace --force' on one | replacesLostDisk(true) on one
-            """)
-    void remedyForALostDiskFitsTheKindOfNode(String reason, String single, String named) {
-        assertThat(sentence("mute", "reason", reason)).contains(single);
-        assertThat(sentence("mute", "reason", ReplacementAdvice.forNamedElections(reason)))
-                .contains(named)
-                .doesNotContain("node replace")
-                .isEqualTo(ReplacementAdvice.forNamedElections(sentence("mute", "reason", reason)));
     }
 
     @Test
@@ -44,14 +27,13 @@ class ExplanationSentencesTest {
     }
 
     @Test
-    void newDiskIsNormalAndWipedDiskHasRemedy() {
-        assertThat(sentence("mute", "reason", NEW_DISK))
-                .isEqualTo(
-                        "This node cannot vote yet: its data directory is new, and it is waiting to hear from nodes 2"
-                                + " and 3. This is normal on a first start.");
-        assertThat(sentence("mute", "reason", "another disk was node 1 before (known to [n2]): run node replace"))
-                .isEqualTo("This node cannot vote: its data directory was wiped or replaced (the old one is known to"
-                        + " node 2). Restore the old directory, or run 'regente node replace' on this node.");
+    void plainWordsReplaceTheKernelsReasonForNotVoting() {
+        assertThat(sentence("mute", "reason", NEW_DISK, "inWords", "its data directory is new"))
+                .isEqualTo("This node cannot vote yet: its data directory is new.");
+        assertThat(sentence("follows", "mute", "another disk", "leader", "n3", "term", 4, "inWords", "it was wiped"))
+                .isEqualTo("This node follows node 3 (term 4). This node cannot vote: it was wiped.");
+        assertThat(sentence("cannot-stand", "reason", "another disk", "inWords", "it was wiped"))
+                .isEqualTo("This node is not a candidate: it was wiped.");
     }
 
     @Test

@@ -72,12 +72,6 @@ public final class SalesNode implements AutoCloseable {
     private SalesHttp http;
     private Election election;
     private volatile Election runningElection;
-    /**
-     * Why this node may not vote at present; empty if it may. The value is cached here and refreshed once a second, so
-     * that an HTTP request that reads it never blocks on the election.
-     */
-    private volatile Optional<String> nonVotingReason = Optional.empty();
-
     private volatile NodeSetupTasks housekeeping;
     private final AtomicReference<String> publishedState = new AtomicReference<>("");
     private volatile boolean stopping;
@@ -254,11 +248,7 @@ public final class SalesNode implements AutoCloseable {
         runningElection = election;
         parts.push(election);
         log.onElectionStarted();
-        nonVotingReason = election.whyMute();
-        housekeeping = new NodeSetupTasks(data, log, settings, () -> {
-            nonVotingReason = election.whyMute();
-            reportStatusToPeers();
-        });
+        housekeeping = new NodeSetupTasks(data, log, settings, this::reportStatusToPeers);
         parts.push(housekeeping);
         // Pushed last, so that it runs first on shutdown: the peers must receive the final status before the
         // connections close.
@@ -275,7 +265,13 @@ public final class SalesNode implements AutoCloseable {
 
             @Override
             public Optional<String> nonVotingReason() {
-                return nonVotingReason;
+                return Optional.ofNullable(runningElection).flatMap(Election::whyMute);
+            }
+
+            @Override
+            public int reachableVoters() {
+                Election running = runningElection;
+                return running == null ? 0 : running.control().reachableVoters().orElse(0);
             }
 
             @Override

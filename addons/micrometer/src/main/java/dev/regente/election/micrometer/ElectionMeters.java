@@ -94,6 +94,11 @@ public final class ElectionMeters implements ElectionMetrics {
                 "Reachable nodes of a second cluster of this name; above 0 means a split brain",
                 name,
                 each -> each.control().foreignNodes().size());
+        registerGauge(
+                "regente.reachable.voters",
+                "The voters to which this node is connected, itself included; 0 unless a majority confirms the leader",
+                name,
+                each -> each.control().reachableVoters().orElse(0));
         registerGauge("regente.term", "The term of the known leader, 0 if none", name, each -> each.leadership()
                 .term());
         if (watched.size() == 1) {

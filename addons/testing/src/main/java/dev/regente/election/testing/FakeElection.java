@@ -3,6 +3,7 @@ package dev.regente.election.testing;
 import dev.regente.election.Election;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
+import dev.regente.election.LeaderTask;
 import dev.regente.election.Leadership;
 import dev.regente.election.NotLeaderException;
 import dev.regente.election.RevokeReason;
@@ -14,12 +15,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * A fake election for unit tests. It is node 1, and leads or follows as the test tells it to. It opens no port, starts
- * no thread and never waits.
+ * A fake election for unit tests. It is node 1, and leads or follows as the test tells it to. It opens no port, and
+ * starts a thread only for {@link #whileLeader}.
  *
  * <pre>{@code
  * FakeElection election = FakeElection.leading();       // with the token 7
@@ -50,6 +52,10 @@ public final class FakeElection implements LeaderElection {
     private Consumer<Lead> elected = begun -> {};
     private BiConsumer<Lead, RevokeReason> revoked = (ended, reason) -> {};
 
+    private LeaderTask task;
+    /** The thread of the latest task, which first waits for the one before it; null if no task was started. */
+    private Thread taskThread;
+
     private FakeElection() {}
 
     /** Creates an election in which this node leads, with the token 7. */
@@ -74,6 +80,72 @@ public final class FakeElection implements LeaderElection {
             callback.accept(lead);
         }
         return this;
+    }
+
+    /**
+     * Sets the leader's work, as {@link dev.regente.election.ElectionBuilder#whileLeader(LeaderTask)} does. If this node
+     * leads already, the task starts now. It is interrupted when the test ends the leadership, which does not wait for
+     * it. If it throws before that, the leadership ends with {@link RevokeReason#STEPPED_DOWN}.
+     *
+     * @throws IllegalStateException if a task was set before
+     */
+    public synchronized FakeElection whileLeader(LeaderTask work) {
+        if (task != null) {
+            throw new IllegalStateException("this election has a whileLeader task already");
+        }
+        task = Objects.requireNonNull(work, "whileLeader");
+        startTask();
+        return this;
+    }
+
+    /** Waits until the task of the latest leadership has returned. Returns false if it still runs after {@code atMost}. */
+    public boolean awaitTaskEnd(Duration atMost) throws InterruptedException {
+        Thread last;
+        synchronized (this) {
+            last = taskThread;
+        }
+        if (last != null) {
+            TimeUnit.NANOSECONDS.timedJoin(last, atMost.toNanos());
+        }
+        return last == null || !last.isAlive();
+    }
+
+    private void startTask() {
+        if (task != null && lead != null) {
+            Thread previous = taskThread;
+            Lead begun = lead;
+            taskThread = new Thread(() -> runTask(begun, previous), "regente-leader-task-" + begun.token());
+            taskThread.setDaemon(true);
+            taskThread.start();
+        }
+    }
+
+    private void runTask(Lead begun, Thread previous) {
+        boolean isInterrupted = false;
+        while (previous != null && previous.isAlive()) {
+            try {
+                previous.join();
+            } catch (InterruptedException e) {
+                isInterrupted = true;
+            }
+        }
+        try {
+            if (!isInterrupted) {
+                task.run(begun);
+            }
+        } catch (Throwable e) {
+            if (stepDown(begun)) {
+                Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), e);
+            }
+        }
+    }
+
+    private synchronized boolean stepDown(Lead failed) {
+        boolean lasts = lead == failed;
+        if (lasts) {
+            loseLeader(RevokeReason.STEPPED_DOWN);
+        }
+        return lasts;
     }
 
     /** Sets the function to call when a leadership of this node is over. */
@@ -104,6 +176,7 @@ public final class FakeElection implements LeaderElection {
         leadership = new Leadership(Optional.of(SELF), token, true, false, Instant.now());
         checksLeft = NO_LIMIT;
         elected.accept(lead);
+        startTask();
         return this;
     }
 
@@ -148,6 +221,9 @@ public final class FakeElection implements LeaderElection {
         lead = null;
         leadership = next;
         if (ended != null) {
+            if (taskThread != null) {
+                taskThread.interrupt();
+            }
             revoked.accept(ended, reason);
         }
     }

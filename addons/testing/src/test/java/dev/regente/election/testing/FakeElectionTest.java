@@ -11,10 +11,48 @@ import dev.regente.election.kernel.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 class FakeElectionTest {
     private final List<Long> ran = new ArrayList<>();
+
+    @Test
+    void taskRunsOnceForEachLeadershipAndNeverBesideAnother() throws Exception {
+        BlockingQueue<String> work = new LinkedBlockingQueue<>();
+        Semaphore mayReturn = new Semaphore(0);
+        FakeElection election = FakeElection.leading().whileLeader(lead -> {
+            work.add("begins " + lead.token());
+            try {
+                new Semaphore(0).acquire();
+            } finally {
+                mayReturn.acquireUninterruptibly();
+                work.add("ends " + lead.token());
+            }
+        });
+        assertThat(work.take()).isEqualTo("begins 7");
+        election.lead(8);
+        assertThat(election.awaitTaskEnd(Duration.ofMillis(20))).isFalse();
+        mayReturn.release(2);
+        assertThat(List.of(work.take(), work.take())).containsExactly("ends 7", "begins 8");
+        assertThat(election.follow(2).awaitTaskEnd(Duration.ofMinutes(5))).isTrue();
+        assertThat(work).containsExactly("ends 8");
+    }
+
+    @Test
+    void onlyAFailingTaskEndsTheLeadership() throws Exception {
+        FakeElection election = FakeElection.leading().whileLeader(lead -> {
+            if (lead.token() > FakeElection.TOKEN) {
+                throw new IllegalStateException("the work has failed");
+            }
+        });
+        assertThat(election.awaitTaskEnd(Duration.ofMinutes(5)) && election.isLeader())
+                .isTrue();
+        assertThat(election.lead(8).awaitTaskEnd(Duration.ofMinutes(5)) && !election.isLeader())
+                .isTrue();
+    }
 
     @Test
     void callbacksAlternateAndGetTheReason() {

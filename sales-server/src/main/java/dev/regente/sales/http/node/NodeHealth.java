@@ -21,6 +21,11 @@ public interface NodeHealth {
         return Optional.empty();
     }
 
+    /** Returns to how many voters this node is connected, itself included. */
+    default int reachableVoters() {
+        return 0;
+    }
+
     /** Returns the number of {@linkplain dev.regente.election.ElectionControl#foreignNodes foreign nodes}. */
     default int foreignNodes() {
         return 0;

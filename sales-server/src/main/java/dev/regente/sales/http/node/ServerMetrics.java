@@ -105,6 +105,10 @@ public final class ServerMetrics {
                 "1 if this node currently cannot vote in elections, otherwise 0",
                 () -> health.nonVotingReason().isPresent() ? 1 : 0);
         registerGauge(
+                "regente.reachable.voters",
+                "The voters to which this node is connected, itself included",
+                health::reachableVoters);
+        registerGauge(
                 "regente.foreign.nodes",
                 "Reachable nodes of a second cluster of this name; above 0 means a split brain",
                 health::foreignNodes);

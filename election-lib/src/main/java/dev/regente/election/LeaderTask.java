@@ -1,0 +1,13 @@
+package dev.regente.election;
+
+/** The work of a leader; see {@link ElectionBuilder#whileLeader(LeaderTask)}. */
+@FunctionalInterface
+public interface LeaderTask {
+    /**
+     * Works until the thread is interrupted, and then returns or throws {@link InterruptedException}.
+     *
+     * @param lead the leadership, whose token goes with every write. It stays valid while the node waits for this method
+     *     to return, so a loop must also end on an interrupt
+     */
+    void run(Lead lead) throws Exception;
+}

@@ -1,0 +1,103 @@
+package dev.regente.election;
+
+import dev.regente.election.VotingState.Kind;
+import dev.regente.election.confirmation.NonVoting;
+import dev.regente.election.loop.LogPhrases;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the event loop has last seen of a node's right to vote, from which any thread can derive the {@link VotingState}.
+ *
+ * @param obstacle why the node may not vote, or null
+ * @param waitsUntilNanos until when an earlier lease keeps the node from supporting its leader; 0 if none does
+ */
+record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUntilNanos) {
+    static final VotingState STOPPED = new VotingState(Kind.STOPPED, "it does not run");
+    static final VotingState NOT_RESPONDING = new VotingState(
+            Kind.NOT_RESPONDING, "its election thread has stood still for seconds. It is blocked or out of memory");
+    static final VotingState NOT_A_VOTER = new VotingState(Kind.NOT_A_VOTER, "");
+
+    /**
+     * Returns the state at this time.
+     *
+     * @param hasNamedElections whether the node's remedies are those for named elections
+     */
+    VotingState toState(long nowNanos, boolean hasNamedElections) {
+        if (obstacle != null) {
+            return describe(obstacle, hasNamedElections);
+        } else if (waitsUntilNanos != 0 && waitsUntilNanos - nowNanos > 0) {
+            return new VotingState(
+                    Kind.EARLIER_LEASE, "it waits for an earlier lease to end, as is normal after a restart");
+        }
+        return isVoter ? new VotingState(Kind.VOTING, "") : NOT_A_VOTER;
+    }
+
+    static VotingState describe(NonVoting obstacle, boolean hasNamedElections) {
+        // Only the application knows the names of its elections, so the command cannot replace their disk.
+        String replace = hasNamedElections ? "the application with replacesLostDisk(false)" : "'regente node replace'";
+        String force =
+                hasNamedElections ? "the application with replacesLostDisk(true)" : "'regente node replace --force'";
+        String nodes = LogPhrases.formatNodes(obstacle.nodes());
+        return switch (obstacle.cause()) {
+            case STARTING ->
+                new VotingState(Kind.STARTING, "it is starting, and waits for its first write to the disk");
+            case WRITE_FAILED ->
+                new VotingState(
+                        Kind.DISK_FAILED,
+                        "a write to its data directory has failed. Fix the disk, and restart the node");
+            case DISK_PROBLEM -> new VotingState(Kind.DISK_FAILED, obstacle.text());
+            case HELD -> new VotingState(Kind.OUTSIDE_CLUSTER, obstacle.text());
+            case STALE ->
+                new VotingState(
+                        Kind.STALE_DISK,
+                        "its data directory is stale. It was old or empty when the node started, and " + nodes
+                                + " has a newer list of members. Writes that this node has accepted since then, with"
+                                + " tokens up to " + obstacle.number() + ", exist only here. Save them, move the data"
+                                + " directory away, and run " + replace);
+            case REPLACES_AS_ONLY_VOTER -> describeReplacementWithoutVoters("the only voter");
+            case REPLACES_AS_OBSERVER -> describeReplacementWithoutVoters("an observer");
+            case RESTORED ->
+                new VotingState(
+                        Kind.RESTORED_DISK,
+                        "its data directory was restored from a copy, and may lack recent votes. It is waiting to hear"
+                                + " from " + nodes + ". If a node is lost for good, replace that node");
+            case REPLACES ->
+                new VotingState(
+                        Kind.REPLACING_DISK,
+                        "it is replacing a lost disk, and is waiting to hear from " + nodes
+                                + (obstacle.alsoNew().isEmpty()
+                                        ? ""
+                                        : ". Run " + replace + " also on " + LogPhrases.formatNodes(obstacle.alsoNew())
+                                                + ", where the disk is new too"));
+            case REPLACES_WITH_OTHERS_LOST ->
+                new VotingState(
+                        Kind.REPLACING_DISK,
+                        "it is replacing a lost disk, but the disks of " + nodes + " are lost too, so some votes may be"
+                                + " unknown. To accept that risk, run " + force + " on one of these nodes");
+            case UNKNOWN ->
+                new VotingState(
+                        Kind.UNKNOWN_DISK,
+                        "its data directory was wiped or replaced (the old one is known to " + nodes
+                                + "). Restore the old directory, or run " + replace + " on this node");
+            case NEW ->
+                new VotingState(
+                        Kind.NEW_DISK,
+                        "its data directory is new, and it is waiting to hear from "
+                                + (obstacle.nodes().isEmpty() ? "its peers" : nodes)
+                                + ". This is normal on a first start");
+            case NO_DISK ->
+                new VotingState(
+                        Kind.EARLIER_LEASE,
+                        "it stores no votes, so it waits for one lease after each start (" + obstacle.number()
+                                + " ms left)");
+        };
+    }
+
+    private static VotingState describeReplacementWithoutVoters(String role) {
+        return new VotingState(
+                Kind.REPLACING_DISK,
+                "it is replacing a lost disk, but --peers lists it as " + role + ", so it is waiting for a member to"
+                        + " connect. If none does, give the current members in --peers. To restart a cluster of one"
+                        + " node, use an empty directory without 'replace'");
+    }
+}

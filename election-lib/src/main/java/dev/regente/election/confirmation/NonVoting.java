@@ -1,0 +1,86 @@
+package dev.regente.election.confirmation;
+
+import dev.regente.election.kernel.NodeId;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * Why a voter may not vote (rule R13).
+ *
+ * @param nodes the nodes that the cause names
+ * @param alsoNew those of {@code nodes} that have new disks too
+ * @param number the term, the node number or the milliseconds that the cause names
+ * @param text the words of a cause that the kernel was told
+ */
+public record NonVoting(Cause cause, List<NodeId> nodes, List<NodeId> alsoNew, long number, String text) {
+
+    /** The causes, with the components that each uses. */
+    public enum Cause {
+        /** The first write is not durable yet. */
+        STARTING,
+        WRITE_FAILED,
+        /** {@code text} describes the problem. */
+        DISK_PROBLEM,
+        /** {@code text} says why the rules for founding a cluster hold the node. */
+        HELD,
+        /** {@code nodes} has later members; this disk has accepted tokens up to {@code number}. */
+        STALE,
+        /** The settings list a replacement disk as the only voter. */
+        REPLACES_AS_ONLY_VOTER,
+        /** The settings list a replacement disk as an observer. */
+        REPLACES_AS_OBSERVER,
+        /** A restored disk waits for {@code nodes}. */
+        RESTORED,
+        /** A replacement disk waits for {@code nodes}. */
+        REPLACES,
+        /** A replacement disk waits for {@code nodes}, whose disks are all lost too. */
+        REPLACES_WITH_OTHERS_LOST,
+        /** {@code nodes} know another disk of the node {@code number}. */
+        UNKNOWN,
+        /** A new disk waits for {@code nodes}. */
+        NEW,
+        /** A node without a disk waits for {@code number} more milliseconds after its start (rule R5). */
+        NO_DISK
+    }
+
+    static NonVoting of(Cause cause, Collection<NodeId> nodes, long number) {
+        return new NonVoting(cause, List.copyOf(new TreeSet<>(nodes)), List.of(), number, "");
+    }
+
+    static NonVoting of(Cause cause, String text) {
+        return new NonVoting(cause, List.of(), List.of(), 0, text);
+    }
+
+    /** Returns the kernel's own text. It appears in recorded simulations, so it must not change. */
+    public String toRecordedText() {
+        String replaces = "replaces a lost disk: waits for the records of " + nodes;
+        return switch (cause) {
+            case STARTING -> "starting";
+            case WRITE_FAILED -> "storage-failed";
+            case DISK_PROBLEM, HELD -> text;
+            case STALE ->
+                "its disk is stale: it was old or empty at a start, and " + nodes.get(0) + " has later members. Only"
+                        + " this node has what it accepted since then, under tokens up to " + number
+                        + ". Save that, move the data directory away, and run node replace";
+            case REPLACES_AS_ONLY_VOTER, REPLACES_AS_OBSERVER ->
+                "replaces a lost disk, and its peers list it as "
+                        + (cause == Cause.REPLACES_AS_OBSERVER ? "an observer" : "the only voter")
+                        + ": waits for a call of a member; if none comes, give the present members as its peers. A "
+                        + "cluster of one node starts with an empty directory, without replace";
+            case RESTORED ->
+                "its data directory returned from a copy and may be older than what it has promised: waits for the"
+                        + " records of " + nodes + "; if one of them is lost for good, replace that node";
+            case REPLACES ->
+                alsoNew.isEmpty()
+                        ? replaces
+                        : replaces + "; " + alsoNew + " has a new disk too: run node replace there as well";
+            case REPLACES_WITH_OTHERS_LOST ->
+                replaces + ", which are lost too, and the rest may not know every term: run node replace --force on"
+                        + " one of them";
+            case UNKNOWN -> "another disk was node " + number + " before (known to " + nodes + "): run node replace";
+            case NEW -> "a new disk: waits to hear whether " + nodes + " knew another one";
+            case NO_DISK -> "it has no disk, so it waits one lease after its start: " + number + " ms more";
+        };
+    }
+}

@@ -1,0 +1,57 @@
+package dev.regente.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.confirmation.NonVoting;
+import dev.regente.election.confirmation.NonVoting.Cause;
+import dev.regente.election.kernel.NodeId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class VotingReportTest {
+    private static final List<NodeId> TWO = List.of(NodeId.of(2));
+
+    private static VotingState describe(Cause cause, List<NodeId> nodes, boolean hasNamedElections) {
+        return VotingReport.describe(new NonVoting(cause, nodes, TWO, 1, "it was told so"), hasNamedElections);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Cause.class)
+    void everyCauseImpairsTheNodeAndHasPlainWords(Cause cause) {
+        assertThat(describe(cause, TWO, false).isImpaired()).isTrue();
+        assertThat(describe(cause, TWO, true).description()).isNotEmpty().doesNotContain("n2", "[", "node replace");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            UNKNOWN | 'regente node replace' on this | replacesLostDisk(false) on this
+            REPLACES | 'regente node replace' also on node 2 | replacesLostDisk(false) also on node 2
+            REPLACES_WITH_OTHERS_LOST | 'regente node replace --force' on one | replacesLostDisk(true) on one
+            """)
+    void remedyForALostDiskFitsTheKindOfNode(Cause cause, String single, String named) {
+        assertThat(describe(cause, TWO, false).description()).contains(single);
+        assertThat(describe(cause, TWO, true).description()).contains(named);
+    }
+
+    @Test
+    void newDiskIsNormalAndWipedDiskHasRemedy() {
+        assertThat(describe(Cause.NEW, List.of(NodeId.of(2), NodeId.of(3)), false)
+                        .description())
+                .isEqualTo(
+                        "its data directory is new, and it is waiting to hear from nodes 2 and 3. This is normal on a"
+                                + " first start");
+        assertThat(describe(Cause.UNKNOWN, TWO, false).description())
+                .isEqualTo("its data directory was wiped or replaced (the old one is known to node 2). Restore the old"
+                        + " directory, or run 'regente node replace' on this node");
+    }
+
+    @Test
+    void waitForAnEarlierLeaseEndsWithoutAnEvent() {
+        VotingReport report = new VotingReport(null, true, 500);
+        assertThat(report.toState(499, false).kind()).isEqualTo(VotingState.Kind.EARLIER_LEASE);
+        assertThat(report.toState(500, false).kind()).isEqualTo(VotingState.Kind.VOTING);
+    }
+}

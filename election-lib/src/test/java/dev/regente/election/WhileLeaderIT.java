@@ -1,0 +1,270 @@
+package dev.regente.election;
+
+import static dev.regente.support.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.tcp.LoopbackPorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The promises of {@code whileLeader}, on real nodes. An interrupted task returns only when the test lets it. */
+class WhileLeaderIT {
+    /** Longer than any stall of a busy machine, so that only the test ends a leadership. */
+    private static final Duration LEASE = Duration.ofSeconds(12);
+
+    private static final Duration NO_LIMIT = Duration.ofMinutes(10);
+
+    enum Kind {
+        SINGLE,
+        NAMED,
+        DATABASE
+    }
+
+    enum Ending {
+        CLOSE,
+        HAND_OFF,
+        STEP_DOWN,
+        PREEMPTION
+    }
+
+    @TempDir
+    Path directory;
+
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private final Map<Integer, Election> nodes = new ConcurrentHashMap<>();
+    /** Lines such as {@code 1 begins}, in their order. */
+    private final List<String> work = new CopyOnWriteArrayList<>();
+
+    private final Semaphore mayReturn = new Semaphore(0);
+    private Duration lease = LEASE;
+    private String peers;
+
+    @BeforeEach
+    void chooseAddresses() throws Exception {
+        peers = LoopbackPorts.peers(3);
+    }
+
+    @AfterEach
+    void closeAll() throws Exception {
+        mayReturn.release(1000);
+        for (AutoCloseable each : opened) {
+            each.close();
+        }
+    }
+
+    private LeaderTask createTask(int id) {
+        return lead -> {
+            work.add(id + " begins");
+            try {
+                new Semaphore(0).acquire();
+            } finally {
+                work.add(id + " is interrupted");
+                mayReturn.acquire();
+                work.add(id + " returns" + (lead.isValid() ? "" : " too late"));
+            }
+        };
+    }
+
+    private ElectionBuilder node(int id, String itsPeers) {
+        return Election.builder("work")
+                .node(id)
+                .peers(itsPeers)
+                .data(directory.resolve("n" + id))
+                .lease(lease)
+                .withoutWarmUp();
+    }
+
+    private Election start(int id, ElectionBuilder node) throws Exception {
+        nodes.put(id, node.build());
+        opened.add(nodes.get(id));
+        return nodes.get(id).start();
+    }
+
+    private Election startAlone(UnaryOperator<ElectionBuilder> more) throws Exception {
+        return start(1, more.apply(node(1, peers.split(",")[0])));
+    }
+
+    private void start(Kind kind, int id, Preemption preemption) throws Exception {
+        if (kind == Kind.NAMED) {
+            ElectionNode many =
+                    node(id, peers).preemption(preemption).buildNode().start();
+            opened.add(many);
+            nodes.put(
+                    id,
+                    many.election("duty").whileLeader(createTask(id), NO_LIMIT).open());
+        } else if (kind == Kind.SINGLE) {
+            start(id, node(id, peers).preemption(preemption).whileLeader(createTask(id), NO_LIMIT));
+        } else {
+            JdbcDataSource database = new JdbcDataSource();
+            database.setURL("jdbc:h2:mem:" + directory.getFileName() + ";DB_CLOSE_DELAY=-1");
+            start(
+                    id,
+                    Election.builder("work")
+                            .register(JdbcRegister.of(database))
+                            .bind("127.0.0.1:0")
+                            .lease(LEASE)
+                            .whileLeader(createTask(id), NO_LIMIT));
+        }
+    }
+
+    private int awaitWorker() {
+        await(() -> work.size() == 1, () -> work);
+        return Integer.parseInt(work.get(0).split(" ")[0]);
+    }
+
+    /** Waits until the leader has renewed its lease, which shows that it goes on leading. */
+    private static void awaitRenewal(Election leader) {
+        Lead lead = leader.lead().orElseThrow();
+        long[] shortest = {Long.MAX_VALUE};
+        await(() -> {
+            long left = lead.remaining().toNanos();
+            assertThat(left).isPositive();
+            shortest[0] = Math.min(shortest[0], left);
+            return left > shortest[0];
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SINGLE, CLOSE",
+        "SINGLE, HAND_OFF",
+        "SINGLE, STEP_DOWN",
+        "SINGLE, PREEMPTION",
+        "NAMED, CLOSE",
+        "NAMED, HAND_OFF",
+        "NAMED, PREEMPTION",
+        "DATABASE, CLOSE",
+        "DATABASE, HAND_OFF",
+        "DATABASE, STEP_DOWN"
+    })
+    void successorBeginsAfterTheTaskHasReturned(Kind kind, Ending ending) throws Exception {
+        boolean preempts = ending == Ending.PREEMPTION;
+        Preemption preemption = preempts ? Preemption.afterStable(Duration.ofSeconds(6)) : Preemption.sticky();
+        lease = preempts ? Duration.ofSeconds(5) : LEASE;
+        for (int id = 1; id <= (preempts ? 2 : 3); id++) {
+            start(kind, id, preemption);
+        }
+        int first = awaitWorker();
+        Election leader = nodes.get(first);
+        AwaitElection.awaitVoters(List.copyOf(nodes.values()));
+        awaitRenewal(leader);
+        CompletableFuture<?> call =
+                switch (ending) {
+                    case CLOSE -> CompletableFuture.runAsync(leader::close, task -> new Thread(task).start());
+                    case HAND_OFF -> leader.handOff(0);
+                    case STEP_DOWN -> CompletableFuture.runAsync(() -> leader.stepDown(NO_LIMIT), Runnable::run);
+                    case PREEMPTION -> {
+                        start(kind, 3, preemption);
+                        yield CompletableFuture.completedFuture(null);
+                    }
+                };
+        await(() -> work.size() > 1, () -> work);
+        awaitRenewal(leader);
+        assertThat(work).containsExactly(first + " begins", first + " is interrupted");
+
+        mayReturn.release();
+        call.join();
+        await(() -> work.size() > 3, () -> work);
+        assertThat(work.get(2)).isEqualTo(first + " returns");
+        assertThat(work.get(3)).endsWith(" begins").doesNotStartWith(first + " ");
+    }
+
+    @Test
+    void atTheLimitATransferIsRefusedAndAShutdownProceeds() throws Exception {
+        Election node = startAlone(it -> it.whileLeader(createTask(1), Duration.ofMillis(100)));
+        awaitWorker();
+        assertThat(node.handOff(0).join().reason()).isEqualTo("the-task-has-not-returned");
+        await(() -> work.size() == 2);
+        awaitRenewal(node);
+        assertThat(work).as("no second task runs beside the first").hasSize(2);
+
+        mayReturn.release();
+        await(() -> work.size() == 4, () -> work);
+        assertThat(work).containsExactly("1 begins", "1 is interrupted", "1 returns", "1 begins");
+
+        node.stop();
+        assertThat(node.isLeader()).isFalse();
+        assertThat(work).doesNotContain("1 returns too late");
+        node.start();
+        await(node::isLeader);
+        mayReturn.release();
+        await(() -> work.size() == 7, () -> work);
+        assertThat(work.subList(4, 7)).containsExactly("1 is interrupted", "1 returns too late", "1 begins");
+    }
+
+    @Test
+    void lostLeaseWaitsForNothing() throws Exception {
+        lease = Duration.ofSeconds(4);
+        for (int id = 1; id <= 3; id++) {
+            start(Kind.SINGLE, id, Preemption.sticky());
+        }
+        int first = awaitWorker();
+        AwaitElection.awaitVoters(List.copyOf(nodes.values()));
+        nodes.get(first).control().isolate(true);
+        await(() -> work.contains(first + " is interrupted")
+                && work.stream().filter(line -> line.endsWith("begins")).count() > 1);
+        nodes.get(first).close();
+        assertThat(work).noneMatch(line -> line.contains("returns"));
+    }
+
+    @Test
+    void failingTaskStepsDownWithAGrowingBackOffAndOneThatReturnsDoesNot() throws Exception {
+        List<Long> began = new CopyOnWriteArrayList<>();
+        List<RevokeReason> reasons = new CopyOnWriteArrayList<>();
+        Election node = startAlone(it -> it.stepDownWhenOnElectedFails(Duration.ofMillis(300), NO_LIMIT)
+                .onRevoked((lead, reason) -> reasons.add(reason))
+                .whileLeader(lead -> {
+                    began.add(System.nanoTime());
+                    if (began.size() < 3) {
+                        throw new IOException("the work has failed");
+                    }
+                }));
+        await(() -> began.size() == 3);
+        assertThat(Duration.ofNanos(began.get(2) - began.get(1))).isGreaterThanOrEqualTo(Duration.ofMillis(600));
+        awaitRenewal(node);
+        assertThat(node.handOff(0).join().reason()).isEqualTo("nobody-to-hand-over-to");
+        awaitRenewal(node);
+        assertThat(began).hasSize(3);
+        assertThat(reasons).containsExactly(RevokeReason.STEPPED_DOWN, RevokeReason.STEPPED_DOWN);
+    }
+
+    @Test
+    void callsFromTheTaskDoNotWaitForIt() throws Exception {
+        AtomicInteger runs = new AtomicInteger();
+        startAlone(it -> it.whileLeader(
+                lead -> {
+                    Election own = nodes.get(1);
+                    if (runs.incrementAndGet() == 1) {
+                        work.add(own.handOff(0).join().reason());
+                        own.stepDown(Duration.ZERO);
+                        while (lead.isValid()) {
+                            LockSupport.parkNanos(1_000_000);
+                        }
+                    } else {
+                        own.close();
+                        work.add("closed");
+                    }
+                },
+                NO_LIMIT));
+        await(() -> work.size() == 2, () -> work);
+        assertThat(work).containsExactly("nobody-to-hand-over-to", "closed");
+    }
+}
