@@ -97,7 +97,7 @@ class EditedSettingsIT {
 
         Operator(Algorithm algorithm, int run) throws Exception {
             this.algorithm = algorithm;
-            seeds = new SplittableRandom(2L * run + algorithm.ordinal());
+            seeds = new SplittableRandom(2L * run + (algorithm == Algorithm.RING ? 1 : 0));
             root = Files.createDirectory(directory.resolve("run " + run));
             key = root.resolve("cluster.key");
             execute(List.of("key", key.toString()));
