@@ -1,11 +1,13 @@
 package dev.regente.election;
 
+import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.NanoClock;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +24,8 @@ public final class Lead {
     private static final long SLACK_MILLIS = 20;
 
     private final long token;
-    /** Decides whether a leadership created by {@link #of} is valid; null for the leadership of a real election. */
-    private final @Nullable BooleanSupplier validity;
+    /** Supplies the remaining time of a leadership without an election; null for the leadership of a real election. */
+    private final @Nullable Supplier<Duration> timeLeft;
 
     private final LongSupplier clock;
     private final LongSupplier wallMillis;
@@ -49,14 +51,14 @@ public final class Lead {
         this.clock = clock;
         this.wallMillis = wallMillis;
         this.token = token;
-        this.validity = null;
+        this.timeLeft = null;
         this.leaseEndNanos = untilNanos;
         end.set(toExpiry(untilNanos));
     }
 
-    private Lead(long token, BooleanSupplier lasts) {
+    private Lead(long token, Supplier<Duration> timeLeft) {
         this.token = token;
-        this.validity = lasts;
+        this.timeLeft = timeLeft;
         this.clock = NanoClock::nanos;
         this.wallMillis = NanoClock::wallMillis;
     }
@@ -75,7 +77,21 @@ public final class Lead {
         if (token < 1) {
             throw new IllegalArgumentException("a fencing token must be 1 or more, not " + token);
         }
-        return new Lead(token, Objects.requireNonNull(lasts, "lasts"));
+        Objects.requireNonNull(lasts, "lasts");
+        return new Lead(token, () -> Duration.ofSeconds(lasts.getAsBoolean() ? 1 : 0));
+    }
+
+    /**
+     * Creates a leadership like {@link #of}, whose lease runs on a clock of the caller, as in a simulation.
+     *
+     * @param token the fencing token, or 0 for none, as at {@link Safety#CLASSIC}
+     * @param remaining supplies the result of {@link #remaining}; the leadership is valid while that is positive
+     */
+    public static Lead lasting(long token, Supplier<Duration> remaining) {
+        if (token < 0) {
+            throw new IllegalArgumentException("a fencing token must be 1 or more, or 0 for none, not " + token);
+        }
+        return new Lead(token, Objects.requireNonNull(remaining, "remaining"));
     }
 
     /**
@@ -114,8 +130,8 @@ public final class Lead {
     }
 
     private long remainingNanos() {
-        if (validity != null) {
-            return validity.getAsBoolean() ? 1_000 * MILLI : 0;
+        if (timeLeft != null) {
+            return Math.max(0, Durations.toClampedNanos(timeLeft.get()));
         }
         for (Expiry known = end.get(); known != null; known = end.get()) {
             long left = known.nanos() - clock.getAsLong();

@@ -18,6 +18,14 @@ record ClientOperations(List<TimedOperation> all) {
 
     static final ClientOperations NONE = new ClientOperations(List.of());
 
+    /** A generated value of any type, as a request. */
+    record Call(Object value) implements Ask {
+        @Override
+        public String toString() {
+            return String.valueOf(value);
+        }
+    }
+
     /** A request, and the virtual time at which a client sends it. */
     record TimedOperation(long atNanos, Ask operation) {}
 

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * guarantees are checked during the run.
  *
  * @param server creates the user's kernel, given the id of a node and the ids of the other nodes
- * @param fromElection translates an election event into requests for the user's kernel
+ * @param fromElection translates a notice of the election into requests
  * @param toElection translates an output event of the user's kernel into requests for the election
  * @param asksFirst whether the election asks the user's kernel for consent before a leadership transfer
  * @param keptLast the names of the user's stores (lists of records on a node's disk) that keep only their last record
@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  */
 record ElectionWithServerSystem(
         BiFunction<NodeId, List<NodeId>, ? extends Kernel<?>> server,
-        Function<ElectionEvent, List<Ask>> fromElection,
+        ElectionRouter fromElection,
         Function<Notice, List<ElectionRequest>> toElection,
         boolean asksFirst,
         Set<String> keptLast,
@@ -57,6 +57,21 @@ record ElectionWithServerSystem(
         Consumer<Simulation> clients,
         ClientOperations operations)
         implements SystemUnderTest {
+
+    /** Translates a notice of a node's election into requests for the kernels of that node. */
+    interface ElectionRouter {
+        List<Program.Routed> route(NodeId node, Notice notice, long localNanos);
+
+        /** Passes on only the notices that are election events, as an {@code Attachment} does. */
+        static ElectionRouter ofEvents(Function<ElectionEvent, List<Ask>> translation) {
+            return (node, notice, localNanos) -> Stream.ofNullable(
+                            ElectionEvent.of(notice, node, localNanos, localNanos / 1_000_000))
+                    .flatMap(event -> translation.apply(event).stream())
+                    .map(ask -> new Program.Routed(SimulatedCluster.SERVER, ask))
+                    .toList();
+        }
+    }
+
     @Override
     public String name() {
         return "simulated-cluster";
@@ -179,18 +194,12 @@ record ElectionWithServerSystem(
 
         @Override
         public List<Routed> route(NodeId node, String part, Notice notice, long localNanos) {
-            List<Routed> routed = new ArrayList<>();
-            if (part.equals(SimulatedCluster.SERVER)) {
-                toElection
-                        .apply(notice)
-                        .forEach(request -> routed.add(new Routed(ElectionProgram.PART, request.toAsk())));
-            } else {
-                ElectionEvent event = ElectionEvent.of(notice, node, localNanos, localNanos / 1_000_000);
-                if (event != null) {
-                    fromElection.apply(event).forEach(ask -> routed.add(new Routed(SimulatedCluster.SERVER, ask)));
-                }
+            if (!part.equals(SimulatedCluster.SERVER)) {
+                return fromElection.route(node, notice, localNanos);
             }
-            return routed;
+            return toElection.apply(notice).stream()
+                    .map(request -> new Routed(ElectionProgram.PART, request.toAsk()))
+                    .toList();
         }
 
         /** Returns whether the named store (a list of records on the node's disk) keeps only its last record. */

@@ -62,7 +62,8 @@ public final class FaultScenario {
     public Observations check(SystemUnderTest system) {
         if (operations.intervalNanos() > 0) {
             throw new IllegalStateException(
-                    "this scenario has client operations, which need a server: run this scenario with SimulatedCluster.of(scenario)");
+                    "this scenario has client operations, which need a server: run this scenario with SimulatedCluster.of(scenario)"
+                            + " or SimulatedApplication.of(scenario, ...)");
         }
         SystemUnderTest wired =
                 system instanceof ElectionSystem election ? election.withCodec(new ElectionCodec()) : system;

@@ -230,6 +230,14 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     }
 
     /**
+     * Generates calls for a {@link SimulatedApplication}, like {@link #operations}, from values of any type. Each value
+     * goes to the handler that {@link SimulatedNode#onCall} has added for its type, and must not be changed there.
+     */
+    public FaultScenarios calls(Arbitrary<?> value, Duration interval) {
+        return operations(value.map(ClientOperations.Call::new), interval);
+    }
+
+    /**
      * Generates the scenario for the given seed. The same settings, seed and version of Regente give the same scenario.
      */
     public FaultScenario draw(long seed) {

@@ -258,7 +258,7 @@ public final class SimulatedCluster {
         }
         return new ElectionWithServerSystem(
                 server,
-                fromElection,
+                ElectionWithServerSystem.ElectionRouter.ofEvents(fromElection),
                 toElection,
                 asksFirst,
                 Set.copyOf(keptLast),

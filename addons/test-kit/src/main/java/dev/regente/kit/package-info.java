@@ -1,7 +1,8 @@
 /**
  * Tools for testing distributed programs under faults. {@link dev.regente.kit.KernelTest} tests your own algorithm in
- * virtual time, and {@link dev.regente.kit.SimulatedCluster} tests your own server together with the library's
- * election. {@link dev.regente.kit.FaultyNetwork} injects faults into the real connections of any program that
+ * virtual time. {@link dev.regente.kit.SimulatedApplication} tests ordinary code together with the library's election,
+ * and {@link dev.regente.kit.SimulatedCluster} a protocol of your own.
+ * {@link dev.regente.kit.FaultyNetwork} injects faults into the real connections of any program that
  * communicates over TCP.
  */
 @NullMarked

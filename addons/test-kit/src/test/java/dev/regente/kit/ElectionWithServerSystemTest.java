@@ -30,10 +30,10 @@ class ElectionWithServerSystemTest {
     private Program program() {
         ElectionWithServerSystem system = new ElectionWithServerSystem(
                 (node, peers) -> new TicketKernel(true),
-                event -> {
+                ElectionWithServerSystem.ElectionRouter.ofEvents(event -> {
                     events.add(event);
                     return List.of();
-                },
+                }),
                 notice -> List.of(((Wants) notice).request()),
                 false,
                 Set.of(),

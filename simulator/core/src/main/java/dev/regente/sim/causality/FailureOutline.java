@@ -166,7 +166,7 @@ public final class FailureOutline implements Checker {
                                 .filter(Objects::nonNull)
                                 .toList());
         int[] ranks = IntStream.range(0, steps.size())
-                .map(i -> pinned.contains(i) ? -1 : rankForOmission(steps.get(i), disputed))
+                .map(i -> pinned.contains(i) ? -1 : rankForOmission(steps.get(i), disputed, !culprits.isEmpty()))
                 .toArray();
         List<Integer> kept = IntStream.range(0, steps.size())
                 .boxed()
@@ -203,7 +203,10 @@ public final class FailureOutline implements Checker {
      *
      * @param disputed the field values in the application's last notification
      */
-    private static int rankForOmission(Step step, Set<String> disputed) {
+    private static int rankForOmission(Step step, Set<String> disputed, boolean areCulpritsKnown) {
+        if (areCulpritsKnown && disputed.isEmpty() && step.kind() == Kind.RESULT) {
+            return Integer.MAX_VALUE; // nothing relates this result to the violation
+        }
         boolean isRelated = !disputed.isEmpty() && step.values().containsAll(disputed);
         return switch (step.kind()) {
             case FAULT -> 1;
