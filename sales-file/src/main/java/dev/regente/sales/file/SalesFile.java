@@ -9,6 +9,7 @@ import dev.regente.sales.file.model.StoreAndSellerCatalog;
 import dev.regente.sales.file.parse.FileFormat;
 import dev.regente.sales.file.parse.FormatDetector;
 import dev.regente.sales.file.question.AmbiguityDetector;
+import dev.regente.sales.file.question.AmountColumnDetector;
 import dev.regente.sales.file.question.OptionPreview;
 import dev.regente.sales.table.AmountParser;
 import dev.regente.sales.table.ColumnMapping;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -79,11 +81,17 @@ public final class SalesFile {
 
     private static final int MAX_UNUSED = 12;
 
-    private final TableFile file;
-    private final ImportOptions options;
+    private final FileContent content;
     private final StoreAndSellerCatalog catalog;
+    private TableFile file;
+    /** The user's options, and the choice of the amount column if this class has made it. */
+    private ImportOptions options;
+
+    private boolean isAmountGiven;
+    /** Why the headings do not tell the amount column, or null if they do. The numbers may still tell it. */
+    private UnusableFileException unclearAmount;
+
     private FileFormat format = FileFormat.DEFAULT;
-    private final OptionPreview preview;
     private AmbiguityDetector ambiguityDetector;
     private SuppliedIdTracker suppliedIds;
     private List<ImportQuestion> questions = List.of();
@@ -101,10 +109,21 @@ public final class SalesFile {
     private String digest;
 
     private SalesFile(FileContent content, TableFile file, ImportOptions options, StoreAndSellerCatalog catalog) {
-        preview = new OptionPreview(content, options, catalog, SalesFile::scanForPreview);
+        this.content = content;
         this.file = file;
         this.options = options;
         this.catalog = catalog;
+        isAmountGiven = file.columns().isAssignedByUser(SaleField.AMOUNT);
+        unclearAmount = file.columns().headerError().orElse(null);
+    }
+
+    private OptionPreview preview() {
+        return createPreview(content, options, catalog);
+    }
+
+    private static OptionPreview createPreview(
+            FileContent content, ImportOptions options, StoreAndSellerCatalog catalog) {
+        return new OptionPreview(content, options, catalog, SalesFile::scanForPreview, SalesFile::scanSample);
     }
 
     /**
@@ -130,10 +149,16 @@ public final class SalesFile {
                     && catalog.onlyStore().isPresent()) {
                 return open(content, options.withStore(catalog.onlyStore().get()), catalog);
             }
-            throw e.isMissingColumn()
-                    ? e.withQuestions(new OptionPreview(content, options, catalog, SalesFile::scanForPreview)
-                            .buildAmountColumnQuestion(e.headings()))
-                    : e;
+            if (!e.isMissingAmountColumn()) {
+                throw e;
+            }
+            ImportOptions provisional = createPreview(content, options, catalog)
+                    .findProvisionalAmount(e.headings())
+                    .orElseThrow(() -> e);
+            SalesFile file = openTable(content, provisional, catalog);
+            file.isAmountGiven = false;
+            file.unclearAmount = e;
+            return file;
         }
     }
 
@@ -160,9 +185,41 @@ public final class SalesFile {
      */
     public <V extends SaleVisitor<RuntimeException>> V checkAndDetectFormat(Supplier<V> visitors) throws IOException {
         ScanResult<V> last = detectFormat(file.buildColumnsForIds(), visitors);
+        if (!isAmountGiven && takeCertainAmount(last.pass().ambiguityDetector())) {
+            last = detectFormat(file.buildColumnsForIds(), visitors);
+        }
         finishCheck(last.pass());
         addNotes(last.visitor());
         return last.visitor();
+    }
+
+    /** Chooses the amount column if the numbers leave no doubt about it, and returns whether the file must be read again. */
+    private boolean takeCertainAmount(AmbiguityDetector detector) throws IOException {
+        Optional<String> answer = detector.amountDetector().findCertainAnswer();
+        if (answer.isEmpty()) {
+            return false;
+        }
+        int before = file.columns().getFirstColumnIndex(SaleField.AMOUNT);
+        options = options.withAnswers(options.answers().withAdded(List.of(answer.get())));
+        file = openTable(content, options, catalog).file;
+        unclearAmount = null;
+        return file.columns().getFirstColumnIndex(SaleField.AMOUNT) != before;
+    }
+
+    private static AmbiguityDetector scanSample(
+            FileContent content, ImportOptions options, StoreAndSellerCatalog catalog) throws IOException {
+        SalesFile sales = openTable(content, options, catalog);
+        TableFile file = sales.file;
+        SalesFileScanner<RuntimeException> pass = new SalesFileScanner<>(
+                file, options, catalog, sales.guessFormat(), List.of(file.columns()), null, row -> {});
+        try {
+            pass.scan(file.headerLine() + SAMPLE_LINES);
+        } catch (UnusableFileException e) {
+            if (!e.reason().equals(DAYS_UNCLEAR)) {
+                throw e;
+            }
+        }
+        return pass.ambiguityDetector();
     }
 
     /** Reads a file as {@link #checkAndDetectFormat} does, but without looking for questions or generating ids. */
@@ -219,18 +276,20 @@ public final class SalesFile {
 
     private void finishCheck(SalesFileScanner<?> pass) throws IOException {
         ambiguityDetector = pass.ambiguityDetector();
-        if (file.columns().isAmountUnclear()
-                && !ambiguityDetector.amountDetector().isChoiceIrrelevant(preview)) {
-            throw file.columns()
-                    .headerError()
-                    .orElseThrow()
-                    .withQuestions(List.of(ambiguityDetector.amountDetector().buildQuestion(preview)));
+        OptionPreview preview = preview();
+        AmountColumnDetector amounts = ambiguityDetector.amountDetector();
+        if (unclearAmount != null && (unclearAmount.isMissingColumn() || !amounts.isChoiceIrrelevant(preview))) {
+            throw amounts.buildQuestion(preview)
+                    .map(unclearAmount::withAmountQuestion)
+                    .orElse(unclearAmount);
         }
         suppliedIds = pass.suppliedIds();
         if (suppliedIds.repeatedId() != null) {
             throw createIdConflictError(IDS_REPEATED, suppliedIds.repeatedId());
         }
-        questions = options.answers().skipsQuestions() ? List.of() : ambiguityDetector.findQuestions(preview);
+        questions = options.answers().skipsQuestions()
+                ? List.of()
+                : ambiguityDetector.findQuestions(preview, isAmountGiven);
         breakdowns = ambiguityDetector.buildBreakdowns();
         idGenerators = pass.idGenerators();
         useIdGenerator(idGenerators.get(0));
@@ -261,7 +320,7 @@ public final class SalesFile {
      * option with which the user resolves one of the {@link #questions}. Reads the file once more for each answer.
      */
     public List<String> findAnswersWithoutEffect(ImportAnswers given) throws IOException {
-        return preview.findAnswersWithoutEffect(given.toTexts());
+        return preview().findAnswersWithoutEffect(given.toTexts());
     }
 
     /** Throws if a question must be answered before the file can be imported. */
@@ -282,7 +341,7 @@ public final class SalesFile {
     public void requireTotal(BigDecimal expected) throws IOException {
         if (expected != null && expected.compareTo(ambiguityDetector.total()) != 0) {
             List<ImportQuestion> found = new ArrayList<>(questions);
-            List<ImportQuestion.Choice> causes = ambiguityDetector.explainDifference(expected, preview);
+            List<ImportQuestion.Choice> causes = ambiguityDetector.explainDifference(expected, preview());
             if (!causes.isEmpty()) {
                 found.add(new ImportQuestion(
                         ImportQuestion.Kind.TOTAL, file.columns().heading(SaleField.AMOUNT), true, causes));

@@ -37,16 +37,21 @@ public final class ColumnMapping {
             SaleField.CURRENCY,
             SaleField.ORDER);
 
+    private static final int RANKS = SaleField.LAST_RANK + 1;
+
     private final Map<SaleField, List<Integer>> indexes = new EnumMap<>(SaleField.class);
     /**
      * For each field, how well its column's heading matched: 0 for a primary name, 1 for an alternative name, 2 for a
-     * pattern and 3 for a fallback name. See {@link SaleField#matchesHeading(String, int)}.
+     * pattern and 3 for a fallback name. See {@link SaleField#matchesHeading(String, int)}. The same four follow for a
+     * heading that matches only if its camel case is split into words. Earlier releases did not split it, so such a
+     * heading must neither displace another column nor affect the generated ids.
      */
     private final Map<SaleField, Integer> ranks = new EnumMap<>(SaleField.class);
 
     private final List<String> header;
     private final List<String> labels;
     private final List<String> names;
+    private final List<String> unsplitNames;
     private final List<Integer> unknown;
     private final List<Integer> tills;
     private final boolean instalmentAmounts;
@@ -74,6 +79,7 @@ public final class ColumnMapping {
         this.header = List.copyOf(header);
         labels = ColumnLabels.createLabels(header);
         names = newNames.stream().map(HeadingPatterns::normalize).toList();
+        unsplitNames = newNames.stream().map(HeadingPatterns::normalizeUnsplit).toList();
         answers.forEach(answer -> answered.put(ColumnLabels.findColumnIndex(header, answer.label()), answer.role()));
         for (SaleField field : SaleField.values()) {
             assignColumnsToField(field);
@@ -109,7 +115,7 @@ public final class ColumnMapping {
                         .noneMatch(name -> HeadingPatterns.QUANTITIES.contains(name)
                                 || HeadingPatterns.ITEM_WORD.matcher(name).matches());
         boolean hasUnitPrices = answers.stream().anyMatch(ImportAnswers.Column::isUnitPrice);
-        quantityColumn = hasUnitPrices ? HeadingPatterns.findQuantityColumn(names) : -1;
+        quantityColumn = hasUnitPrices ? findQuantityColumn() : -1;
         if (hasUnitPrices && quantityColumn < 0) {
             recordHeaderError(new UnusableFileException("file-quantity"), false);
         }
@@ -130,7 +136,9 @@ public final class ColumnMapping {
         int rank = 0;
         if (found.isEmpty() || allowsSeveralColumns(field)) {
             List<Integer> named = findColumnsByHeading(field, rank);
-            while (named.isEmpty() && rank < SaleField.LAST_RANK) {
+            // Sales from a file with "SaleId" are recorded under generated ids, by which a second import finds them.
+            int lastRank = field == SaleField.ID ? RANKS - 1 : 2 * RANKS - 1;
+            while (named.isEmpty() && rank < lastRank) {
                 named = findColumnsByHeading(field, ++rank);
             }
             found.addAll(named);
@@ -139,7 +147,9 @@ public final class ColumnMapping {
         if (found.size() > 1 && !allowsSeveralColumns(field)) {
             String both = header.get(found.get(0)) + ", " + header.get(found.get(1));
             String answer = ImportAnswers.formatColumnRoleAnswer(field, label(found.get(0)));
-            recordHeaderError(new UnusableFileException("file-columns", both, answer), field == SaleField.AMOUNT);
+            recordHeaderError(
+                    new UnusableFileException(UnusableFileException.SAME_ROLE, both, answer),
+                    field == SaleField.AMOUNT);
             found.subList(1, found.size()).clear();
         }
         indexes.put(field, found);
@@ -320,10 +330,11 @@ public final class ColumnMapping {
     private List<Integer> findColumnsByHeading(SaleField field, int rank) {
         List<Integer> found = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            Matcher zone = HeadingPatterns.ZONE.matcher(names.get(i));
-            boolean zoned = rank == 2 && field == SaleField.DATE && zone.matches();
+            String name = (rank < RANKS ? unsplitNames : names).get(i);
+            Matcher zone = HeadingPatterns.ZONE.matcher(name);
+            boolean zoned = rank % RANKS == 2 && field == SaleField.DATE && zone.matches();
             if (!answered.containsKey(i)
-                    && (zoned ? field.matchesHeading(zone.group(1)) : field.matchesHeading(names.get(i), rank))) {
+                    && (zoned ? field.matchesHeading(zone.group(1)) : field.matchesHeading(name, rank % RANKS))) {
                 found.add(i);
             }
         }
@@ -382,6 +393,12 @@ public final class ColumnMapping {
                         : AmountParser.parseQuantity(cellAt(cells, quantityColumn), decimals)
                                 .map(quantity -> amount.multiply(amount.signum() < 0 ? quantity.abs() : quantity)
                                         .setScale(2, RoundingMode.HALF_UP)));
+    }
+
+    /** Returns the column by which a unit price is multiplied, or -1 if there is none. */
+    public int findQuantityColumn() {
+        int unsplit = HeadingPatterns.findQuantityColumn(unsplitNames);
+        return unsplit >= 0 ? unsplit : HeadingPatterns.findQuantityColumn(names);
     }
 
     /** Returns whether the amount of a line is its price times its quantity. */

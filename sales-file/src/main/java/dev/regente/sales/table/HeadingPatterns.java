@@ -29,6 +29,10 @@ public final class HeadingPatterns {
     private static final Pattern REAIS = Pattern.compile("\\(?\\b(r\\$|brl|reais)(?!\\w)\\)?");
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");
 
+    /** Matches the gaps between the words of {@code SaleDate} and {@code POSTotal}, but not in {@code NFCe}. */
+    private static final Pattern CAMEL_CASE =
+            Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll}{2})");
+
     static final String TILL = "(\\w+ d[aeo] )?(caixa|caja|till|register|pdv|tpv|pos|terminal|kasse)( id| number)?";
     static final Set<String> PRICES = Set.of("preco", "price", "preis");
 
@@ -62,9 +66,15 @@ public final class HeadingPatterns {
 
     /**
      * Returns a heading in lower case and without accents, currency and punctuation. For example, {@code Valor (R$)}
-     * and {@code VALOR:} both become {@code valor}.
+     * and {@code VALOR:} both become {@code valor}. Camel case is split into words.
      */
     public static String normalize(String name) {
+        return normalizeUnsplit(
+                CAMEL_CASE.matcher(TextNormalizer.truncate(name)).replaceAll(" "));
+    }
+
+    /** Works like {@link #normalize}, but leaves a heading in camel case as one word. */
+    static String normalizeUnsplit(String name) {
         String plain = REAIS.matcher(TextNormalizer.normalize(name)).replaceAll(" ");
         return PUNCTUATION.matcher(plain).replaceAll(" ").strip();
     }
@@ -106,6 +116,7 @@ public final class HeadingPatterns {
     static boolean hasHeading(SaleField field, List<String> cells) {
         List<String> names = cells.stream().map(HeadingPatterns::normalize).toList();
         return names.stream().anyMatch(field::matchesHeading)
+                || cells.stream().map(HeadingPatterns::normalizeUnsplit).anyMatch(field::matchesHeading)
                 || (field == SaleField.AMOUNT
                         && !findCreditAndDebitColumns(names).isEmpty());
     }

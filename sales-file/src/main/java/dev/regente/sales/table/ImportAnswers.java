@@ -139,7 +139,13 @@ public final class ImportAnswers {
             }
             case "once-per" -> {
                 requireValidSyntax(!argument.isBlank(), text, "the heading of the column that holds the order numbers");
-                all.put(ORDERS, new Answer(text, argument));
+                if (parts.length == 3 && !parts[1].isBlank() && !parts[2].isBlank()) {
+                    // "once-per=Order=Total" also chooses the amount column
+                    parseAndAddAnswer(formatColumnRoleAnswer(SaleField.AMOUNT, parts[2]), all);
+                    parseAndAddAnswer("once-per=" + parts[1], all);
+                } else {
+                    all.put(ORDERS, new Answer(text, argument));
+                }
             }
             case EACH_LINE -> all.put(ORDERS, new Answer(EACH_LINE, ""));
             case "currency" -> {
@@ -224,6 +230,11 @@ public final class ImportAnswers {
 
     List<Column> columnRoles() {
         return findAnswersOfType(Column.class);
+    }
+
+    /** Returns whether an answer gives a role to the column at {@code index}, or says to ignore it. */
+    public boolean hasRoleFor(List<String> header, int index) {
+        return columnRoles().stream().anyMatch(column -> ColumnLabels.findColumnIndex(header, column.label()) == index);
     }
 
     /** Returns the answers about cell values. Each value is in the form of a {@link #toComparisonKey}. */

@@ -30,7 +30,8 @@ public enum SaleField {
             data da compra, data de emissao, data emissao, emissao, sale date, order date, datetime, date time,
             timestamp, created at, fecha, datum, verkaufsdatum""", """
             (created|paid|sold|ordered|processed|completed)( at| on)?|date created|date and time|criad[oa] em
-            |(creation|created|transaction|payment|purchase|booking) date( time)?|buchungs(tag|datum)|fecha( y)? hora
+            |(creation|created|transaction|payment|purchase|booking) date( time)?|(sale|order) date ?time
+            |buchungs(tag|datum)|fecha( y)? hora
             |(data|fecha)( (e |y )?hora)? (d[aeo]l? |de la )?(transacao|transaccion|criacao|creacion|autorizacao|operacao
             |operacion|pagamento|pago|venta|compra|pedido|emision)|hora da venda"""),
     SELLER("seller, vendedor", """
@@ -99,8 +100,8 @@ public enum SaleField {
     /** The highest rank that {@link #matchesHeading(String, int)} accepts. */
     static final int LAST_RANK = 3;
 
-    private static final Pattern REVENUE = Pattern.compile(
-            "(total |gross )?(faturamento|revenue|facturacion)( total| bruto)?|(valor|total) faturado|receita (total|bruta)");
+    private static final Pattern OTHER_AMOUNTS = Pattern.compile(
+            "final (amount|total)|grand total|(total |gross )?(faturamento|revenue|facturacion)( total| bruto)?|(valor|total) faturado|receita (total|bruta)");
 
     private final Set<String> names;
     /** Further headings for this field, which are used only if no column has one of the primary {@link #names}. */
@@ -142,10 +143,10 @@ public enum SaleField {
 
     /**
      * Returns whether a heading is a fallback name: an amount or date heading written as one word, such as {@code
-     * DataHora}, or a word for revenue.
+     * DataHora}, or a word for revenue or for the final amount.
      */
     private boolean isFallbackName(String name) {
-        return (this == AMOUNT && REVENUE.matcher(name).matches())
+        return (this == AMOUNT && OTHER_AMOUNTS.matcher(name).matches())
                 || ((this == AMOUNT || this == DATE) && joinedNames.contains(name));
     }
 

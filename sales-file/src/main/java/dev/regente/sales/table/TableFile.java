@@ -33,7 +33,7 @@ public final class TableFile {
 
     private final FileContent content;
     private final Map<String, String> renamed;
-    private final ImportAnswers answers;
+    private ImportAnswers answers;
     private final Set<SaleField> requiredFields;
     private Charset charset;
     private SheetTable.CheckedWorkbook book;
@@ -183,6 +183,7 @@ public final class TableFile {
         if (header == null) {
             return Optional.ofNullable(closest);
         }
+        ignoreUnitsOfMeasure(header);
         columns = assignColumns(header.cells());
         headerText = header.text();
         headerLine = header.number();
@@ -204,6 +205,19 @@ public final class TableFile {
         return cells.stream()
                 .filter(cell -> !cell.isEmpty() && !TextNormalizer.hasDigit(cell, '0'))
                 .count();
+    }
+
+    private void ignoreUnitsOfMeasure(Table.Line header) throws IOException {
+        List<String> cells = header.cells();
+        int column = applyRenames(cells).stream()
+                .map(HeadingPatterns::normalize)
+                .toList()
+                .indexOf(UnitsOfMeasure.HEADING);
+        if (column >= 0
+                && !answers.hasRoleFor(cells, column)
+                && UnitsOfMeasure.areIn(open(), header.number(), column, answers)) {
+            answers = answers.withAdded(List.of(ImportAnswers.formatColumnRoleAnswer(null, "#" + (column + 1))));
+        }
     }
 
     private ColumnMapping assignColumns(List<String> header) throws UnusableFileException {

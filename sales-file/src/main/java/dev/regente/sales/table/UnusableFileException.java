@@ -17,6 +17,9 @@ public final class UnusableFileException extends IOException {
     /** The message key if only the store column is missing. */
     static final String NO_STORE_COLUMN = "file-store";
 
+    /** The message key if two columns have headings for the same role. */
+    static final String SAME_ROLE = "file-columns";
+
     private final String messageKey;
     private final transient List<String> arguments;
     private transient List<String> headings = List.of();
@@ -54,6 +57,17 @@ public final class UnusableFileException extends IOException {
         return this;
     }
 
+    /** Returns this error with the question about the amount column. If it suggests an answer, that is the likeliest one. */
+    public UnusableFileException withAmountQuestion(ImportQuestion question) {
+        UnusableFileException error = messageKey.equals(SAME_ROLE)
+                ? new UnusableFileException(
+                        messageKey,
+                        arguments.get(0),
+                        question.choices().get(0).answers().get(0))
+                : this;
+        return error.withHeadings(headings).withQuestions(List.of(question));
+    }
+
     public List<ImportQuestion> questions() {
         return questions;
     }
@@ -61,6 +75,11 @@ public final class UnusableFileException extends IOException {
     /** Returns whether the problem is that the amount column, the store column or both are missing. */
     public boolean isMissingColumn() {
         return List.of(NO_HEADER, NO_AMOUNT_COLUMN, NO_STORE_COLUMN).contains(messageKey);
+    }
+
+    /** Returns whether the problem is that only the amount column is missing. */
+    public boolean isMissingAmountColumn() {
+        return messageKey.equals(NO_AMOUNT_COLUMN);
     }
 
     /**

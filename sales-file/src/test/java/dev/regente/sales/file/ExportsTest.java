@@ -159,8 +159,8 @@ class ExportsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Qtd;Preço/2;30,00/1;5,00             | Preço 2 35.00, Preço × Qtd 2 65.00
-            Qty;Unit price/2;30,00               | Unit price 1 30.00, Unit price × Qty 1 60.00
+            Qtd;Preço/2;30,00/1;5,00             | Preço × Qtd 2 65.00, Preço 2 35.00
+            Qty;Unit price/2;30,00               | Unit price × Qty 1 60.00, Unit price 1 30.00
             Sales number;Price (Gross)/101;14,00 | Price (Gross) 1 14.00
             Valor bruto;Valor líquido/;9,00      | Valor líquido 1 9.00
             """)
@@ -169,6 +169,25 @@ class ExportsTest {
                 .isInstanceOfSatisfying(
                         UnusableFileException.class,
                         e -> assertThat(sums(e.questions().get(0).choices())).containsExactly(choices.split(", ")));
+    }
+
+    @Test
+    void questionOffersTheLikeliestSumFirstAndTheRefusalSuggestsIt() {
+        byte[] file = file("Pedido;Qtd;Preço;Total/7;2;5,00;23,00/7;1;8,00;23,00/8;3;2,00;11,00");
+
+        assertThatThrownBy(() -> Upload.check(file, List.of()))
+                .hasMessageContaining("once-per=Pedido=Total")
+                .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(
+                                sums(e.questions().get(0).choices()))
+                        .containsExactly(
+                                "Total (Pedido) 2 34.00", "Preço × Qtd 3 24.00", "Total 3 57.00", "Preço 3 15.00"));
+    }
+
+    @Test
+    void unitOfMeasureThatTheUserMappedToAStoreStaysAStore() throws Exception {
+        Upload upload = Upload.check(file("Unidade;Valor/kg;5,00"), List.of("store-name=kg=sul"));
+
+        assertThat(upload.summary().totalsByStore()).containsOnlyKeys("sul");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers do not change generated ids, or a file that was imported before would be recorded twice. */
 class ReleasedIdsTest {
@@ -54,6 +56,17 @@ class ReleasedIdsTest {
         List<String> ids = new ArrayList<>(List.of("import:" + upload.file().importId()));
         upload.rows().forEach(row -> ids.add(row.line() + ":" + row.id()));
         return ids;
+    }
+
+    /** Earlier releases read camel case as one word, and needed an answer where the numbers now decide. */
+    @ParameterizedTest
+    @ValueSource(strings = {"SaleId;StoreName;SaleDate;Qty;Price;Total", "Ref;Loja;Data;Qtd;UnitValue;LineTotal"})
+    void idsAreTheSameIfCamelCaseOrTheNumbersChooseTheColumns(String header) throws Exception {
+        String lines = "\nA1;sul;2026-03-05;2;5,00;10,00\nA2;sul;2026-03-06;3;4,00;12,00";
+
+        assertThat(ids(new Export("", "", header + lines), List.of()))
+                .isEqualTo(
+                        ids(new Export("", "", header.toLowerCase(Locale.ROOT) + lines), List.of("column=amount=#6")));
     }
 
     /** The servers after one import. */

@@ -238,7 +238,7 @@ class SalesFileFormatsTest {
                 "loja;total;valor total;vendedor/sul;5;5;Zé     | file-columns [total, valor total, column=amount=total]",
                 "loja,valor,nota,vendedor/sul,10,50,Zé          | file-commas",
                 "loja;qtd;preço;vendedor/sul;2;5,00;Zé          | file-price",
-                "loja;qtd;valor;total;vendedor/sul;2;5;10;Zé    | file-price",
+                "loja;qtd;valor;total;vendedor/sul;2;5;11;Zé    | file-price",
                 "loja;valor;vendedor;Data do movimento/sul;5;Zé; | file-date [Data do movimento, column=date=Data do movimento",
                 "filial;quanto/sul;5                            | file-amount [filial, quanto]"
             })

@@ -50,7 +50,7 @@ final class ImportAnswerOptions {
             names = "--once-per",
             paramLabel = "COLUMN",
             description = "For files that repeat the order total on every line of an order: count it once per order."
-                    + " COLUMN is the column with the order numbers.")
+                    + " COLUMN is the column with the order numbers; Order=Total also reads the amount from Total.")
     private String oncePer;
 
     @Option(names = "--each-line", description = "Count the amount of every line, even if it repeats within an order.")

@@ -175,10 +175,29 @@ public final class AmbiguityDetector {
         return AmountParser.fromCents(cents);
     }
 
-    /** Returns all questions about the file. Call it after the last line has been added. */
-    public List<ImportQuestion> findQuestions(OptionPreview preview) throws IOException {
-        List<ImportQuestion> found =
-                new ArrayList<>(amounts.findQuestion(preview).stream().toList());
+    boolean hasSales() {
+        return sales > 0;
+    }
+
+    /** Returns the label of the order number column under whose numbers the amounts repeat, unless the user has answered that. */
+    Optional<String> findOrderColumnWithRepeats() {
+        return answers.hasOrderAnswer() ? Optional.empty() : orders.findColumnWithRepeats();
+    }
+
+    /**
+     * Returns all questions about the file. Call it after the last line has been added.
+     *
+     * @param isAmountGiven whether the user has chosen the amount column
+     */
+    public List<ImportQuestion> findQuestions(OptionPreview preview, boolean isAmountGiven) throws IOException {
+        List<ImportQuestion> found = new ArrayList<>();
+        if (!isAmountGiven) {
+            amounts.findQuestion(
+                            preview,
+                            answers.hasOrderAnswer()
+                                    || orders.findColumnWithRepeats().isPresent())
+                    .ifPresent(found::add);
+        }
         if (statedCurrency != null && sales > 0 && !columns.hasField(SaleField.CURRENCY)) {
             ImportQuestion.Choice all = new ImportQuestion.Choice(
                     statedCurrency, sales, AmountParser.fromCents(cents), List.of("currency=" + statedCurrency));
@@ -232,7 +251,7 @@ public final class AmbiguityDetector {
         List<ImportQuestion.Choice> found =
                 new ArrayList<>(preview.previewAnswers(values.findAnswersThatSubtract(excess)));
         found.addAll(preview.previewAnswers(orders.listCandidateAnswers()));
-        found.addAll(preview.previewAnswers(amounts.listAllCandidates()));
+        found.addAll(preview.previewAnswers(amounts.listAllCandidates(preview)));
         found.removeIf(choice -> choice.sum().compareTo(expected) != 0);
         amounts.findUnusedColumns().stream()
                 .filter(column -> Math.abs(AmountParser.toCents(column.sum())) == Math.abs(excess))

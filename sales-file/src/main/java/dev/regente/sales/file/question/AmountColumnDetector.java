@@ -2,225 +2,153 @@ package dev.regente.sales.file.question;
 
 import dev.regente.sales.file.question.OptionPreview.Candidate;
 import dev.regente.sales.table.AmountParser;
-import dev.regente.sales.table.ColumnLabels;
 import dev.regente.sales.table.ColumnMapping;
 import dev.regente.sales.table.HeadingPatterns;
 import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ImportQuestion;
 import dev.regente.sales.table.SaleField;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Detects when the column chosen as the sale amount may be the wrong one. The column is chosen by its heading; this
- * class compares it with the other monetary columns, such as the gross amount or the total after discounts.
+ * Detects when the column chosen as the sale amount may be the wrong one, and builds the question about it. The column
+ * is chosen by its heading; {@link FinalFigureFinder} compares its numbers with those of the other columns.
  */
 public final class AmountColumnDetector {
     private static final int MAX_SHOWN = 10;
 
-    /**
-     * The number of non-numeric cells that are tolerated in a column. A column is no longer examined once it has more
-     * non-numeric cells than this limit, and also more non-numeric cells than amounts.
-     */
-    private static final int MAX_TEXTS = 10;
-
-    private static final Pattern MONEY = Pattern.compile(
-            "\\b(valor|vlr?|(sub)?total|amount|value|importe|monto|brut\\w+|gross|sales|vendas|preco|precio|price|betrag|net|liquido|ventas|receita|revenue)\\b");
-
-    private static final Pattern GROSS_OR_NET = Pattern.compile("\\b(gross|net|brut[oa]|liquido|neto)\\b");
-    private static final Pattern NOT_MONEY = Pattern.compile("\\b(id|number|numero|codigo|code|quantidade|count)\\b");
-    /**
-     * Headings of columns that are not considered as the sale amount, such as a balance, a cost or a quantity. As an
-     * exception, such columns are still examined if the chosen column holds net amounts.
-     */
-    private static final Pattern NOT_AN_AMOUNT =
-            Pattern.compile("\\b(saldo|balance|acumulad[ao]|running|cumulative|custo|cost|unit\\w*|kg|peso"
-                    + "|weight|troco|change|recebido|tendered|limite?|meta|target|estoque|stock|parcelas?|instal+ments?|pontos|points"
-                    + "|qtde?|quantidade|quantity|hora|time|id|cod|codigo|numero|converted)\\b");
-
-    /** Headings of the final price paid, which may be lower than the amount in the chosen column. */
-    private static final Pattern FINAL =
-            Pattern.compile("^(valor |amount |total )?(total|final|pago|paid|cobrado|charged|a pagar)( geral)?$"
-                    + "|\\b(atualizado|captured|capturado|com desconto|grand total)\\b");
-
-    private static final Pattern DISCOUNT =
-            Pattern.compile("\\b(descontos?|desc|discounts?|descuentos?|rabatt|cupom|coupon|rebates)\\b");
-    private static final Pattern FEE = Pattern.compile("\\b(taxas?|tarifas?|fees?|mdr|comissao|commission)\\b");
-
-    /** Statistics of one column over the lines that are imported. All sums are in cents. */
-    private static final class ColumnSums {
-        private final int index;
-        private int lines;
-        private int texts;
-        private boolean hasCents;
-        private long signed;
-        private long absolute;
-        /** The sum of the chosen amount column, over the lines in which this column has a value. */
-        private long chosen;
-
-        private int larger;
-        /**
-         * The number of lines in which this column exceeds the chosen amount column by at most 50%, as an amount before
-         * fees would.
-         */
-        private int slightlyLarger;
-
-        private int smaller;
-
-        ColumnSums(int index) {
-            this.index = index;
-        }
-
-        void add(long cents, AmbiguityDetector.Entry entry) {
-            long size = Math.abs(cents);
-            long other = Math.abs(entry.written());
-            lines++;
-            signed += entry.counted() < 0 ? -size : cents;
-            absolute += size;
-            chosen += other;
-            larger += size > other ? 1 : 0;
-            slightlyLarger += size > other && size <= other * 3 / 2 ? 1 : 0;
-            smaller += size < other ? 1 : 0;
-        }
-    }
-
     private final ColumnMapping columns;
     private final AmountParser.Decimals decimals;
-    private final ColumnSums chosen;
+    private final NumberColumn chosen;
     private final UnitPriceDetector unitPrices;
-    private final List<ColumnSums> others = new ArrayList<>();
+    private final List<NumberColumn> others = new ArrayList<>();
 
     AmountColumnDetector(ColumnMapping columns, List<Integer> unknown, AmountParser.Decimals decimals) {
         this.columns = columns;
         this.decimals = decimals;
-        chosen = new ColumnSums(columns.getFirstColumnIndex(SaleField.AMOUNT));
+        chosen = createColumn(columns.getFirstColumnIndex(SaleField.AMOUNT));
         unitPrices = new UnitPriceDetector(columns, decimals);
-        for (int index : unknown) {
-            if (!columns.isQuantityColumn(index)
-                    && (columns.hasNetAmounts()
-                            || !NOT_AN_AMOUNT
-                                    .matcher(columns.normalizedHeading(index))
-                                    .find())) {
-                others.add(new ColumnSums(index));
-            }
-        }
+        // A column "Paid" may have amounts instead of yes and no. A refund reduces a net amount as a fee does.
+        Stream.concat(
+                        unknown.stream(),
+                        columns.getColumnIndexes(SaleField.PAID).stream().limit(1))
+                .forEach(index -> others.add(createColumn(index)));
+        columns.getColumnIndexes(SaleField.REFUNDED).stream()
+                .limit(1)
+                .forEach(index -> others.add(new NumberColumn(index, "", ColumnKind.FEE)));
     }
 
-    /** Adds a line that is imported as a sale to the statistics of each column. */
+    private NumberColumn createColumn(int index) {
+        String heading = columns.normalizedHeading(index);
+        return new NumberColumn(index, heading, ColumnKind.of(heading));
+    }
+
+    /** Adds a line that is imported as a sale. */
     public void add(AmbiguityDetector.Entry entry) {
-        chosen.add(entry.written(), entry);
         unitPrices.add(entry);
-        for (ColumnSums column : others) {
-            String text = ColumnMapping.cellAt(entry.cells(), column.index);
-            if (text.isEmpty() || text.equals("-") || column.texts > Math.max(MAX_TEXTS, column.lines)) {
-                continue;
-            }
-            BigDecimal amount = AmountParser.parse(text, decimals).orElse(null);
-            if (amount == null) {
-                column.texts++;
-            } else if (amount.signum() != 0) {
-                column.hasCents |= text.indexOf(',') >= 0 || text.indexOf('.') >= 0;
-                column.add(AmountParser.toCents(amount), entry);
-            }
+        String written = columns.cellText(SaleField.AMOUNT, entry.cells());
+        chosen.add(AmountParser.fromCents(entry.written()), written, entry);
+        boolean isKept = chosen.sampledLines() < NumberColumn.FIRST_LINES;
+        for (NumberColumn column : others) {
+            isKept |= column.read(ColumnMapping.cellAt(entry.cells(), column.index()), entry, decimals);
+        }
+        if (isKept) {
+            chosen.keepLine();
+            others.forEach(NumberColumn::keepLine);
         }
     }
 
-    private boolean headingMatches(Pattern heading, ColumnSums column) {
-        return heading.matcher(columns.normalizedHeading(column.index)).find();
+    private FinalFigureFinder compareColumns() {
+        return new FinalFigureFinder(
+                chosen,
+                Stream.concat(Stream.of(chosen), others.stream().filter(NumberColumn::isNumeric))
+                        .sorted(Comparator.comparing(NumberColumn::index))
+                        .toList());
     }
 
-    private List<ColumnSums> findMoneyColumns() {
+    /** Returns the numeric columns without a role that may be a part of the price. */
+    private Stream<NumberColumn> findPartsOfPrice() {
         return others.stream()
-                .filter(column -> column.lines > column.texts)
-                .filter(column -> column.hasCents
-                        || isMoneyHeading(columns.normalizedHeading(column.index))
-                        || headingMatches(FEE, column)
-                        || isDiscount(column))
-                .toList();
-    }
-
-    /**
-     * Returns whether a column holds discounts. A column headed "cupom" counts only if its numbers have cents, because
-     * that Portuguese word means both a discount coupon and a receipt, and a receipt number has no cents.
-     */
-    private boolean isDiscount(ColumnSums column) {
-        return headingMatches(DISCOUNT, column)
-                && !headingMatches(FINAL, column)
-                && (column.hasCents || !columns.normalizedHeading(column.index).equals("cupom"));
+                .filter(column ->
+                        column.isNumeric() && columns.fieldAt(column.index()).isEmpty())
+                .filter(column -> column.kind() != ColumnKind.QUANTITY)
+                .filter(column -> columns.hasNetAmounts()
+                        || (column.kind() != ColumnKind.UNRELATED && column.kind() != ColumnKind.UNIT_PRICE));
     }
 
     boolean hasOtherMoneyColumns() {
-        return !findMoneyColumns().isEmpty();
+        return findPartsOfPrice().anyMatch(NumberColumn::isMoney);
     }
 
-    static boolean isMoneyHeading(String name) {
-        return MONEY.matcher(name).find() && !NOT_MONEY.matcher(name).find();
+    /** Returns the answer that chooses the amount column, if the numbers leave no doubt about it. */
+    public Optional<String> findCertainAnswer() {
+        return compareColumns().findCertainTotal().map(total -> takeAsAmount(total.index())
+                .answer());
     }
 
-    /**
-     * Returns the ways to use the column at {@code index} as the sale amount: as it is and, if it may hold unit prices,
-     * multiplied by the quantity.
-     */
-    static List<Candidate> listCandidates(List<String> names, List<String> labels, int index) {
-        String label = labels.get(index);
-        Candidate plain = new Candidate(label, ImportAnswers.formatColumnRoleAnswer(SaleField.AMOUNT, label));
-        String name = names.get(index);
-        boolean mayBePrice =
-                (HeadingPatterns.isPrice(name) || name.matches("valor|value|amount")) && !name.contains("total");
-        int quantityColumn = HeadingPatterns.findQuantityColumn(names);
-        return mayBePrice && quantityColumn >= 0
-                ? List.of(
-                        plain,
-                        new Candidate(
-                                label + " × " + labels.get(quantityColumn), ImportAnswers.formatUnitPriceAnswer(label)))
-                : List.of(plain);
+    private Candidate takeAsAmount(int index) {
+        String label = columns.label(index);
+        return new Candidate(label, ImportAnswers.formatColumnRoleAnswer(SaleField.AMOUNT, label));
     }
 
-    private List<Candidate> listCandidates(Stream<Integer> indexes) {
-        return indexes.distinct()
-                .limit(MAX_SHOWN)
-                .sorted()
-                .flatMap(index ->
-                        listCandidates(columns.normalizedHeadings(), ColumnLabels.createLabels(columns.header()), index)
-                                .stream())
-                .toList();
+    private Candidate multiplyByQuantity(int index) {
+        String label = columns.label(index);
+        return new Candidate(
+                label + " × " + columns.label(columns.findQuantityColumn()),
+                ImportAnswers.formatUnitPriceAnswer(label));
     }
 
     /** Returns the columns whose headings name an amount. */
-    private Stream<Integer> findColumnsWithAmountHeading() {
-        return Stream.concat(
-                Stream.of(chosen.index),
-                columns.unknownColumns().stream()
-                        .filter(index -> SaleField.AMOUNT.matchesHeading(columns.normalizedHeading(index))));
+    private Stream<NumberColumn> findColumnsWithAmountHeading() {
+        return Stream.concat(Stream.of(chosen), others.stream())
+                .filter(column -> SaleField.AMOUNT.matchesHeading(column.heading()));
     }
 
-    /** Returns the columns that may hold the sale amount. If there are too many, only the most likely ones are kept. */
-    private List<Candidate> listCandidates() {
-        return listCandidates(Stream.of(
-                        findColumnsWithAmountHeading(),
-                        findAlternativeColumns().stream().map(column -> column.index),
-                        findMoneyColumns().stream()
-                                .filter(column -> headingMatches(MONEY, column))
-                                .map(column -> column.index),
-                        columns.unknownColumns().stream().filter(columns::isUnitPriceColumn),
-                        findMoneyColumns().stream().map(column -> column.index))
-                .flatMap(indexes -> indexes));
+    /**
+     * Returns the ways to read the amount, the likeliest first. A column is read as it is, times the quantity if it may
+     * hold unit prices, and once per order if it repeats under an order number.
+     */
+    private List<Candidate> listCandidates(OptionPreview preview) throws IOException {
+        FinalFigureFinder figures = compareColumns();
+        List<NumberColumn> ranked = Stream.concat(
+                        figures.rankCandidates(MAX_SHOWN).stream(), findColumnsWithAmountHeading())
+                .distinct()
+                .limit(MAX_SHOWN)
+                .toList();
+        List<Candidate> perOrder = new ArrayList<>();
+        List<Candidate> likely = new ArrayList<>();
+        List<Candidate> unlikely = new ArrayList<>();
+        for (NumberColumn column : ranked.isEmpty() ? List.of(chosen) : ranked) {
+            Candidate plain = takeAsAmount(column.index());
+            Optional<String> order = preview.sample(plain).flatMap(AmbiguityDetector::findOrderColumnWithRepeats);
+            order.ifPresent(label -> perOrder.add(
+                    new Candidate(plain.text() + " (" + label + ")", "once-per=" + label + "=" + plain.text())));
+            boolean isPrice = column.kind().isPrice() || (column == chosen && unitPrices.hasUnitPrices());
+            boolean isMultiplied = columns.findQuantityColumn() >= 0
+                    && figures.hasQuantities()
+                    && (isPrice
+                            || (column.kind() == ColumnKind.OPEN
+                                    && !column.heading().contains("total")))
+                    && !figures.isInProduct(column);
+            if (isMultiplied) {
+                (isPrice ? likely : unlikely).add(multiplyByQuantity(column.index()));
+            }
+            (order.isPresent() || (isMultiplied && isPrice) ? unlikely : likely).add(plain);
+        }
+        return Stream.of(perOrder, likely, unlikely).flatMap(List::stream).toList();
     }
 
-    /** Returns all candidate columns, plus the option of multiplying the chosen column by the quantity. */
-    List<Candidate> listAllCandidates() {
-        List<Candidate> all = new ArrayList<>(listCandidates());
-        all.addAll(
-                Math.min(1, all.size()),
-                unitPrices.listCandidates().stream()
-                        .filter(one -> !all.contains(one))
-                        .toList());
+    /** Returns the candidates of the question, and the other readings that could give a total that the user expects. */
+    List<Candidate> listAllCandidates(OptionPreview preview) throws IOException {
+        List<Candidate> all = new ArrayList<>(listCandidates(preview));
+        if (columns.findQuantityColumn() >= 0 && !columns.hasUnitPrices()) {
+            all.add(Math.min(1, all.size()), multiplyByQuantity(chosen.index()));
+        }
+        findPartsOfPrice().filter(NumberColumn::isMoney).forEach(column -> all.add(takeAsAmount(column.index())));
         return all;
     }
 
@@ -230,72 +158,55 @@ public final class AmountColumnDetector {
      * of them would import any line.
      */
     public boolean isChoiceIrrelevant(OptionPreview preview) throws IOException {
-        List<Candidate> open = listCandidates(findColumnsWithAmountHeading());
-        boolean hasNet = open.stream().anyMatch(column -> GROSS_OR_NET
-                .matcher(HeadingPatterns.normalize(column.text()))
-                .find());
-        List<ImportQuestion.Choice> choices = preview.previewAnswers(open);
+        List<NumberColumn> open = findColumnsWithAmountHeading().toList();
+        boolean hasNet =
+                open.stream().anyMatch(column -> column.kind() == ColumnKind.GROSS || column.kind() == ColumnKind.NET);
+        List<ImportQuestion.Choice> choices = preview.previewAnswers(
+                open.stream().map(column -> takeAsAmount(column.index())).toList());
         return choices.isEmpty() || (hasNet && choices.size() == open.size() && OptionPreview.haveSameResult(choices));
     }
 
-    /** Returns the monetary columns, other than the chosen one, that may hold the real sale amount. */
-    private List<ColumnSums> findAlternativeColumns() {
-        long discounts = findMoneyColumns().stream()
-                .filter(this::isDiscount)
-                .mapToLong(column -> column.absolute)
-                .sum();
-        return findMoneyColumns().stream()
-                .filter(column -> mayBeSaleAmount(column, discounts))
-                .toList();
+    /**
+     * Returns a question about the amount column if another column, or another reading, is plausible.
+     *
+     * @param hasOrders whether order numbers, or the user, say what a repeated amount means
+     */
+    Optional<ImportQuestion> findQuestion(OptionPreview preview, boolean hasOrders) throws IOException {
+        FinalFigureFinder figures = compareColumns();
+        boolean isAfterFees =
+                columns.hasNetAmounts() && findPartsOfPrice().anyMatch(column -> column.kind() == ColumnKind.FEE);
+        boolean isPrice = unitPrices.hasUnitPrices()
+                || (chosen.kind().isPrice() && figures.hasQuantities() && !figures.isInProduct(chosen));
+        // Card terminals often give the fee as a percentage, which the numbers do not show to be the difference.
+        boolean explainsNet =
+                !figures.hasDiscounts() && others.stream().anyMatch(column -> column.kind() == ColumnKind.FEE);
+        boolean hasRival = figures.findRivals().stream()
+                .anyMatch(rival -> !(explainsNet && rival.kind() == ColumnKind.NET && rival.size() < chosen.size()));
+        boolean isOrderTotal = !hasOrders && figures.findItemsOfOrders().isPresent();
+        return isAfterFees || isPrice || hasRival || isOrderTotal ? buildQuestion(preview) : Optional.empty();
     }
 
-    /** Returns a question about the amount column if the user has not chosen one and another column is plausible. */
-    Optional<ImportQuestion> findQuestion(OptionPreview preview) throws IOException {
-        boolean isNet =
-                columns.hasNetAmounts() && findMoneyColumns().stream().anyMatch(column -> headingMatches(FEE, column));
-        boolean isAmbiguous = !columns.isAssignedByUser(SaleField.AMOUNT)
-                && (isNet
-                        || unitPrices.hasUnitPrices()
-                        || !findAlternativeColumns().isEmpty());
-        return isAmbiguous
-                ? Optional.of(buildQuestion(preview))
-                        .filter(question -> !question.choices().isEmpty())
-                : Optional.empty();
-    }
-
-    /** Builds the question of which column holds the sale amount, with the total that each candidate would give. */
-    public ImportQuestion buildQuestion(OptionPreview preview) throws IOException {
-        List<Candidate> candidates = unitPrices.hasUnitPrices() ? listAllCandidates() : listCandidates();
-        return new ImportQuestion(
-                ImportQuestion.Kind.AMOUNT, columns.label(chosen.index), true, preview.previewAnswers(candidates));
+    /**
+     * Builds the question of which column holds the sale amount, with the total that each candidate would give. There
+     * is none if no candidate would import a line.
+     */
+    public Optional<ImportQuestion> buildQuestion(OptionPreview preview) throws IOException {
+        List<ImportQuestion.Choice> choices = preview.previewAnswers(listCandidates(preview));
+        return choices.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new ImportQuestion(ImportQuestion.Kind.AMOUNT, columns.label(chosen.index()), true, choices));
     }
 
     /** Returns the monetary columns that the import does not use, each with its sum over the imported lines. */
     public List<ImportQuestion.Choice> findUnusedColumns() {
-        List<ColumnSums> moneyColumns = findMoneyColumns();
-        return others.stream()
-                .filter(column -> moneyColumns.contains(column)
-                        || (column.lines > column.texts && headingMatches(HeadingPatterns.OTHER_SUM, column)))
-                .filter(column -> column.lines != chosen.lines || column.larger + column.smaller > 0)
-                .sorted(Comparator.comparing(
-                        column -> !columns.normalizedHeading(column.index).contains("total")))
+        return findPartsOfPrice()
+                .filter(column -> column.isMoney()
+                        || HeadingPatterns.OTHER_SUM.matcher(column.heading()).matches())
+                .filter(column -> column.lines() != chosen.lines() || column.differsFromAmount())
+                .sorted(Comparator.comparing(column -> !column.heading().contains("total")))
                 .map(column -> new ImportQuestion.Choice(
-                        columns.label(column.index), column.lines, AmountParser.fromCents(column.signed), List.of()))
+                        columns.label(column.index()), column.lines(), column.sum(), List.of()))
                 .toList();
-    }
-
-    /**
-     * Returns whether a column may hold the real sale amount. That is suspected if the column looks like the chosen
-     * amount before fees were deducted, or like the chosen amount after discounts were deducted.
-     *
-     * @param discounts the sum of all discount columns, in cents
-     */
-    private boolean mayBeSaleAmount(ColumnSums column, long discounts) {
-        if (column.larger > column.smaller) {
-            boolean isBeforeDiscounts = discounts > 0 && column.absolute - discounts <= column.chosen;
-            return !isBeforeDiscounts && (headingMatches(MONEY, column) || column.slightlyLarger * 2 > column.larger);
-        }
-        boolean isAfterDiscounts = !isDiscount(column) && discounts > 0 && column.absolute + discounts == column.chosen;
-        return column.smaller > 0 && (isAfterDiscounts || headingMatches(FINAL, column));
     }
 }

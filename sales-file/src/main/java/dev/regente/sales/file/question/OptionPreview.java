@@ -11,15 +11,19 @@ import dev.regente.sales.table.ColumnLabels;
 import dev.regente.sales.table.FileContent;
 import dev.regente.sales.table.HeadingPatterns;
 import dev.regente.sales.table.ImportAnswers;
-import dev.regente.sales.table.ImportQuestion;
 import dev.regente.sales.table.ImportQuestion.Choice;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Previews the effect of an import option. Such an option is called an answer, because it resolves a question about the
@@ -30,8 +34,17 @@ import java.util.regex.Pattern;
  * @param options the options that the user has already given, to which each candidate answer is added
  * @param catalog the known stores and sellers
  * @param reader the function that reads the file
+ * @param sampler the function that examines its first lines
  */
-public record OptionPreview(FileContent content, ImportOptions options, StoreAndSellerCatalog catalog, Reader reader) {
+public record OptionPreview(
+        FileContent content, ImportOptions options, StoreAndSellerCatalog catalog, Reader reader, Sampler sampler) {
+    /** Examines the first lines of a file with the given options. */
+    public interface Sampler {
+        /** Returns the detector that has seen these lines. */
+        AmbiguityDetector sample(FileContent content, ImportOptions options, StoreAndSellerCatalog catalog)
+                throws IOException;
+    }
+
     /** Reads a file with the given options, without looking for questions or generating ids. */
     public interface Reader {
         /** Reads the file and returns the visitor that received its sales. */
@@ -42,6 +55,9 @@ public record OptionPreview(FileContent content, ImportOptions options, StoreAnd
 
     /** The maximum number of options to preview, because each preview reads the whole file. */
     private static final int MAX_PREVIEWS = 12;
+
+    /** The maximum number of columns that are tried as the amount of a file in which no heading names it. */
+    private static final int MAX_TRIED_COLUMNS = 30;
 
     private static final Pattern RESULT_CHANGING_OPTION =
             Pattern.compile("(sale|return|skip|once-per|store-name|column=(paid|voided|refunded|status|kind|side))=");
@@ -135,8 +151,7 @@ public record OptionPreview(FileContent content, ImportOptions options, StoreAnd
         for (Candidate candidate :
                 candidates.stream().distinct().limit(MAX_PREVIEWS).toList()) {
             try {
-                ImportOptions answered = options.withAnswers(options.answers().withAdded(List.of(candidate.answer())));
-                SalesCounter total = reader.read(content, answered, catalog, SalesCounter::new);
+                SalesCounter total = reader.read(content, withAnswers(candidate), catalog, SalesCounter::new);
                 choices.add(candidate.toChoice(total.lines, total.sum));
             } catch (UnusableFileException | IllegalArgumentException e) {
                 // The file cannot be read with this answer, so the answer is not offered. If the real cause was a
@@ -147,24 +162,44 @@ public record OptionPreview(FileContent content, ImportOptions options, StoreAnd
         return choices;
     }
 
+    private ImportOptions withAnswers(Candidate candidate) {
+        return options.withAnswers(options.answers().withAdded(List.of(candidate.answer())));
+    }
+
+    /** Examines the first lines with a candidate answer. Returns empty if it makes the file unreadable. */
+    Optional<AmbiguityDetector> sample(Candidate candidate) throws IOException {
+        try {
+            return Optional.of(sampler.sample(content, withAnswers(candidate), catalog));
+        } catch (UnusableFileException | IllegalArgumentException e) {
+            content.limits().checkDeadline();
+            return Optional.empty();
+        }
+    }
+
     /**
-     * Returns a question about the amount column, for a file in which no heading was recognized as the amount. The list
-     * is empty if no column would yield any sales.
+     * Returns options with which a file can be read although no heading names its amount, so that its columns can be
+     * compared. They choose some column that gives sales.
      */
-    public List<ImportQuestion> buildAmountColumnQuestion(List<String> headings) throws IOException {
+    public Optional<ImportOptions> findProvisionalAmount(List<String> headings) throws IOException {
         List<String> labels = ColumnLabels.createLabels(headings);
         List<String> names = headings.stream().map(HeadingPatterns::normalize).toList();
-        List<Candidate> candidates = new ArrayList<>();
-        for (int i = 0; i < names.size(); i++) {
-            if (AmountColumnDetector.isMoneyHeading(names.get(i))) {
-                candidates.addAll(AmountColumnDetector.listCandidates(names, labels, i));
+        List<Integer> tried = IntStream.range(0, names.size())
+                .filter(i -> ColumnKind.of(names.get(i)).mayBeAmount())
+                .filter(i -> ColumnKind.of(names.get(i)) == ColumnKind.FINAL
+                        || Stream.of(SaleField.values()).noneMatch(field -> field.matchesHeading(names.get(i))))
+                .boxed()
+                .sorted(Comparator.comparing(i -> !ColumnKind.namesMoney(names.get(i))))
+                .limit(MAX_TRIED_COLUMNS)
+                .toList();
+        for (int index : tried) {
+            String label = labels.get(index);
+            Candidate candidate = new Candidate(label, ImportAnswers.formatColumnRoleAnswer(SaleField.AMOUNT, label));
+            if (!options.answers().hasRoleFor(headings, index)
+                    && sample(candidate).filter(AmbiguityDetector::hasSales).isPresent()) {
+                return Optional.of(withAnswers(candidate));
             }
         }
-        List<Choice> choices = previewAnswers(candidates);
-        return choices.isEmpty()
-                ? List.of()
-                : List.of(new ImportQuestion(
-                        ImportQuestion.Kind.AMOUNT, choices.get(0).text(), true, choices));
+        return Optional.empty();
     }
 
     /** Returns whether all choices give the same number of sales and the same total. */

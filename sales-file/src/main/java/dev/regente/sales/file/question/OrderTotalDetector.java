@@ -208,15 +208,11 @@ final class OrderTotalDetector {
      * @param hasOtherMoney whether the table has monetary columns other than the amount column
      */
     Optional<ImportQuestion> findQuestion(boolean hasOtherMoney, OptionPreview preview) throws IOException {
-        if (columns.isUnitPriceColumn(amountColumn)
-                && !columns.normalizedHeading(amountColumn).contains("total")) {
+        if (hasPrices()) {
             return Optional.empty();
         }
         for (CandidateColumn column : candidates) {
-            boolean isDetected = column.repeats > REPEATS_PER_DIFFERENCE * column.differences
-                    && !column.isRuledOut
-                    && (column.amounts != null || column.orders > 1)
-                    && (hasOtherMoney || !isCoincidence(column));
+            boolean isDetected = hasRepeats(column, hasOtherMoney);
             boolean hasLaterRefunds = column.refunds != null && column.refunds.hasLateRefunds();
             if (isDetected || hasLaterRefunds || column.refused > 0) {
                 String label = columns.label(column.index);
@@ -231,6 +227,26 @@ final class OrderTotalDetector {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the label of the first column under whose numbers the amounts repeat. */
+    Optional<String> findColumnWithRepeats() {
+        return candidates.stream()
+                .filter(column -> !hasPrices() && hasRepeats(column, true))
+                .map(column -> columns.label(column.index))
+                .findFirst();
+    }
+
+    private boolean hasPrices() {
+        return columns.isUnitPriceColumn(amountColumn)
+                && !columns.normalizedHeading(amountColumn).contains("total");
+    }
+
+    private boolean hasRepeats(CandidateColumn column, boolean hasOtherMoney) {
+        return column.repeats > REPEATS_PER_DIFFERENCE * column.differences
+                && !column.isRuledOut
+                && (column.amounts != null || column.orders > 1)
+                && (hasOtherMoney || !isCoincidence(column));
     }
 
     /**

@@ -2,12 +2,10 @@ package dev.regente.sales.file.question;
 
 import dev.regente.sales.table.AmountParser;
 import dev.regente.sales.table.ColumnMapping;
-import dev.regente.sales.table.HeadingPatterns;
 import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.SaleField;
 import java.math.BigDecimal;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -38,8 +36,7 @@ final class UnitPriceDetector {
     UnitPriceDetector(ColumnMapping columns, AmountParser.Decimals decimals) {
         this.columns = columns;
         this.decimals = decimals;
-        quantityColumn =
-                columns.hasUnitPrices() ? -1 : HeadingPatterns.findQuantityColumn(columns.normalizedHeadings());
+        quantityColumn = columns.hasUnitPrices() ? -1 : columns.findQuantityColumn();
         productColumn = columns.hasField(SaleField.PRODUCT)
                 ? columns.getFirstColumnIndex(SaleField.PRODUCT)
                 : columns.unknownColumns().stream()
@@ -71,17 +68,5 @@ final class UnitPriceDetector {
 
     boolean hasUnitPrices() {
         return sameAmounts > otherAmounts;
-    }
-
-    /**
-     * Returns the import option that multiplies the amounts by the quantities, or an empty list if the table has no
-     * quantities.
-     */
-    List<OptionPreview.Candidate> listCandidates() {
-        String label = columns.label(columns.getFirstColumnIndex(SaleField.AMOUNT));
-        return quantityColumn < 0
-                ? List.of()
-                : List.of(new OptionPreview.Candidate(
-                        label + " × " + columns.label(quantityColumn), ImportAnswers.formatUnitPriceAnswer(label)));
     }
 }

@@ -1,0 +1,122 @@
+package dev.regente.sales.file;
+
+import static dev.regente.sales.file.TillTable.Column.DISCOUNT;
+import static dev.regente.sales.file.TillTable.Column.ORDER;
+import static dev.regente.sales.file.TillTable.Column.ORDER_TOTAL;
+import static dev.regente.sales.file.TillTable.Column.PRICE;
+import static dev.regente.sales.file.TillTable.Column.QUANTITY;
+import static dev.regente.sales.file.TillTable.Column.SUBTOTAL;
+import static dev.regente.sales.file.TillTable.Column.TOTAL;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sales.table.ImportQuestion;
+import dev.regente.sales.table.UnusableFileException;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.statistics.Statistics;
+
+/** Any {@link TillTable} gives its true sum, or a question that offers it, unless no reader could know that sum. */
+class FinalFigureProperties {
+    /** What a table says about its true sum. Each shape but the first also fits a table with another true sum. */
+    enum Shape {
+        READABLE,
+        /** No column is the final figure. The table looks like one whose prices include discount, tax and freight. */
+        NO_FINAL_FIGURE,
+        /** Unit prices without a heading for the quantity look like totals beside some number, such as that of a till. */
+        PRICES_WITHOUT_QUANTITY,
+        /** The only figure is a unit price that is called "Amount". It looks like the total of its line. */
+        PRICES_CALLED_AMOUNT,
+        /** Totals of orders without an order number look like sales of equal amounts. */
+        ORDERS_WITHOUT_NUMBER,
+        /** Discounts that are not shown take more than half, so the final figure looks like a tax or a fee. */
+        LARGE_HIDDEN_DISCOUNT
+    }
+
+    enum Outcome {
+        TRUE_SUM,
+        OFFERED_FIRST,
+        OFFERED,
+        WRONG
+    }
+
+    @Provide
+    Arbitrary<TillTable> tables() {
+        return Arbitraries.randomValue(random -> new TillTable(random.nextLong()));
+    }
+
+    @Property(tries = 600, seed = "91", shrinking = ShrinkingMode.OFF)
+    void resultIsTheTrueSumOrAQuestionThatOffersIt(@ForAll("tables") TillTable table) throws IOException {
+        Shape shape = shapeOf(table);
+        Outcome outcome = read(table);
+
+        Statistics.label("shape").collect(shape).coverage(shapes -> {
+            shapes.check(Shape.READABLE).percentage(share -> share >= 60);
+        });
+        if (shape == Shape.READABLE) {
+            assertThat(outcome).as("%s in%n%s", table.trueSum(), table.text()).isNotEqualTo(Outcome.WRONG);
+            // A reader that always asks, or that offers the columns in any order, must fail too.
+            Statistics.label("outcome").collect(outcome).coverage(outcomes -> {
+                outcomes.check(Outcome.TRUE_SUM).percentage(share -> share >= 20);
+                outcomes.check(Outcome.OFFERED).percentage(share -> share <= 12);
+            });
+            Stream.of(TillTable.Column.values()).forEach(column -> Statistics.label(column.name())
+                    .collect(
+                            table.showsUnderKnownHeading(column) ? "known" : table.shows(column) ? "unknown" : "absent")
+                    .coverage(headings -> List.of("known", "unknown", "absent")
+                            .forEach(heading -> headings.check(heading).percentage(share -> share >= 5))));
+        }
+    }
+
+    static Shape shapeOf(TillTable table) {
+        if (Stream.of(TOTAL, SUBTOTAL, PRICE, ORDER_TOTAL).anyMatch(table::addsUp)
+                || (table.shows(ORDER_TOTAL) && table.shows(ORDER))) {
+            boolean isSmall = 2 * table.trueSum().unscaledValue().longValue() < table.sum(SUBTOTAL);
+            return isSmall && !table.shows(DISCOUNT) ? Shape.LARGE_HIDDEN_DISCOUNT : Shape.READABLE;
+        }
+        boolean isPriceTimesQuantity = table.shows(PRICE)
+                && table.sum(SUBTOTAL) == table.trueSum().unscaledValue().longValue();
+        if (isPriceTimesQuantity && table.showsUnderKnownHeading(QUANTITY)) {
+            return table.heading(PRICE).matches("Amount|Valor") ? Shape.PRICES_CALLED_AMOUNT : Shape.READABLE;
+        }
+        return table.shows(ORDER_TOTAL)
+                ? Shape.ORDERS_WITHOUT_NUMBER
+                : isPriceTimesQuantity ? Shape.PRICES_WITHOUT_QUANTITY : Shape.NO_FINAL_FIGURE;
+    }
+
+    /** Reads a table, and checks that the answer which shows the true sum also gives it. */
+    static Outcome read(TillTable table) throws IOException {
+        byte[] file = table.text().getBytes(UTF_8);
+        List<ImportQuestion> questions;
+        try {
+            Upload upload = Upload.check(file, List.of());
+            questions = upload.file().questions();
+            if (questions.isEmpty()) {
+                return givesTrueSum(upload, table) ? Outcome.TRUE_SUM : Outcome.WRONG;
+            }
+        } catch (UnusableFileException e) {
+            questions = e.questions();
+        }
+        List<ImportQuestion.Choice> choices =
+                questions.stream().flatMap(one -> one.choices().stream()).toList();
+        for (int i = 0; i < choices.size(); i++) {
+            if (choices.get(i).sum().equals(table.trueSum())
+                    && givesTrueSum(Upload.check(file, choices.get(i).answers()), table)) {
+                return i == 0 ? Outcome.OFFERED_FIRST : Outcome.OFFERED;
+            }
+        }
+        return Outcome.WRONG;
+    }
+
+    private static boolean givesTrueSum(Upload upload, TillTable table) {
+        return upload.summary().badLineCount() == 0
+                && upload.summary().overallTotals().total().equals(table.trueSum());
+    }
+}
