@@ -39,6 +39,9 @@ final class Kafka implements Broker {
                 log.cleaner.dedupe.buffer.size=2097152
                 offsets.topic.num.partitions=1
                 offsets.topic.replication.factor=1
+                share.coordinator.state.topic.num.partitions=1
+                share.coordinator.state.topic.replication.factor=1
+                share.coordinator.state.topic.min.isr=1
                 group.initial.rebalance.delay.ms=0
                 group.min.session.timeout.ms=1000
                 broker.session.timeout.ms=300000
@@ -54,6 +57,10 @@ final class Kafka implements Broker {
             shared = new Kafka();
         }
         return shared;
+    }
+
+    String address() {
+        return address;
     }
 
     @Override

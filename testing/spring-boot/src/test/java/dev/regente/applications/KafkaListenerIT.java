@@ -5,9 +5,11 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.regente.election.NotLeaderException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -120,6 +122,36 @@ class KafkaListenerIT extends ListenerContract {
     @Test
     void defaultErrorHandlerSkipsNoMessageThatAFenceRefuses() throws Exception {
         checkRefusedMessageIsKept(List.of(listener()), "spring.kafka.consumer.fetch-max-wait=20ms");
+    }
+
+    static class Batches extends Journal.Listener {
+        @KafkaListener(id = "orders", idIsGroup = false, topics = "${queue}", batch = "true")
+        void on(List<String> messages) {
+            messages.forEach(this::handle);
+        }
+    }
+
+    @Test
+    void batchThatFailsOnceAndIsThenRefusedGoesToTheNextLeader() throws Exception {
+        var a = instances.startLeader("a", List.of(Batches.class));
+        var b = instances.start("b", List.of(Batches.class));
+        AtomicInteger attempts = new AtomicInteger();
+        journal.action = message -> {
+            if (message.equals("1") && !Instances.leads(b)) {
+                throw attempts.incrementAndGet() == 1
+                        ? new IllegalStateException("the database has closed the connection")
+                        : new NotLeaderException("this instance does not lead");
+            }
+        };
+        instances.send("1");
+        // The default error handler gives up after ten attempts, and then goes on to the next message.
+        await(() -> attempts.get() >= 10);
+        instances.send("2");
+        await(() -> attempts.get() > 12 || !journal.handled.isEmpty());
+        instances.transfer(a, b);
+        journal.awaitHandled("2");
+
+        assertThat(journal.handled).containsExactly("b: 1", "b: 2");
     }
 
     static class StopOnError {

@@ -201,7 +201,7 @@ public final class ListenerContainerAdapter implements SmartLifecycle, Applicati
 
     /**
      * Calls a method by reflection; the name must not be overloaded. Returns null if the target is null or has no such
-     * method.
+     * method, or only inherits an interface's default that is unsupported, as Kafka's share containers do.
      */
     static @Nullable Object invokeIfPresent(@Nullable Object target, String name, Object... arguments) {
         Method method = target == null ? null : ReflectionUtils.findMethod(target.getClass(), name, (Class<?>[]) null);
@@ -209,6 +209,13 @@ public final class ListenerContainerAdapter implements SmartLifecycle, Applicati
             return null;
         }
         ReflectionUtils.makeAccessible(method);
-        return ReflectionUtils.invokeMethod(method, target, arguments);
+        try {
+            return ReflectionUtils.invokeMethod(method, target, arguments);
+        } catch (UnsupportedOperationException e) {
+            if (!method.isDefault()) {
+                throw e;
+            }
+            return null;
+        }
     }
 }

@@ -10,7 +10,9 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.aopalliance.aop.Advice;
@@ -36,25 +38,42 @@ final class MessageRequeuing {
     private static final int MAX_CAUSES = 20;
     private static final long POLL_MILLIS = 100;
     /**
-     * The longest time for which a JMS consumer pauses after a fencing check has refused its handler. The pause
-     * normally ends much earlier, because the container is stopped soon after this instance has lost the leadership.
+     * The longest time for which a consumer pauses after a fencing check has refused its handler. The pause normally
+     * ends much earlier, because the container is stopped soon after this instance has lost the leadership.
      */
-    private static final Duration JMS_PAUSE = Duration.ofSeconds(5);
+    private static final Duration PAUSE = Duration.ofSeconds(5);
 
     private static final String KAFKA = "org.springframework.kafka.listener.";
+    private static final String AUTO_COMMIT = "enable.auto.commit";
+    private static final String USE_TRANSACTED_SESSION =
+            "Use a transacted session (spring.jms.listener.session.transacted=true)";
     private static final int JMS_CLIENT_ACKNOWLEDGE = 2;
 
     private MessageRequeuing() {}
 
-    /** Installs the requeuing in a container of RabbitMQ, Kafka or JMS. The container must not be running. */
+    /**
+     * Installs the requeuing in a container of RabbitMQ, Kafka or JMS, or warns that it cannot. The container must not
+     * be running.
+     */
     static void configure(String id, SmartLifecycle container) {
         if (invokeIfPresent(container, "getAdviceChain") != null) {
-            configureRabbit(container);
-        } else if (invokeIfPresent(container, "getContainerProperties") != null) {
-            configureKafka(container);
+            configureRabbit(id, container);
+        } else if (invokeIfPresent(container, "getShareConsumerRecordRecoverer") != null) {
+            configureKafkaShare(id, container);
+        } else if (ClassUtils.hasAtLeastOneMethodWithName(container.getClass(), "setCommonErrorHandler")) {
+            configureKafka(id, container);
         } else if (invokeIfPresent(container, "getSessionAcknowledgeMode") != null) {
             configureJms(id, container);
+        } else {
+            warn(
+                    id,
+                    "Regente cannot make a " + container.getClass().getSimpleName() + " return it to the broker."
+                            + " Return it in your handler after a NotLeaderException or StaleTokenException");
         }
+    }
+
+    private static void warn(String id, String causeAndRemedy) {
+        LOG.warn("the listener '{}' can lose a message whose handler a fence refuses: {}", id, causeAndRemedy);
     }
 
     private static boolean isFencingRefusal(@Nullable Object failure) {
@@ -69,7 +88,10 @@ final class MessageRequeuing {
      * interceptors around the handler) must not see the exception, or it would retry and then reject or republish the
      * message. So an inner interceptor catches the exception, and an outer interceptor then requests the requeuing.
      */
-    private static void configureRabbit(SmartLifecycle container) {
+    private static void configureRabbit(String id, SmartLifecycle container) {
+        if (isConstant(invokeIfPresent(container, "getAcknowledgeMode"), "NONE")) {
+            warn(id, "its acknowledge mode is NONE. Use AUTO");
+        }
         @SuppressWarnings("ThreadLocalUsage") // removed after each delivery
         ThreadLocal<Throwable> refusal = new ThreadLocal<>();
         MethodInterceptor innermost = delivery -> {
@@ -111,13 +133,21 @@ final class MessageRequeuing {
      * container is stopped because the leadership is lost. The message's offset is then not committed, so the next
      * leader receives the message.
      */
-    private static void configureKafka(SmartLifecycle container) {
+    private static void configureKafka(String id, SmartLifecycle container) {
         Object applicationHandler = invokeIfPresent(container, "getCommonErrorHandler");
         Object properties = invokeIfPresent(container, "getContainerProperties");
         boolean isTransactional = invokeIfPresent(properties, "getTransactionManager") != null
                 || invokeIfPresent(properties, "getKafkaAwareTransactionManager") != null;
         if (applicationHandler == null && isTransactional) {
-            return; // an error handler would prevent the rollback of Kafka's transaction
+            // An error handler of ours would prevent the rollback of Kafka's transaction.
+            warn(
+                    id,
+                    "its AfterRollbackProcessor counts the refusal as a failure. Let it retry without a limit after a"
+                            + " NotLeaderException or StaleTokenException");
+            return;
+        }
+        if (commitsAutomatically(container, properties)) {
+            warn(id, "its consumer commits offsets by itself. Set " + AUTO_COMMIT + " to false");
         }
         Object usual = applicationHandler != null
                 ? applicationHandler
@@ -127,40 +157,114 @@ final class MessageRequeuing {
                 KAFKA + "DefaultErrorHandler",
                 BackOff.class,
                 new FixedBackOff(POLL_MILLIS, FixedBackOff.UNLIMITED_ATTEMPTS));
-        ProxyFactory handler =
-                new ProxyFactory(loadClass(container, KAFKA + "CommonErrorHandler"), (MethodInterceptor) handling -> {
-                    Object[] arguments = handling.getArguments();
-                    Method method = handling.getMethod();
-                    Object target = arguments.length > 0 && isFencingRefusal(arguments[0]) ? retryForever : usual;
-                    return AopUtils.invokeJoinpointUsingReflection(target, method, arguments);
-                });
+        MethodInterceptor dispatcher = handling -> {
+            Method method = handling.getMethod();
+            Object[] arguments = handling.getArguments().clone();
+            if (arguments.length == 0 || !isFencingRefusal(arguments[0])) {
+                // An error handler retries a batch by itself, through the callback in its last argument.
+                AtomicReference<@Nullable RuntimeException> refusal = new AtomicReference<>();
+                Object[] watched = arguments.clone();
+                if (method.getName().startsWith("handleBatch")
+                        && arguments[arguments.length - 1] instanceof Runnable retry) {
+                    watched[arguments.length - 1] = catchRefusal(retry, refusal);
+                }
+                Object result = AopUtils.invokeJoinpointUsingReflection(usual, method, watched);
+                if (refusal.get() == null) {
+                    return result;
+                }
+                arguments[0] = refusal.get();
+            }
+            return AopUtils.invokeJoinpointUsingReflection(retryForever, method, arguments);
+        };
+        invokeIfPresent(container, "setCommonErrorHandler", implement(container, "CommonErrorHandler", dispatcher));
+    }
+
+    /** Returns a retry that seems to succeed if a fence refuses it, so that the error handler neither counts it nor recovers the batch. */
+    private static Runnable catchRefusal(Runnable retry, AtomicReference<@Nullable RuntimeException> refusal) {
+        return () -> {
+            try {
+                retry.run();
+            } catch (RuntimeException e) {
+                if (!isFencingRefusal(e)) {
+                    throw e;
+                }
+                refusal.set(e);
+            }
+        };
+    }
+
+    private static boolean commitsAutomatically(SmartLifecycle container, @Nullable Object properties) {
+        Object factory = new DirectFieldAccessor(container).getPropertyValue("consumerFactory");
+        return Stream.of(
+                        invokeIfPresent(properties, "getKafkaConsumerProperties"),
+                        invokeIfPresent(factory, "getConfigurationProperties"))
+                .map(settings -> settings instanceof Map<?, ?> map ? map.get(AUTO_COMMIT) : null)
+                .filter(Objects::nonNull)
+                .limit(1)
+                .anyMatch(value -> Boolean.parseBoolean(value.toString()));
+    }
+
+    /** Makes a Kafka share consumer release a refused record for another delivery, instead of rejecting it for good. */
+    private static void configureKafkaShare(String id, SmartLifecycle container) {
+        Object properties = invokeIfPresent(container, "getContainerProperties");
+        if (isConstant(invokeIfPresent(properties, "getShareAckMode"), "IMPLICIT")) {
+            warn(id, "its ShareAckMode is IMPLICIT. Use EXPLICIT");
+            return;
+        }
+        Object usual = invokeIfPresent(container, "getShareConsumerRecordRecoverer");
+        Object release = Stream.of(loadClass(container, "org.apache.kafka.clients.consumer.AcknowledgeType")
+                        .getEnumConstants())
+                .filter(type -> isConstant(type, "RELEASE"))
+                .findFirst()
+                .orElseThrow();
+        MethodInterceptor recoverer = recovery -> {
+            if (Stream.of(recovery.getArguments()).anyMatch(MessageRequeuing::isFencingRefusal)) {
+                pauseUntilStopped(id, container);
+                return release;
+            }
+            return AopUtils.invokeJoinpointUsingReflection(usual, recovery.getMethod(), recovery.getArguments());
+        };
         invokeIfPresent(
                 container,
-                "setCommonErrorHandler",
-                handler.getProxy(container.getClass().getClassLoader()));
+                "setShareConsumerRecordRecoverer",
+                implement(container, "ShareConsumerRecordRecoverer", recoverer));
     }
 
     /**
-     * Makes a JMS consumer pause after a fencing refusal until its container has stopped. Otherwise it would receive
-     * the same message again and again, and each redelivery counts towards the broker's limit for that message.
+     * Pauses a consumer after a fencing refusal until its container has stopped. Otherwise it would receive the same
+     * message again and again, and each redelivery counts towards the broker's limit for that message.
      */
+    private static void pauseUntilStopped(String id, SmartLifecycle container) {
+        long began = System.nanoTime();
+        while (container.isRunning()) {
+            if (LeaderOnlyComponent.hasElapsed(PAUSE, began)) {
+                warn(
+                        id,
+                        "it still runs after a refusal, and the broker limits the deliveries of a message. Check that the"
+                                + " fence belongs to the application's election");
+                return;
+            }
+            LockSupport.parkNanos(Duration.ofMillis(POLL_MILLIS).toNanos());
+        }
+    }
+
     private static void configureJms(String id, SmartLifecycle container) {
         ErrorHandler applicationHandler = (ErrorHandler) invokeIfPresent(container, "getErrorHandler");
         boolean redelivers = Boolean.TRUE.equals(invokeIfPresent(container, "isSessionTransacted"))
                 || invokeIfPresent(container, "getTransactionManager") != null
                 || Objects.equals(invokeIfPresent(container, "getSessionAcknowledgeMode"), JMS_CLIENT_ACKNOWLEDGE);
+        if (!redelivers) {
+            warn(id, "its session acknowledges a message before it is handled. " + USE_TRANSACTED_SESSION);
+        }
         invokeIfPresent(container, "setErrorHandler", (ErrorHandler) failure -> {
             if (isFencingRefusal(failure) && redelivers) {
-                long began = System.nanoTime();
-                while (container.isRunning() && !LeaderOnlyComponent.hasElapsed(JMS_PAUSE, began)) {
-                    LockSupport.parkNanos(Duration.ofMillis(POLL_MILLIS).toNanos());
-                }
+                pauseUntilStopped(id, container);
             } else if (isFencingRefusal(failure)) {
                 LOG.error(
                         "the listener '{}' has lost a message: this instance is no longer the leader, so the"
-                                + " fence refused the handler, but the message was already acknowledged. Use a transacted"
-                                + " session (spring.jms.listener.session.transacted=true)",
-                        id);
+                                + " fence refused the handler, but the message was already acknowledged. {}",
+                        id,
+                        USE_TRANSACTED_SESSION);
             }
             if (applicationHandler != null) {
                 applicationHandler.handleError(failure);
@@ -168,6 +272,15 @@ final class MessageRequeuing {
                 LOG.warn("the listener '{}' has failed, and has no ErrorHandler", id, failure);
             }
         });
+    }
+
+    private static boolean isConstant(@Nullable Object value, String name) {
+        return value instanceof Enum<?> constant && constant.name().equals(name);
+    }
+
+    private static Object implement(Object container, String kafkaInterface, MethodInterceptor methods) {
+        return new ProxyFactory(loadClass(container, KAFKA + kafkaInterface), methods)
+                .getProxy(container.getClass().getClassLoader());
     }
 
     private static Object instantiate(Object container, String type, Class<?> parameter, Object argument) {
