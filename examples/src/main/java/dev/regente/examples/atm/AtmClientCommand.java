@@ -49,7 +49,7 @@ public final class AtmClientCommand extends ClientCommand {
             }
             Line reply = client.login("LOGIN", number, dialog.askSecret("ask.password"));
             if (reply.isOk()) {
-                dialog.showMessage("welcome", reply.getText(2));
+                dialog.showMessage("welcome", dialog.translate(reply.getText(2)));
                 showLastOperation(client.call("ULTIMA"));
                 return;
             }
@@ -86,7 +86,10 @@ public final class AtmClientCommand extends ClientCommand {
         dialog.showMessage("statement");
         for (Line entry : reply.getNestedLinesFrom(1)) {
             dialog.showMessage(
-                    "statement.entry", entry.getText(0), entry.getText(1), Money.formatForDisplay(entry.getText(2)));
+                    "statement.entry",
+                    entry.getText(0),
+                    dialog.translate(entry.getText(1)),
+                    Money.formatForDisplay(entry.getText(2)));
         }
     }
 
@@ -110,7 +113,7 @@ public final class AtmClientCommand extends ClientCommand {
             return;
         }
         String amount = askAmount();
-        String name = owner.isOk() ? owner.getText(1) : "?";
+        String name = owner.isOk() ? dialog.translate(owner.getText(1)) : "?";
         if (dialog.confirm("transfer.check", Money.formatForDisplay(amount), name, other)) {
             sendAndShowResult(Line.of("TRANSFERENCIA", UUID.randomUUID().toString(), other, amount), amount);
         }

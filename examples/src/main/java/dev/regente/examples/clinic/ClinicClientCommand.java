@@ -61,7 +61,11 @@ public final class ClinicClientCommand extends ClientCommand {
         for (int i = 0; i < all.size(); i++) {
             Line each = all.get(i);
             dialog.showMessage(
-                    "specialty", i + 1, addAccentToSpecialty(each.getText(0)), each.getText(1), each.getText(2));
+                    "specialty",
+                    i + 1,
+                    dialog.translate(each.getText(0)),
+                    dialog.translate(each.getText(1)),
+                    each.getText(2));
         }
         Line chosen = all.get(dialog.askNumber(all.size(), "ask.specialty") - 1);
         String cpf = dialog.ask(Booking::validateCpf, "ask.cpf");
@@ -139,7 +143,7 @@ public final class ClinicClientCommand extends ClientCommand {
             dialog.showRefusal(reply);
             return false;
         }
-        reply.getTextsFrom(1).forEach(notice -> dialog.show("* " + addAccentToSpecialty(notice)));
+        reply.getTextsFrom(1).forEach(notice -> dialog.show("* " + dialog.translate(notice)));
         return true;
     }
 
@@ -152,7 +156,7 @@ public final class ClinicClientCommand extends ClientCommand {
         Line cancelled =
                 client.call("CANCEL", cpf, booking.getText(3), UUID.randomUUID().toString());
         if (cancelled.isOk() && cancelled.getText(1).equals("ESPERA")) {
-            dialog.showMessage("left", addAccentToSpecialty(cancelled.getText(4)), cancelled.getText(5));
+            dialog.showMessage("left", dialog.translate(cancelled.getText(4)), cancelled.getText(5));
         } else {
             showReply(cancelled);
         }
@@ -209,7 +213,10 @@ public final class ClinicClientCommand extends ClientCommand {
         String heading = "";
         for (Line each : all.getNestedLinesFrom(1)) {
             String next = dialog.format(
-                    "agenda.day", each.getText(4), each.getText(5), addAccentToSpecialty(each.getText(3)));
+                    "agenda.day",
+                    each.getText(4),
+                    dialog.translate(each.getText(5)),
+                    dialog.translate(each.getText(3)));
             if (!next.equals(heading)) {
                 dialog.show(next);
             }
@@ -246,8 +253,8 @@ public final class ClinicClientCommand extends ClientCommand {
                     "change",
                     each.getText(0),
                     each.getText(1),
-                    addAccentToSpecialty(each.getText(2)),
-                    each.getText(3, ""));
+                    dialog.translate(each.getText(2)),
+                    dialog.translate(each.getText(3, "")));
         }
     }
 
@@ -271,21 +278,13 @@ public final class ClinicClientCommand extends ClientCommand {
                     "booking." + booking.verb(),
                     i + 1,
                     booking.getText(2),
-                    addAccentToSpecialty(booking.getText(3)),
+                    dialog.translate(booking.getText(3)),
                     booking.getText(4),
-                    booking.getText(5),
+                    dialog.translate(booking.getText(5)),
                     booking.getText(6));
         }
         if (reply.isOk() && (reply.size() - 1) % BOOKING_SIZE == 1) {
-            dialog.show("(" + reply.getText(reply.size() - 1) + ")");
+            dialog.show("(" + dialog.translate(reply.getText(reply.size() - 1)) + ")");
         }
-    }
-
-    /**
-     * Replaces CLINICO GERAL (general practitioner) by its correct spelling CLÍNICO GERAL, for display. Requests and
-     * stored bookings spell this specialty without the accent.
-     */
-    private static String addAccentToSpecialty(String text) {
-        return text.replace("CLINICO GERAL", "CLÍNICO GERAL");
     }
 }

@@ -270,7 +270,7 @@ final class ClinicService implements Service {
         }
 
         private void log(String operation, String cpf, String result) {
-            cluster.log().write(operation, cpf, result);
+            cluster.log().write(operation, cpf, cluster.log().translate(result));
         }
 
         private static String parseCpf(Line request) {

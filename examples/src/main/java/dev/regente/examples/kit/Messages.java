@@ -1,5 +1,9 @@
 package dev.regente.examples.kit;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.text.MessageFormat;
 import java.util.Arrays;
 import java.util.List;
@@ -19,6 +23,7 @@ public final class Messages {
 
     private final Locale locale;
     private final List<ResourceBundle> bundles;
+    private final List<String[]> phrases;
 
     /**
      * Loads the messages.
@@ -33,11 +38,33 @@ public final class Messages {
                 .map(type -> ResourceBundle.getBundle(
                         type.getPackageName() + ".messages", locale, type.getClassLoader(), NO_FALLBACK))
                 .toList();
+        phrases = readPhrases(program, "phrases_" + locale.getLanguage() + ".txt");
+    }
+
+    private static List<String[]> readPhrases(Class<?> program, String name) {
+        try (InputStream in = program.getResourceAsStream(name)) {
+            String text = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return text.lines().map(line -> line.split(" = ", 2)).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns {@code pt} or {@code en}. */
     public String language() {
         return locale.getLanguage();
+    }
+
+    /**
+     * Translates a text of the protocol or the database, which is always in Portuguese. Each line of the example's {@code
+     * phrases_en.txt} is a regular expression, " = ", and its replacement.
+     */
+    public String translate(String portuguese) {
+        String text = portuguese;
+        for (String[] phrase : phrases) {
+            text = text.replaceAll(phrase[0], phrase[1]);
+        }
+        return text;
     }
 
     /** Returns whether a message with this key exists. */

@@ -9,6 +9,7 @@ import dev.regente.examples.kit.client.ClientCallbacks;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.client.NoActiveNodeException;
 import dev.regente.examples.kit.demo.CommandRunner;
+import dev.regente.examples.kit.demo.EnglishScreen;
 import dev.regente.examples.kit.demo.Script;
 import dev.regente.examples.kit.demo.Terminal;
 import dev.regente.examples.kit.demo.TerminalDialog;
@@ -54,6 +55,18 @@ class AtmClientIT {
                 dir,
                 1,
                 node -> new AtmService(node, clock, dailyLimitCents, passwords, AtmServerCommand.SAMPLES));
+    }
+
+    @Test
+    void englishClientShowsNoPortuguese() throws IOException {
+        try (TestCluster cluster = cluster(Clock.systemUTC(), 100_000)) {
+            runClient(cluster, "pt", "20230002", "123456", "6", "20230001", "3", "s", "4");
+            String shown = runClient(
+                    cluster, "en", "20230001", "123456", "2", "5", "3", "7", "6", "20230002", "1", "y", "5", "4");
+
+            assertThat(shown).containsSubsequence("to 20230002", "Deposit of", "Withdrawal of", "from 20230002");
+            EnglishScreen.check(shown, AtmClientCommand.class, "");
+        }
     }
 
     @Test

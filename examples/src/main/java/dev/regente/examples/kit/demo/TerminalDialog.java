@@ -54,6 +54,11 @@ public final class TerminalDialog implements ClientCallbacks {
         return texts.format(name, values);
     }
 
+    /** Returns a text of the server in the user's language; see {@link Messages#translate}. */
+    public String translate(String portuguese) {
+        return texts.translate(portuguese);
+    }
+
     /** Shows the localized message with the given key. */
     public void showMessage(String name, Object... values) {
         show(format(name, values));
@@ -73,7 +78,7 @@ public final class TerminalDialog implements ClientCallbacks {
      */
     public void showRefusal(Line reply) {
         String own = "reply." + (reply.verb().equals("ERRO") ? reply.getText(1, "") : reply.verb());
-        show(texts.hasMessage(own) ? format(own) : reply.getText(2, reply.toString()));
+        show(texts.hasMessage(own) ? format(own) : translate(reply.getText(2, reply.toString())));
     }
 
     /**

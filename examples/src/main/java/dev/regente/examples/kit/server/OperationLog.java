@@ -53,6 +53,11 @@ public final class OperationLog implements AutoCloseable {
         return texts.formatWithPlainNumbers(name, values);
     }
 
+    /** Returns a text of the protocol in the language of the log; see {@link Messages#translate}. */
+    public String translate(String portuguese) {
+        return texts.translate(portuguese);
+    }
+
     /** Logs the message with this key. */
     public void writeMessage(String name, Object... values) {
         write(format(name, values));

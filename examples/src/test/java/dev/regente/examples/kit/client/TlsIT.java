@@ -106,6 +106,25 @@ class TlsIT {
     }
 
     @Test
+    void recordThatArrivesByteByByteEndsTheConnection() throws IOException {
+        Duration limit = Duration.ofSeconds(1);
+        LineServer server = server(address, "right", new LineServer.Limits(10, limit, limit));
+        try (server;
+                Socket client = new Socket(address.host(), address.port())) {
+            // the header of a handshake record with 16,000 bytes
+            client.getOutputStream().write(new byte[] {22, 3, 3, 0x3E, (byte) 0x80, 1, 0, 0x3E, 0x7C});
+
+            assertThatThrownBy(() -> {
+                        for (int sent = 0; sent < 3000; sent++) {
+                            client.getOutputStream().write(0);
+                            Thread.sleep(100);
+                        }
+                    })
+                    .isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
     void serverWithoutCertificateMustUseLoopbackAddress() {
         assertThatThrownBy(() -> server(new HostPort("0.0.0.0", address.port()), "", LineServer.Limits.DEFAULT))
                 .isInstanceOf(IllegalArgumentException.class)
