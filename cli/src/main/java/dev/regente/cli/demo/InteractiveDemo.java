@@ -26,6 +26,8 @@ final class InteractiveDemo {
     private final Terminal terminal;
     private final LocalizedMessages texts;
     private final ResourceBundle bundle;
+    /** The coordinator that the user was last told about. */
+    private OptionalInt announced = OptionalInt.empty();
 
     InteractiveDemo(DemoCluster nodes, Terminal terminal, LocalizedMessages texts) {
         this.nodes = nodes;
@@ -50,12 +52,14 @@ final class InteractiveDemo {
             throw new IOException(formatMessage("no-cluster", START_TIMEOUT.toSeconds()));
         }
         SampleUsers.logInManager(nodes, watch);
-        terminal.show(describeCoordinator(watch));
+        announceNewCoordinator(watch);
         // Link to the node with the lowest id: it is the least likely to become the leader, and therefore the least
         // likely to be killed.
         terminal.show(formatMessage("pages", nodes.address(nodes.nodeIds().get(0))));
         boolean stay = true;
         while (stay && !terminal.wasInterrupted()) {
+            watch.pollFor(Duration.ZERO);
+            announceNewCoordinator(watch);
             terminal.show(formatMessage("menu"));
             Optional<String> typed = terminal.ask(formatMessage("prompt"));
             stay = typed.isPresent() && executeCommand(typed.get().strip().toLowerCase(Locale.ROOT), watch);
@@ -113,11 +117,10 @@ final class InteractiveDemo {
         long running = nodes.nodeIds().stream().filter(nodes::isRunning).count();
         terminal.show(formatMessage("killed", node, String.valueOf(nodes.pid(node))));
         nodes.kill(node);
+        announced = OptionalInt.empty();
         if ((running - 1) * 2 <= nodes.nodeIds().size()) {
             terminal.show(formatMessage("no-majority"));
-        } else if (watch.pollUntil(seen -> seen.findCoordinator().isPresent(), ELECTION_TIMEOUT)) {
-            terminal.show(describeCoordinator(watch));
-        } else {
+        } else if (!watch.pollUntil(seen -> seen.findCoordinator().isPresent(), ELECTION_TIMEOUT)) {
             terminal.show(formatMessage("no-coordinator"));
         }
     }
@@ -135,18 +138,19 @@ final class InteractiveDemo {
         String names = stopped.stream().map(String::valueOf).collect(Collectors.joining(", "));
         terminal.show(formatMessage(stopped.contains(nodes.principal()) ? "restarted" : "restarted-follower", names));
         int principal = nodes.principal();
-        if (watch.pollUntil(seen -> seen.findCoordinator().equals(OptionalInt.of(principal)), ELECTION_TIMEOUT)) {
-            terminal.show(describeCoordinator(watch));
-        }
+        watch.pollUntil(
+                seen -> seen.findCoordinator().equals(OptionalInt.of(principal)) || !nodes.isRunning(principal),
+                START_TIMEOUT);
     }
 
-    private String describeCoordinator(ClusterStatusPoller watch) {
+    /** Names the coordinator if it has changed, also if that happened while the user was in a menu. */
+    private void announceNewCoordinator(ClusterStatusPoller watch) {
         OptionalInt coordinator = watch.findCoordinator();
-        if (coordinator.isEmpty()) {
-            return formatMessage("no-coordinator");
+        if (coordinator.isPresent() && !coordinator.equals(announced)) {
+            announced = coordinator;
+            int node = coordinator.getAsInt();
+            terminal.show(formatMessage(node == nodes.principal() ? "principal" : "temporary", node));
         }
-        int node = coordinator.getAsInt();
-        return formatMessage(node == nodes.principal() ? "principal" : "temporary", node);
     }
 
     private String formatMessage(String key, Object... values) {

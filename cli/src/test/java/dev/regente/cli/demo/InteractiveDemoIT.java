@@ -1,9 +1,11 @@
 package dev.regente.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.regente.sales.client.view.LocalizedMessages;
 import dev.regente.sales.client.view.Terminal;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -16,7 +18,7 @@ class InteractiveDemoIT {
     private static final String CTRL_C = "^C";
 
     /** A terminal that returns the given lines, then the end of input. */
-    private static final class ScriptedTerminal implements Terminal {
+    private static class ScriptedTerminal implements Terminal {
         private final Deque<String> lines;
         private final StringBuilder shown = new StringBuilder();
         private boolean interrupted;
@@ -94,6 +96,31 @@ class InteractiveDemoIT {
                         "Node 3, the principal, coordinates",
                         "All nodes are running",
                         "node 3  coordinates");
+    }
+
+    @Test
+    void principalThatReturnsWhileTheUserIsInAMenuIsAnnounced() throws Exception {
+        try (FakeCluster cluster = new FakeCluster(false)) {
+            ScriptedTerminal terminal = new ScriptedTerminal("kill", "status", "0") {
+                @Override
+                public Optional<String> ask(String prompt) {
+                    Optional<String> typed = super.ask(prompt);
+                    if (typed.equals(Optional.of("status"))) {
+                        assertThatCode(() -> {
+                                    cluster.start(3);
+                                    new ClusterStatusPoller(cluster)
+                                            .pollUntil(seen -> seen.isFollowedByAllNodes(3), Duration.ofMinutes(5));
+                                })
+                                .doesNotThrowAnyException();
+                    }
+                    return typed;
+                }
+            };
+            new InteractiveDemo(cluster, terminal, new LocalizedMessages(Locale.ENGLISH)).run();
+
+            assertThat(terminal.shown.toString())
+                    .containsSubsequence("Node 2 is the temporary coordinator", "Node 3, the principal, coordinates");
+        }
     }
 
     @Test

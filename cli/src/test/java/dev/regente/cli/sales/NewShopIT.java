@@ -55,6 +55,8 @@ class NewShopIT extends PagesFixture {
             servers.startAll();
             RealCluster.await(
                     "the server listens", () -> Files.readString(servers.log(1)).contains("is ready"));
+            RealCluster.await("the advice to create a manager", () -> Files.readString(servers.log(1))
+                    .contains("regente server init-manager --data \"" + directory.resolve("data") + "\" --cpf"));
             createManager();
             SalesClient client = new SalesClient(
                     new TrustedNodes(List.of(NodeAddress.parse(http))),
@@ -65,6 +67,7 @@ class NewShopIT extends PagesFixture {
                 client.login(MANAGER, PASSWORD);
                 return true;
             });
+            assertThat(Files.readString(servers.log(1))).containsOnlyOnce("has no manager");
             browser.open("http://" + http + "/");
             browser.awaitText("#login h1", "Entrar");
             browser.replaceFieldText("#cpf", MANAGER);

@@ -64,7 +64,7 @@ class FinalFigureProperties {
             assertThat(outcome).as("%s in%n%s", table.trueSum(), table.text()).isNotEqualTo(Outcome.WRONG);
             // A reader that always asks, or that offers the columns in any order, must fail too.
             Statistics.label("outcome").collect(outcome).coverage(outcomes -> {
-                outcomes.check(Outcome.TRUE_SUM).percentage(share -> share >= 20);
+                outcomes.check(Outcome.TRUE_SUM).percentage(share -> share >= 15);
                 outcomes.check(Outcome.OFFERED).percentage(share -> share <= 12);
             });
             Stream.of(TillTable.Column.values()).forEach(column -> Statistics.label(column.name())

@@ -16,6 +16,7 @@ import dev.regente.sales.log.ClusterStatus;
 import dev.regente.sales.log.DaemonThreads;
 import dev.regente.sales.log.SalesLogException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -27,7 +28,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Runs a node's setup tasks on a background thread, about once a second. One task submits an operator's request to
  * create the first manager account, and another loads the sample data into an empty system. Each is retried until the
- * node's own database shows the result. The thread also warns if another node advertises the same HTTP address.
+ * node's own database shows the result. The thread also warns if the shop has no manager, or another node
+ * advertises the same HTTP address.
  */
 final class NodeSetupTasks implements AutoCloseable {
     private static final QueuedLog LOG =
@@ -42,7 +44,9 @@ final class NodeSetupTasks implements AutoCloseable {
     private final Thread thread;
     private final boolean sampleLogins;
     private final ZoneId zone;
+    private final Path data;
     private boolean demoData;
+    private boolean managerChecked;
     private boolean sharedAddress;
     private String lastWarning = "";
     private volatile boolean closed;
@@ -58,6 +62,7 @@ final class NodeSetupTasks implements AutoCloseable {
         this.firstManager = new FirstManagerFile(settings.data);
         this.sampleLogins = settings.createAccountRules().sampleLogins();
         this.demoData = settings.demoData;
+        this.data = settings.data.toAbsolutePath();
         this.zone = settings.zone;
         this.eachSecond = eachSecond;
         this.thread = DaemonThreads.newDaemon("housekeeping", this::runTasksUntilClosed);
@@ -93,6 +98,7 @@ final class NodeSetupTasks implements AutoCloseable {
             eachSecond.run();
             createFirstManagerIfRequested();
             loadSampleData();
+            warnIfNoManager();
         } catch (IOException | DatabaseException e) {
             warnOnce(e.getMessage());
         } catch (CompletionException e) {
@@ -220,6 +226,24 @@ final class NodeSetupTasks implements AutoCloseable {
                     "Sample data loaded; " + DemoData.LOGINS,
                     "The sample data was not loaded");
         }
+    }
+
+    /** Warns once if the shop has no manager. Only the coordinator can tell, because another node's database may lag. */
+    private void warnIfNoManager() throws IOException {
+        if (managerChecked
+                || demoData
+                || !log.isServing()
+                || firstManager.read().isPresent()) {
+            return;
+        }
+        if (!database.read(view -> view.hasManager())) {
+            LOG.warn(
+                    "The shop has no manager, so nobody can add stores or see reports. Create one on this machine, with the"
+                            + " password as the first line of input: regente server init-manager --data \"{}\" --cpf DIGITS"
+                            + " --name NAME --birth-year YEAR",
+                    data);
+        }
+        managerChecked = true;
     }
 
     private static void logOutcome(Decision decision, String success, String failure) {
