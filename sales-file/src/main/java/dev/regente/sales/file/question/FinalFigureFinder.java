@@ -55,9 +55,10 @@ final class FinalFigureFinder {
 
     /** A large "Total + tax" is not the tax, although its heading has that word. */
     private ColumnKind kindOf(NumberColumn column) {
-        return column.kind().isAdjustment() && column.heading().contains("total") && isLarge(column)
-                ? ColumnKind.OPEN
-                : column.kind();
+        boolean isFigure = column.heading().contains("total")
+                ? isLarge(column)
+                : ColumnKind.namesMoney(column.heading()) && column.size() > chosen.size();
+        return column.kind().isAdjustment() && isFigure ? ColumnKind.OPEN : column.kind();
     }
 
     private boolean isLarge(NumberColumn column) {
@@ -115,7 +116,7 @@ final class FinalFigureFinder {
     private boolean isRival(NumberColumn column, List<NumberColumn> terms) {
         ColumnKind kind = kindOf(column);
         if (kind.isAdjustment() || kind == ColumnKind.QUANTITY) {
-            return false;
+            return kind.isAdjustment() && ColumnKind.namesMoney(column.heading()) && follows(column, chosen);
         }
         if (follows(column, chosen) && (kind.mayBeAmount() || !isProduct(column, chosen))) {
             return true;
