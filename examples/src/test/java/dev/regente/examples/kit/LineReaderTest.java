@@ -23,7 +23,7 @@ class LineReaderTest {
         }
 
         @Override
-        public void setSoTimeout(int millis) {
+        public synchronized void setSoTimeout(int millis) {
             timeoutMillis = millis;
         }
 

@@ -107,7 +107,7 @@ class FinalFigureProperties {
         List<ImportQuestion.Choice> choices =
                 questions.stream().flatMap(one -> one.choices().stream()).toList();
         for (int i = 0; i < choices.size(); i++) {
-            if (choices.get(i).sum().equals(table.trueSum())
+            if (choices.get(i).sum().compareTo(table.trueSum()) == 0
                     && givesTrueSum(Upload.check(file, choices.get(i).answers()), table)) {
                 return i == 0 ? Outcome.OFFERED_FIRST : Outcome.OFFERED;
             }
@@ -117,6 +117,6 @@ class FinalFigureProperties {
 
     private static boolean givesTrueSum(Upload upload, TillTable table) {
         return upload.summary().badLineCount() == 0
-                && upload.summary().overallTotals().total().equals(table.trueSum());
+                && upload.summary().overallTotals().total().compareTo(table.trueSum()) == 0;
     }
 }

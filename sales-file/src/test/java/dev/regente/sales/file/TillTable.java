@@ -83,8 +83,8 @@ final class TillTable {
             long total = hasOrders ? freight : 0;
             int first = lines.size();
             for (int item = hasOrders ? random.nextInt(3) : 0; item >= 0; item--) {
-                long quantity = 1 + random.nextInt(largestQuantity);
-                long price = 100 + random.nextInt(9000);
+                long quantity = 1L + random.nextInt(largestQuantity);
+                long price = 100L + random.nextInt(9000);
                 long subtotal = quantity * price;
                 boolean isReduced = used.contains(Column.DISCOUNT) && order >= firstDiscount && random.nextInt(3) > 0;
                 long discount = isReduced ? subtotal * (1 + random.nextInt(largestDiscount)) / 100 : 0;

@@ -21,7 +21,6 @@ final class UnitPriceDetector {
 
     private record Sale(BigDecimal quantity, long cents) {}
 
-    private final ColumnMapping columns;
     private final AmountParser.Decimals decimals;
     private final int quantityColumn;
     private final int productColumn;
@@ -34,7 +33,6 @@ final class UnitPriceDetector {
     private int otherAmounts;
 
     UnitPriceDetector(ColumnMapping columns, AmountParser.Decimals decimals) {
-        this.columns = columns;
         this.decimals = decimals;
         quantityColumn = columns.hasUnitPrices() ? -1 : columns.findQuantityColumn();
         productColumn = columns.hasField(SaleField.PRODUCT)
