@@ -12,8 +12,6 @@ record SellerPage(Browser browser) {
     static final String OPEN = "location.pathname === '/sell' && !document.getElementById('work').hidden"
             + " && document.getElementById('store').options.length > 1";
 
-    private static final String LOGIN_FAILED = "document.getElementById('login-error')?.textContent.length > 0";
-
     /** Logs in and chooses a store. */
     void logIn(String address, String cpf) {
         browser.open(address + "/sell");
@@ -24,17 +22,10 @@ record SellerPage(Browser browser) {
     /** Fills in the login that the page shows. */
     void enter(String cpf) {
         browser.replaceFieldText("#cpf", cpf);
-        // An overloaded server may not check the password in time. The page then says so, and a seller tries again.
-        for (int attempt = 1; attempt <= 5; attempt++) {
-            browser.replaceFieldText("#password", "demo");
-            browser.click("#login-form button");
-            browser.await("(" + OPEN + ") || (" + LOGIN_FAILED + ")");
-            if (Boolean.TRUE.equals(browser.evaluate(OPEN))) {
-                chooseStore("martins-1");
-                return;
-            }
-        }
-        throw new AssertionError("the login failed five times: " + browser.readText("#login-error"));
+        browser.replaceFieldText("#password", "demo");
+        browser.click("#login-form button");
+        browser.await(OPEN);
+        chooseStore("martins-1");
     }
 
     void chooseStore(String id) {

@@ -44,6 +44,38 @@ class SellerPageIT extends PagesFixture {
         return found;
     }
 
+    /** Holds back each answer of a node until 5 s after its request, which is longer than the pages wait before they ask another. */
+    private void slowDownAllNodes() {
+        browser.runBeforeEachPage("""
+                delete window.SharedWorker; // its requests would bypass this function
+                const quick = window.fetch;
+                window.fetch = async (url, options) => {
+                  const late = new Promise((done, fail) => {
+                    setTimeout(done, 5000);
+                    options?.signal?.addEventListener('abort', () => fail(options.signal.reason));
+                  });
+                  return (await Promise.all([quick(url, options), late]))[0];
+                };""");
+    }
+
+    @Test
+    void slowAnswersAreUsedByAllPages() throws Exception {
+        slowDownAllNodes();
+        shop.logIn(cluster.address(1), SellerPage.ANA);
+        shop.sell("7,70", "devagar");
+        browser.awaitText("#last", "7,70: registrada.");
+        assertThat(recorded(SellerPage.ANA, "devagar")).containsExactly("7.70");
+        browser.awaitText("#link", "Conectado");
+        browser.click("#logout");
+
+        page.logIn(cluster.address(1));
+        browser.awaitText("#sellers", "Ana");
+        browser.awaitText("#link", "Ao vivo");
+
+        browser.open(cluster.address(1) + "/cluster");
+        browser.awaitText("main", "coordena");
+    }
+
     @Test
     void saleIsTypedWithKeyboardAlone() throws Exception {
         browser.open(cluster.address(1) + "/");

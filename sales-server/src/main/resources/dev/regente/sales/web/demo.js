@@ -7,9 +7,6 @@ import { number, problem, say } from './words.js';
 
 export const COMMANDS = ['pause', 'kill', 'restart'];
 
-const ASK_MILLIS = 1500;
-// A command that the page gives up on is reported as failed, and a slow node executes it all the same.
-const ANSWER_MILLIS = 30000;
 const PAUSE_SECONDS = 10;
 const START_MILLIS = 60000;
 // A node executes a command shortly after it has answered.
@@ -37,7 +34,7 @@ export function longestWait(from, to) {
   return slow.length ? Math.max(...slow.map((wait) => wait.millis)) : null;
 }
 
-const askDemo = (path, method = 'GET') => askNode(demo.address.slice(0, -1), path, method === 'GET' ? ASK_MILLIS * 2 : ANSWER_MILLIS, { method });
+const askDemo = (path, method = 'GET') => askNode(demo.address.slice(0, -1), path, { method });
 
 /**
  * Sends a command. The program that started the nodes kills and starts them, if it can be asked: a Java process that ends itself
@@ -48,7 +45,7 @@ async function send(kind, one) {
   const asked = kind === 'restart' ? nodes().find((other) => !other.silent && other.http) : one;
   if (!asked) throw new Refusal(0, { reason: 'nobody-left' });
   const body = kind === 'pause' ? { seconds: PAUSE_SECONDS } : {};
-  return askNode(asked.http, `/api/demo/${kind}?node=${one.id}`, ANSWER_MILLIS, {
+  return askNode(asked.http, `/api/demo/${kind}?node=${one.id}`, {
     method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body),
   });
 }
@@ -106,7 +103,7 @@ export function paintSales(lastChange) {
 export async function startDemo(changed) {
   repaint = changed;
   try {
-    demo = await askNode(location.origin, '/api/demo', ASK_MILLIS * 4);
+    demo = await askNode(location.origin, '/api/demo');
   } catch {
     demo = { controls: false };
   }

@@ -1,7 +1,7 @@
 // Common parts of both pages: the language button and the line that says which node serves the page.
 
 import { byId } from './dom.js';
-import { askNode, onChange, serving } from './nodes.js';
+import { askNode, onChange, pause, serving } from './nodes.js';
 import { say, applyLanguage, onLanguage, switchLanguage } from './words.js';
 
 const PROBE_MILLIS = 1500;
@@ -20,7 +20,7 @@ async function followLink(event) {
   const anchor = event.target.closest('a');
   if (!anchor || event.ctrlKey || event.metaKey || event.shiftKey || serving() === location.origin) return;
   event.preventDefault();
-  const origin = await askNode(location.origin, '/api/cluster', PROBE_MILLIS).then(() => location.origin, serving);
+  const origin = await Promise.race([askNode(location.origin, '/api/cluster').then(() => location.origin, serving), pause(PROBE_MILLIS).then(serving)]);
   location.assign(origin + anchor.pathname);
 }
 

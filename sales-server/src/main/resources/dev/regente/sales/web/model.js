@@ -1,6 +1,6 @@
 // The state of the nodes and of the election, collected from their answers and events.
 
-import { askNode, learnNodes } from './nodes.js';
+import { askNode, learnNodes, pause } from './nodes.js';
 import { say } from './words.js';
 
 const POLL_MILLIS = 1000;
@@ -71,12 +71,12 @@ const sharesAddress = (one) => [...members.values()].some((other) => other !== o
 
 async function poll(one) {
   if (!one.http) return;
-  try {
-    updateCluster(await askNode(one.http, '/api/cluster', POLL_LIMIT_MILLIS));
-  } catch (failure) {
+  // A round does not wait for a slow node, but its answer is used when it arrives.
+  one.polling ??= askNode(one.http, '/api/cluster').then(updateCluster).catch((failure) => {
     // a refused connection: nobody is there. After a time-out, its events may still arrive
     one.asked ||= failure instanceof TypeError;
-  }
+  }).finally(() => { one.polling = null; });
+  await Promise.race([one.polling, pause(POLL_LIMIT_MILLIS)]);
   const limit = sharesAddress(one) ? HEARD_IN_TURN_MILLIS : HEARD_MILLIS;
   one.asked ||= Date.now() - opened > START_MILLIS;
   one.silent = one.asked && !(Date.now() - one.heardAt < limit);
@@ -95,7 +95,7 @@ export function markDown(one) {
 export async function pollAll(changed) {
   if (members.size === 0) {
     try {
-      updateCluster(await askNode(location.origin, '/api/cluster', START_MILLIS));
+      updateCluster(await askNode(location.origin, '/api/cluster'));
     } catch {
       // It is asked again below; meanwhile the page says that it is asking.
     }

@@ -1,7 +1,10 @@
 // Requests to the nodes of the cluster, and their events. If a node fails, both continue with another one.
 
+// After this time without an answer the next node is asked too.
 const ATTEMPT_MILLIS = 4000;
-// Many times the duration of an election. After this time the reader gets an error.
+// A request is given up only after this time, so the answer of a slow node is still used.
+const PATIENCE_MILLIS = 30000;
+// Many times the duration of an election. After this time the reader gets an error, unless a node may still answer.
 const DEADLINE_MILLIS = 10000;
 const PAUSE_MILLIS = 250;
 // A node sends its state each second; one that is silent for longer than this is frozen or down.
@@ -14,7 +17,8 @@ const known = [location.origin];
 let current = location.origin;
 const watchers = [];
 
-const pause = (millis) => new Promise((done) => setTimeout(done, millis));
+/** Resolves to undefined after a time. */
+export const pause = (millis) => new Promise((done) => setTimeout(done, millis));
 // localhost and 127.0.0.1 are the same address.
 const normalize = (url) => url.replace('//localhost:', '//127.0.0.1:');
 
@@ -51,8 +55,7 @@ function switchNode(failed) {
 }
 
 /** Sends one request. The time limit applies to each part of the answer, not to the whole: a long answer may take longer. */
-async function attempt(base, path, options, millis) {
-  const controller = new AbortController();
+async function attempt(base, path, options, millis, controller = new AbortController(), onPart = () => {}) {
   let timer = setTimeout(() => controller.abort(), millis);
   try {
     const answer = await fetch(base + path, { ...options, signal: controller.signal, cache: 'no-store', redirect: 'follow' });
@@ -61,6 +64,7 @@ async function attempt(base, path, options, millis) {
     const reader = answer.body?.pipeThrough(new TextDecoderStream()).getReader();
     for (let next = await reader?.read(); next && !next.done; next = await reader.read()) {
       parts.push(next.value);
+      onPart();
       clearTimeout(timer);
       timer = setTimeout(() => controller.abort(), millis);
     }
@@ -79,15 +83,16 @@ function parsed(...parts) {
 }
 
 /** Asks one node once; throws if it does not answer. */
-export async function askNode(base, path, millis, options) {
-  const answer = await attempt(base, path, options ?? {}, millis);
+export async function askNode(base, path, options = {}) {
+  const answer = await attempt(base, path, options, PATIENCE_MILLIS);
   if (answer.status >= 300) throw new Refusal(answer.status, parsed(...answer.parts));
   return parsed(...answer.parts);
 }
 
 /**
  * Repeats a request until there is a final answer, at other nodes too. Only for idempotent ones. The body is an object, or a Blob that is
- * sent as it is, and not again once its answer was lost: it may be what stopped the node. With `text` the answer is a list of texts. `millis`: how long one attempt may take.
+ * sent as it is, and not again once its answer was lost: it may be what stopped the node. With `text` the answer is a list of texts. `millis`: how long
+ * to wait before another node is asked too. The first final answer counts.
  */
 export async function ask(path, { method = 'GET', token = null, body = null, text = false, millis = ATTEMPT_MILLIS } = {}) {
   const headers = {};
@@ -96,34 +101,51 @@ export async function ask(path, { method = 'GET', token = null, body = null, tex
   if (body) headers['Content-Type'] = isFile ? body.type || 'application/octet-stream' : 'application/json';
   const options = { method, headers, body: body && !isFile ? JSON.stringify(body) : body };
   const url = path + (path.includes('?') ? '&' : '?') + 'forward=true';
-  const end = performance.now() + Math.max(DEADLINE_MILLIS, millis);
+  const patience = Math.max(PATIENCE_MILLIS, millis);
+  const began = performance.now();
+  const end = began + Math.max(DEADLINE_MILLIS, millis);
+  // The attempts without an answer so far, at most one for each node.
+  const open = new Map();
+  let heardAt = -Infinity;
+  const send = (base) => {
+    const controller = new AbortController();
+    const result = attempt(base, url, options, patience, controller, () => { heardAt = performance.now(); });
+    open.set(base, { controller, result: result.then((answer) => ({ base, answer }), () => ({ base })) });
+  };
   let last = new Refusal(0, { reason: 'no-node' });
-  while (performance.now() < end) {
-    const base = current;
-    try {
-      const answer = await attempt(base, url, options, millis);
-      if (answer.status < 300) return text ? answer.parts : parsed(...answer.parts);
-      last = new Refusal(answer.status, parsed(...answer.parts));
+  try {
+    while (performance.now() < end || open.size > 0) {
+      const asked = current;
+      if (!open.has(asked) && performance.now() < began + patience && !(isFile && open.size > 0)) send(asked);
+      const first = await Promise.race([...[...open.values()].map((one) => one.result), pause(millis)]);
+      if (!first) {
+        // While a long answer arrives, no other node is needed.
+        if (performance.now() - heardAt >= millis) switchNode(asked);
+        continue;
+      }
+      const { base, answer } = first;
+      open.delete(base);
+      if (!answer && isFile) throw new Refusal(0, { reason: 'answer-lost' });
+      if (answer?.status < 300) return text ? answer.parts : parsed(...answer.parts);
+      last = answer ? new Refusal(answer.status, parsed(...answer.parts)) : new Refusal(0, { reason: 'no-node' });
       if (last.reason === 'too-many-requests' && performance.now() + answer.wait * 1000 < end) {
         await pause(Math.max(PAUSE_MILLIS, answer.wait * 1000));
         continue;
       }
-      if (answer.status < 500 || (isFile && last.problem.outcome === 'unknown')) throw last;
-    } catch (failure) {
-      if (failure instanceof Refusal) throw failure;
-      if (isFile) throw new Refusal(0, { reason: 'answer-lost' });
-      last = new Refusal(0, { reason: 'no-node' });
+      if (answer?.status < 500 || (isFile && last.problem.outcome === 'unknown')) throw last;
+      switchNode(base);
+      await pause(PAUSE_MILLIS);
     }
-    switchNode(base);
-    await pause(PAUSE_MILLIS);
+  } finally {
+    for (const { controller } of open.values()) controller.abort();
   }
   throw last;
 }
 
-/** Reads one event stream until it ends, fails or is silent for too long. */
-async function readStream(base, headers, onEvent) {
+/** Reads one event stream until it ends, fails or is silent for too long. `startMillis`: how long it may take to begin. */
+async function readStream(base, headers, startMillis, onEvent) {
   const controller = new AbortController();
-  let timer = setTimeout(() => controller.abort(), SILENCE_MILLIS);
+  let timer = setTimeout(() => controller.abort(), startMillis);
   const alive = () => {
     clearTimeout(timer);
     timer = setTimeout(() => controller.abort(), SILENCE_MILLIS);
@@ -165,6 +187,7 @@ async function readStream(base, headers, onEvent) {
 export function follow(token, onEvent, since = null) {
   let ended = false;
   let lastId = since;
+  let startMillis = SILENCE_MILLIS;
   (async () => {
     while (!ended) {
       const base = current;
@@ -172,10 +195,11 @@ export function follow(token, onEvent, since = null) {
       if (token) headers.Authorization = 'Bearer ' + token;
       if (lastId) headers['Last-Event-ID'] = lastId;
       let refused = false;
+      let first = true;
       try {
-        let first = true;
-        await readStream(base, headers, (name, data, id, from) => {
+        await readStream(base, headers, startMillis, (name, data, id, from) => {
           if (ended) return;
+          startMillis = SILENCE_MILLIS;
           if (id) lastId = id;
           if (name === 'cluster') learnNodes(data);
           if (first) notifyWatchers(true);
@@ -184,6 +208,8 @@ export function follow(token, onEvent, since = null) {
         });
       } catch (failure) {
         refused = failure instanceof Refusal && failure.status === 401 && token;
+        // The nodes may be slow rather than frozen, so the next stream gets more time.
+        if (first && failure.name === 'AbortError') startMillis = Math.min(2 * startMillis, PATIENCE_MILLIS);
       }
       if (ended) return;
       if (refused) {
@@ -206,24 +232,27 @@ export function follow(token, onEvent, since = null) {
 export function poll(onEvent) {
   let ended = false;
   (async () => {
+    let limit = ATTEMPT_MILLIS;
     while (!ended) {
       const base = current;
-      let wait = POLL_MILLIS;
-      try {
-        const cluster = await askNode(base, '/api/cluster', ATTEMPT_MILLIS);
-        if (ended) return;
-        learnNodes(cluster);
+      const began = performance.now();
+      // An answer that comes too late for this round is used all the same, and the next round waits longer.
+      const answered = askNode(base, '/api/cluster').then((answer) => {
+        if (ended) return null;
+        limit = Math.max(ATTEMPT_MILLIS, 2 * (performance.now() - began));
+        learnNodes(answer);
         notifyWatchers(true);
-        onEvent('cluster', cluster);
-        // without a coordinator, the next one is expected soon
-        if (!cluster.leader) wait = REPOLL_MILLIS;
-      } catch {
-        if (ended) return;
+        onEvent('cluster', answer);
+        return answer;
+      }).catch(() => null);
+      const cluster = await Promise.race([answered, pause(limit)]);
+      if (ended) return;
+      if (!cluster) {
         switchNode(base);
         notifyWatchers(false);
-        wait = REPOLL_MILLIS;
       }
-      await pause(wait);
+      // without a coordinator, the next one is expected soon
+      await pause(cluster?.leader ? POLL_MILLIS : REPOLL_MILLIS);
     }
   })();
   return () => {

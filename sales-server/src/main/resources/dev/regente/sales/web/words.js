@@ -23,7 +23,7 @@ const WORDS = {
   'problem.nobody-left': ['no other node is available to forward the request', 'nenhum outro nó responde para repassar o pedido'],
   'busy': ['Loading…', 'Carregando…'],
   'sale.undone': ['undone', 'desfeita'],
-  'problem.no-node': ['No node answered within 10 seconds.', 'Nenhum nó respondeu em 10 segundos.'],
+  'problem.no-node': ['No node answered.', 'Nenhum nó respondeu.'],
   'problem.wrong-login': ['The CPF or the password is wrong.', 'O CPF ou a senha não confere.'],
   'problem.session-expired': ['The session has expired; log in again.', 'A sessão venceu; entre de novo.'],
   'problem.no-session': ['The session has ended; log in again.', 'A sessão terminou; entre de novo.'],
