@@ -71,7 +71,7 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
         this.kernel = kernel;
         this.voting = new VotingReport(kernel.findObstacle(), kernel.hasVote(), 0);
         this.planned = config.members();
-        this.participation = new ElectionAsk.Participate(config.roster(), "", true);
+        this.participation = new ElectionAsk.Participate(config.roster().members(), "", true);
     }
 
     // --- the founding of the cluster
@@ -132,15 +132,15 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
         if (roster.votes(own.id()) && config.roster().votes(own.id()) && roster.couldBeLedWith(own)) {
             roster = roster.with(own);
         }
-        ElectionAsk.Participate next = new ElectionAsk.Participate(roster, whyHeld, mayFound);
-        boolean hasOtherVoters = !roster.voters().equals(participation.members().voters());
+        ElectionAsk.Participate next = new ElectionAsk.Participate(roster.members(), whyHeld, mayFound);
+        boolean hasOtherVoters = !roster.voters().equals(participation.roster().voters());
         if (!next.equals(participation)) {
             planned = members;
             participation = next;
             ask(next);
         }
         if (hasOtherVoters && changed == null) {
-            attachments.forEach(attachment -> attachment.notifyMembersChanged(next.members(), false));
+            attachments.forEach(attachment -> attachment.notifyMembersChanged(next.roster(), false));
         }
     }
 
@@ -336,7 +336,7 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
     /** Returns the members that this node knows, without their addresses. */
     final Roster roster() {
         Configuration known = changed;
-        return known == null ? participation.members() : known.toRoster(config.self());
+        return known == null ? participation.roster() : known.toRoster(config.self());
     }
 
     @Override

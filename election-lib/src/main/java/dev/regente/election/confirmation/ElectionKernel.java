@@ -533,10 +533,10 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     private void participate(ElectionAsk.Participate request) {
         boolean wasHeld = admission.isHeld();
         if (roles.members.current() == null
-                && !request.members().voters().equals(node.roster().voters())) {
+                && !request.roster().voters().equals(node.roster().voters())) {
             roles.resign(Reason.SUPERSEDED);
             roles.endCandidacy();
-            node.setMembers(request.members());
+            node.setMembers(request.roster());
             admission.onVotersReplaced();
             if (node.isStarted()) {
                 // The greetings of the new voters bring their terms, so that the next token is above all of them.

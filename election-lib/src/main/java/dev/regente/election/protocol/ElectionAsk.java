@@ -124,9 +124,13 @@ public sealed interface ElectionAsk extends Ask {
      * @param whyHeld why this node may neither vote nor lead; empty if it may
      * @param mayFound whether this node's new disk may found a cluster with other new disks (rule R13)
      */
-    record Participate(Roster members, String whyHeld, boolean mayFound) implements ElectionAsk {
+    record Participate(List<Roster.Member> members, String whyHeld, boolean mayFound) implements ElectionAsk {
         /** The reason of a node that is held only for the first moments after its start. */
         public static final String LOOKING = "it is looking for a running cluster";
+
+        public Roster roster() {
+            return new Roster(members);
+        }
     }
 
     /** Ends this node's part in the election, and releases its leadership. No further event follows. */

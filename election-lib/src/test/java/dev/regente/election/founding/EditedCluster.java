@@ -389,7 +389,7 @@ final class EditedCluster {
             }
             String held = plan().hold() == Plan.Hold.NONE && !next.awaitsVote() ? "" : "held";
             ask(new ElectionAsk.Participate(
-                    roster(), held, plan().hold() == Plan.Hold.NONE && plan().basis() != Plan.Basis.SEEN));
+                    roster().members(), held, plan().hold() == Plan.Hold.NONE && plan().basis() != Plan.Basis.SEEN));
             boolean isMember = founding.report().stage() == NodeReport.Stage.RUNNING;
             memberSince = !isMember ? -1 : memberSince < 0 ? now : memberSince;
         }

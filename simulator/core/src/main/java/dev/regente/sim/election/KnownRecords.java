@@ -135,6 +135,7 @@ public final class KnownRecords implements RecordReader {
         registerReader(ElectionAsk.Session.class, r -> arrayOf(r.peer(), r.number()));
         registerReader(ElectionAsk.CloneIsRunning.class, r -> arrayOf(r.toldBy()));
         registerReader(ElectionAsk.DiskProblem.class, r -> arrayOf(r.reason()));
+        registerReader(ElectionAsk.Participate.class, r -> arrayOf(r.members(), r.whyHeld(), r.mayFound()));
         registerReader(ElectionAsk.NewCluster.class, r -> arrayOf());
         registerReader(ElectionAsk.Close.class, r -> arrayOf());
         registerReader(Roster.Member.class, r -> arrayOf(r.id(), r.role(), r.priority()));
