@@ -89,6 +89,25 @@ class ElectionLogIT {
     }
 
     @Test
+    void nodesJoinAndShutDownWithoutAWarningAboutTheirVoters() throws Exception {
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        String peers = LoopbackPorts.peers(3);
+        for (int id = 1; id <= 3; id++) {
+            Election node = Election.builder("joined")
+                    .node(id)
+                    .peers(id == 1 ? peers.split(",")[0] : peers)
+                    .data(directory.resolve("joined" + id))
+                    .withoutWarmUp()
+                    .joinIfRunning()
+                    .build();
+            nodes.add(node.start());
+            await(() -> node.leadership().leader().isPresent() && node.whyMute().isEmpty());
+        }
+        nodes.forEach(Election::close);
+        assertThat(log.toString(StandardCharsets.UTF_8)).doesNotContain("refused", "regente node add");
+    }
+
+    @Test
     void pauseThatEndsALeadershipIsNamedWithItsLength() throws Exception {
         System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
         AtomicBoolean pauses = new AtomicBoolean();

@@ -12,6 +12,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.Log;
+import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.members.AutomaticMemberChanges;
 import dev.regente.election.members.EarlierReports;
 import dev.regente.election.members.MemberRequest;
@@ -40,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, MajorityDriver.Founding {
     private static final Log LOG = ElectionDriver.LOG;
+    /** A decision must last this long before it is worth a warning, because nodes that start together pass through several. */
+    private static final long ADVICE_DELAY_NANOS = Duration.ofMillis(1500).toNanos();
+
     private static final long MIN_LOOK_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long MAX_LOOK_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -50,6 +54,7 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
     private final Set<MajorityDriver> elections = new LinkedHashSet<>();
     private final NodeLoop loop;
     private final FoundingHost host;
+    private final LoopTimer adviceTimer;
     /** Whether the node has named elections whose votes were stored by a release that did not store the voters. */
     private final boolean hasEarlierRows;
 
@@ -69,6 +74,7 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
                 config.self(), new NetworkSettings(config).createAdminTransport(config.self()));
         this.hasEarlierRows = hasEarlierRows;
         this.loop = loop;
+        this.adviceTimer = loop.timers().createTimer(this::logAdvice);
         this.members = config.members();
         Map<String, Store> stores = Map.of(FoundingKernel.STORE, store);
         this.host = loop.enableFounding(
@@ -173,7 +179,9 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
         Plan plan = next.plan();
         // A sole voter that has lost its changes of members must meet its cluster, to learn that it is stale (R15).
         boolean isAlone = !next.hasChangedMembers() && plan.voters().members().size() == 1;
-        host.setLineage(isAlone ? "" : plan.lineage().id());
+        host.setLineage(
+                isAlone ? "" : plan.lineage().id(),
+                plan.hold() != Plan.Hold.NONE || plan.basis() != Plan.Basis.OWN || next.awaitsVote());
         List<Member> planned = listMembers(plan.voters());
         if (!next.hasChangedMembers() && !planned.equals(members)) {
             members = planned;
@@ -186,7 +194,8 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
         Map<NodeId, String> voters = new TreeMap<>();
         plan.voters().members().forEach(each -> voters.put(each.id(), each.address()));
         changes.pursue(chooseChange(next), voters);
-        log(next);
+        logAtOnce(next);
+        adviceTimer.start(ADVICE_DELAY_NANOS);
     }
 
     private void applyTo(MajorityDriver election) {
@@ -237,7 +246,8 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
                 && elections.stream().anyMatch(MajorityDriver::wasRemoved);
     }
 
-    private void log(Decision next) {
+    private void logAdvice() {
+        Decision next = decision;
         int self = config.self().number();
         Plan.Hold hold = next.plan().hold();
         String held = hold == Plan.Hold.LOOKING ? "" : messages.describeHold(next, wasRemoved());
@@ -251,6 +261,11 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
             }
         });
         logIfNew("settings", messages.describeUnusedSettings(next), line -> LOG.warn("Node {}: {}.", self, line));
+    }
+
+    private void logAtOnce(Decision next) {
+        int self = config.self().number();
+        logIfNew("dropped", messages.describeDroppedVoters(next.plan()), line -> LOG.warn("Node {}: {}.", self, line));
         logIfNew("foreign", messages.describeForeignCluster(next), line -> LOG.error("Node {}: {}.", self, line));
         logIfNew(
                 "changes",

@@ -41,8 +41,8 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
                 "the cluster has gone on with other voters (" + nodes + ") while this node was stopped. "
                         + describeRescue();
             case FOUNDED_APART ->
-                "its cluster was founded apart from a larger one of the same name, whose voters are " + nodes
-                        + ", so it has stopped for good. " + describeRescue();
+                "its cluster was founded apart from, or has split off from, a larger one of the same name, whose voters are "
+                        + nodes + ", so it has stopped for good. " + describeRescue();
             case CANNOT_WRITE -> "it cannot store its voters. Fix the disk, and restart the node";
         };
     }
@@ -87,7 +87,8 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
                 || !decision.unfinished().isEmpty()
                 || settings.hasVoters(running)) {
             return "";
-        } else if (decision.hasChangedMembers()) {
+        } else if (decision.hasChangedMembers()
+                && (!decision.isEditedAfterChange() || running.ids().equals(wanted.ids()))) {
             // The list of peers no longer counts, so it may be outdated. Only this node's own vote is worth a warning.
             return wanted.contains(config.self()) && !running.contains(config.self())
                     ? "this node is configured as a voter, but the stored list of members gives it no vote. To make it"
@@ -105,6 +106,16 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
         wanted.without(running).forEach(id -> commands.add(formatAddCommand(id, running)));
         running.without(wanted).forEach(id -> commands.add(formatCommand("remove " + id.number(), running)));
         return found + "To change them, run " + String.join(", then ", commands);
+    }
+
+    /** Returns a warning if the node drops a majority of its voters; otherwise an empty text. */
+    String describeDroppedVoters(Plan plan) {
+        return plan.hold() != Plan.Hold.NONE || plan.concerned().isEmpty()
+                ? ""
+                : "it goes on without " + LogPhrases.formatNodes(plan.concerned())
+                        + ", which its settings no longer list."
+                        + " The remaining voters were no majority, so they may lack the latest data, and give out a token"
+                        + " again. If that is a mistake, stop this node now";
     }
 
     /** Returns the error for a node that has met another cluster of its name; otherwise an empty text. */

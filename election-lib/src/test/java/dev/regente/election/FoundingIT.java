@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -177,6 +178,38 @@ class FoundingIT {
         assertThat(members.list()).extracting(Members.Member::id).containsExactlyInAnyOrder(1, 2, 3, 4);
         members.forced().add(5, places[4].substring(2), step -> {});
         awaitReady(1, 2, 3, 4, 5);
+    }
+
+    @Test
+    void eachOfSeveralEditsAtAFullStopApplies() throws Exception {
+        for (Integer[] voters : new Integer[][] {{1, 2, 3}, {1, 2, 3, 4, 5}, {1, 2, 3}}) {
+            stopAll();
+            for (int id : voters) {
+                start(id, peers(List.of(voters).stream().mapToInt(n -> n).toArray()));
+            }
+            awaitReady(voters);
+        }
+        assertThat(tokens).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void votersThatHangAreNotDropped() throws Exception {
+        for (int id = 1; id <= 3; id++) {
+            start(id, peers(1, 2, 3));
+        }
+        awaitReady(1, 2, 3);
+        stop(1);
+        Semaphore goOn = new Semaphore(0);
+        elections.values().forEach(node -> node.local().requireDriver().loop().runOnLoop(goOn::acquireUninterruptibly));
+        try {
+            Election wrong = start(1, peers(1));
+            await(() -> wrong.votingState().kind() == VotingState.Kind.VOTING, wrong::explain);
+            assertThat(listVoters(wrong)).containsExactly(1, 2, 3);
+        } finally {
+            goOn.release(2);
+        }
+        awaitReady(1, 2, 3);
+        assertThat(tokens).doesNotHaveDuplicates();
     }
 
     /** The nodes whose voters cannot change while they run. */

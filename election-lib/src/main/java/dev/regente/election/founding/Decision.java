@@ -8,6 +8,7 @@ import java.util.Set;
 /**
  * All that the {@link FoundingKernel} wants from its node. It is published whenever a part of it changes.
  *
+ * @param isEditedAfterChange whether the settings agreed with the changed members, and were edited before this start
  * @param awaitsVote whether the settings make this node a voter, but the cluster has not added it yet
  * @param unfinished the nodes that are added or removed without an operator (rule F4)
  * @param toRemove the voters that this node must remove now
@@ -16,6 +17,7 @@ import java.util.Set;
 public record Decision(
         Plan plan,
         boolean hasChangedMembers,
+        boolean isEditedAfterChange,
         boolean awaitsVote,
         Join join,
         Set<NodeId> unfinished,

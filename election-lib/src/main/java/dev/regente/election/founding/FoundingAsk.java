@@ -23,8 +23,12 @@ public sealed interface FoundingAsk extends Ask {
      */
     record Progress(@Nullable NodeId leader, boolean hasVoted, Voters changed) implements FoundingAsk {}
 
-    /** A peer has not answered this node's report. */
-    record NoAnswer(NodeId peer) implements FoundingAsk {}
+    /**
+     * A peer has not answered this node's report.
+     *
+     * @param hangs whether its machine has accepted the connection, as that of a paused process does
+     */
+    record NoAnswer(NodeId peer, boolean hangs) implements FoundingAsk {}
 
     /** A node of an earlier release, whose settings name other voters, has tried to connect. */
     record GreetedWithOtherVoters(NodeId peer) implements FoundingAsk {}

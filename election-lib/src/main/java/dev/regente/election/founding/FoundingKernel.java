@@ -109,6 +109,7 @@ public final class FoundingKernel implements Kernel<NodeReport> {
         } else if (event instanceof Event.Asked<NodeReport> it && it.ask() instanceof FoundingAsk ask) {
             handleRequest(ask, host.now());
         } else if (event instanceof Event.Received<NodeReport> it) {
+            changes.onReport(it.message());
             peers.add(it.message(), host.now());
         } else if (event instanceof Event.LinkUp<NodeReport> it) {
             peers.setConnected(it.peer(), true);
@@ -151,6 +152,7 @@ public final class FoundingKernel implements Kernel<NodeReport> {
         }
         if (!changed.isUnknown()) {
             settle();
+            changes.onStartWithChangedMembers(stored.voters(), changed);
         }
     }
 
@@ -178,7 +180,7 @@ public final class FoundingKernel implements Kernel<NodeReport> {
             hasVotedBefore = true;
             peers.addMet(it.met());
         } else if (ask instanceof FoundingAsk.NoAnswer it) {
-            peers.onNoAnswer(it.peer());
+            peers.onNoAnswer(it.peer(), it.hangs());
         } else if (ask instanceof FoundingAsk.GreetedWithOtherVoters it) {
             // A peer that this node cannot ask matters only if it may be a voter that the edited settings lack.
             if (peers.wasMet(it.peer()) && !listPeers().containsKey(it.peer())) {
@@ -186,7 +188,8 @@ public final class FoundingKernel implements Kernel<NodeReport> {
             }
         } else if (ask instanceof FoundingAsk.Progress it) {
             leader = it.leader();
-            changed = it.changed();
+            // An election that closes no longer reports its members.
+            changed = it.changed().isUnknown() ? changed : it.changed();
             if (isStarted && !isSettled && (leader != null || it.hasVoted() || !changed.isUnknown())) {
                 settle();
             }
@@ -200,7 +203,7 @@ public final class FoundingKernel implements Kernel<NodeReport> {
         }
         isSettled = true;
         // Changed members prove nothing about a lineage that this node has only assumed.
-        Voters voters = changed.isUnknown() ? decision.plan().voters() : changed;
+        Voters voters = changed.isUnknown() ? decision.plan().voters() : stored.voters();
         Lineage lineage = changed.isUnknown() ? decision.plan().lineage() : stored.lineage();
         boolean awaitsVote = stored.standing() == Standing.SAW_CLUSTER || stored.standing() == Standing.AWAITS_VOTE;
         stored = new FoundingRecord(awaitsVote ? Standing.AWAITS_VOTE : Standing.MEMBER, voters, lineage);
@@ -223,6 +226,9 @@ public final class FoundingKernel implements Kernel<NodeReport> {
         boolean lacksVote = settings.voters().contains(settings.self()) && !voters.contains(settings.self());
         if (stored.standing() == Standing.AWAITS_VOTE && !lacksVote) {
             stored = stored.with(Standing.MEMBER);
+        }
+        if (!changed.isUnknown() && changed.ids().equals(settings.voters().ids())) {
+            stored = stored.with(settings.voters());
         }
         if (isSettled && stored.lineage().isUnknown() && !settings.isRestored()) {
             stored = stored.with(learnLineage(voters));
@@ -299,6 +305,7 @@ public final class FoundingKernel implements Kernel<NodeReport> {
         return new Decision(
                 plan,
                 !changed.isUnknown(),
+                changes.isEditedAfterChange(),
                 lacksVote && (stored.standing() != Standing.MEMBER || plan.basis() == Basis.SEEN),
                 lacksVote && plan.hold() == Hold.NONE ? changes.chooseJoin(plan) : Decision.Join.NO,
                 changes.listUnfinished(),

@@ -5,7 +5,8 @@ import dev.regente.election.kernel.Value;
 /**
  * What a data directory remembers of its cluster.
  *
- * @param voters the voters with which a former member has run, or those of the cluster that a new node has seen
+ * @param voters the voters with which a former member has run, or those of the cluster that a new node has seen. Once
+ *     a leader has changed the members, the last voters on which the cluster and the settings agreed
  * @param stoppedBy the voters of the larger cluster for which this node has stopped for good (rule F6), or {@link
  *     Voters#UNKNOWN}
  */
@@ -38,6 +39,10 @@ record FoundingRecord(Standing standing, Voters voters, Lineage lineage, Voters 
 
     FoundingRecord with(Standing other) {
         return new FoundingRecord(other, voters, lineage, stoppedBy);
+    }
+
+    FoundingRecord with(Voters agreed) {
+        return new FoundingRecord(standing, agreed, lineage, stoppedBy);
     }
 
     FoundingRecord with(Lineage learned) {

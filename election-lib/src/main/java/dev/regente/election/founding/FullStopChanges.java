@@ -16,10 +16,29 @@ final class FullStopChanges {
     private final TreeSet<NodeId> unfinished = new TreeSet<>();
 
     private boolean hasBegun;
+    /** See {@link Decision#isEditedAfterChange}. */
+    private boolean isEditedAfterChange;
+    /** Whether a peer had a leader before this node had tried all of them, which rules out a full stop. */
+    private boolean hasSeenLeader;
 
     FullStopChanges(FoundingSettings settings, PeerReports peers) {
         this.settings = settings;
         this.peers = peers;
+    }
+
+    /** Notices an edit by comparing the changed members with the last voters on which they and the settings agreed. */
+    void onStartWithChangedMembers(Voters agreed, Voters changed) {
+        isEditedAfterChange = agreed.ids().equals(changed.ids())
+                && !agreed.ids().equals(settings.voters().ids());
+    }
+
+    boolean isEditedAfterChange() {
+        return isEditedAfterChange;
+    }
+
+    /** Called before the report is stored. */
+    void onReport(NodeReport peer) {
+        hasSeenLeader |= !peers.hasTriedAll() && peer.hasLeader();
     }
 
     void update(Plan plan, boolean isSettled) {
@@ -30,12 +49,16 @@ final class FullStopChanges {
             hasBegun = plan.basis() == Plan.Basis.FULL_STOP && plan.hold() == Plan.Hold.NONE;
             unfinished.clear();
             unfinished.addAll(hasBegun ? differing : new TreeSet<>());
+        } else if (!hasBegun && isEditedAfterChange && peers.hasTriedAll() && !hasSeenLeader) {
+            hasBegun = true;
+            unfinished.addAll(differing);
         } else if (!hasBegun) {
             // A node that starts a little later than the others sees no full stop, but may become their leader.
             peers.find(peer -> hasUnfinished(peer, plan) && peer.wanted().equals(wanted.ids()))
                     .ifPresent(peer -> hasBegun = unfinished.addAll(peer.unfinished()));
         }
         unfinished.retainAll(differing);
+        isEditedAfterChange &= !differing.isEmpty();
     }
 
     private static boolean hasUnfinished(NodeReport peer, Plan plan) {
@@ -76,6 +99,8 @@ final class FullStopChanges {
 
     void saveOrRestoreFields(StateFields state) {
         state.nodes("unfinished", unfinished);
+        isEditedAfterChange = state.flag("edited", isEditedAfterChange);
+        hasSeenLeader = state.flag("seenLeader", hasSeenLeader);
         hasBegun = state.flag("begun", hasBegun);
     }
 }

@@ -24,6 +24,9 @@ final class PeerReports {
     /** The voters that have not answered yet; emptied when the time to look for them is over. */
     private final TreeSet<NodeId> awaited = new TreeSet<>();
 
+    /** The peers that have accepted the last connection, but have not answered. */
+    private final TreeSet<NodeId> hanging = new TreeSet<>();
+
     PeerReports(FoundingSettings settings) {
         this.settings = settings;
     }
@@ -43,13 +46,19 @@ final class PeerReports {
     void add(NodeReport report, long nowNanos) {
         reports.put(report.node(), new Received(report, nowNanos));
         untried.remove(report.node());
+        hanging.remove(report.node());
         // Only a connection shows whether a node that tells nothing accepts this one, and that may take a moment.
         if (!report.voters().isUnknown()) {
             awaited.remove(report.node());
         }
     }
 
-    void onNoAnswer(NodeId peer) {
+    void onNoAnswer(NodeId peer, boolean hangs) {
+        if (hangs) {
+            hanging.add(peer);
+        } else {
+            hanging.remove(peer);
+        }
         reports.remove(peer);
         untried.remove(peer);
     }
@@ -89,7 +98,15 @@ final class PeerReports {
     }
 
     boolean isReachable(NodeId peer) {
-        return connected.contains(peer) || reports.containsKey(peer);
+        return connected.contains(peer) || reports.containsKey(peer) || hanging.contains(peer);
+    }
+
+    boolean hasHangingPeerAmong(Voters voters) {
+        return hanging.stream().anyMatch(voters::contains);
+    }
+
+    boolean hasTriedAll() {
+        return untried.isEmpty();
     }
 
     boolean wasMet(NodeId peer) {
@@ -154,6 +171,7 @@ final class PeerReports {
                 rec -> new Received(NodeReport.decode(rec.text("report")), rec.num("nanos")));
         state.nodes("connected", connected);
         state.nodes("met", met);
+        state.nodes("hanging", hanging);
         state.nodes("untried", untried);
         state.nodes("awaited", awaited);
     }

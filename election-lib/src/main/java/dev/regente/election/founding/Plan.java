@@ -9,7 +9,8 @@ import java.util.TreeSet;
  *
  * @param voters the voters with which the elections run; a node that is not among them observes
  * @param hold why the node may neither vote nor lead
- * @param concerned the nodes that {@code hold} is about
+ * @param concerned the nodes that {@code hold} is about. Without a hold, the dropped voters if those that remain are no
+ *     majority of the stored ones
  */
 public record Plan(Voters voters, Lineage lineage, Basis basis, Hold hold, Set<NodeId> concerned) {
 

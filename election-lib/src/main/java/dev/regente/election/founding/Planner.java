@@ -8,6 +8,7 @@ import dev.regente.election.founding.Plan.Hold;
 import dev.regente.election.kernel.NodeId;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Chooses the {@link Plan} of a node that has neither voted nor known a leader since its start. The plan is a function
@@ -88,7 +89,9 @@ record Planner(FoundingSettings settings, FoundingRecord stored, PeerReports pee
             return theirs.ids().equals(stored.voters().ids()) ? asStored.with(theirs) : asStored;
         } else if (successor.isPresent()) {
             return planBesideSuccessor(successor.get(), asStored);
-        } else if (!isEdited || peers.find(this::objectsToEdit).isPresent()) {
+        } else if (!isEdited
+                || peers.hasHangingPeerAmong(stored.voters())
+                || peers.find(this::objectsToEdit).isPresent()) {
             return asStored;
         }
         return peers.isLooking() ? asStored.held(Hold.LOOKING) : planAfterFullStop();
@@ -140,7 +143,8 @@ record Planner(FoundingSettings settings, FoundingRecord stored, PeerReports pee
             return new Plan(before, stored.lineage(), Basis.OWN).held(Hold.AWAITS_VOTERS, absent);
         }
         Voters next = leaderChanges && remaining.canElect() ? remaining : wanted;
-        return new Plan(next, stored.lineage().continuedBy(next), Basis.FULL_STOP);
+        Set<NodeId> lostMajority = present < before.quorum() ? before.without(remaining) : new TreeSet<>();
+        return new Plan(next, stored.lineage().continuedBy(next), Basis.FULL_STOP, Hold.NONE, lostMajority);
     }
 
     // --- a restored directory, and one of release 0.6 (F7)

@@ -73,8 +73,9 @@ public final class FoundingHost extends KernelHost<NodeReport> {
         node.mesh.changeVoters(voters, peers);
     }
 
-    /** Sets the lineage that greetings compare. */
-    public void setLineage(String id) {
+    /** Sets the lineage that greetings compare, and whether this node expects to be refused over its voters. */
+    public void setLineage(String id, boolean isUndecided) {
+        node.mesh.setUndecided(isUndecided);
         node.mesh.setLineage(id);
     }
 
@@ -85,7 +86,7 @@ public final class FoundingHost extends KernelHost<NodeReport> {
                 Address.parse(kernel.listPeers().get(to)),
                 REQUEST + own.encode(),
                 answer -> onAnswer(to, answer),
-                problem -> requestNow(new FoundingAsk.NoAnswer(to)));
+                problem -> requestNow(new FoundingAsk.NoAnswer(to, problem.hangs())));
     }
 
     private void onAnswer(NodeId peer, String answer) {
@@ -94,7 +95,8 @@ public final class FoundingHost extends KernelHost<NodeReport> {
                         .filter(it -> it.node().equals(peer))
                 : owner.readEarlierAnswer(peer, answer);
         report.ifPresentOrElse(
-                it -> deliverEvent(new Event.Received<>(peer, it)), () -> requestNow(new FoundingAsk.NoAnswer(peer)));
+                it -> deliverEvent(new Event.Received<>(peer, it)),
+                () -> requestNow(new FoundingAsk.NoAnswer(peer, false)));
     }
 
     /** Delivers a peer's report, and returns this node's. A certificate may report only for its own node. */

@@ -111,7 +111,7 @@ final class LeaderLog {
     private final WarningSchedule wallClockReminder = new WarningSchedule(0, 60 * MINUTE);
     private final WarningSchedule storeReminder = new WarningSchedule(SECOND, MINUTE);
 
-    private record QueuedNotice(String election, ElectionNotice notice, long nanos) {}
+    private record QueuedNotice(String election, ElectionNotice notice, long nanos, long pauseNanos) {}
 
     /** One log line about an event that happened in one or more elections. */
     private static final class LoggedEvent {
@@ -219,7 +219,9 @@ final class LeaderLog {
                 || notice instanceof ElectionNotice.LeaderChanged
                 || notice instanceof ElectionNotice.HandOffEnded
                 || notice instanceof ElectionNotice.DiskReturned;
-        return isLogged && queuedNotices.add(new QueuedNotice(election, notice, now)) && queuedNotices.size() == 1;
+        return isLogged
+                && queuedNotices.add(new QueuedNotice(election, notice, now, view.findPauseNanos(now)))
+                && queuedNotices.size() == 1;
     }
 
     /**
@@ -247,13 +249,13 @@ final class LeaderLog {
         return String.format(Locale.ROOT, "%.1f", ppm / PPM_OF_A_PERCENT);
     }
 
-    private void collectLogEvents(String election, ElectionNotice notice, long now) {
+    private void collectLogEvents(String election, ElectionNotice notice, long now, long pauseNanos) {
         if (notice instanceof ElectionNotice.Elected it) {
             addEvent(" is now the leader", "", election, "token " + it.token());
         } else if (notice instanceof ElectionNotice.Revoked it) {
             addEvent(
                     " is no longer the leader",
-                    ": " + describeRevocation(election, it, now),
+                    ": " + describeRevocation(election, it, pauseNanos),
                     election,
                     "token " + it.token());
         } else if (notice instanceof ElectionNotice.DiskReturned it) {
@@ -274,10 +276,10 @@ final class LeaderLog {
         }
     }
 
-    private String describeRevocation(String election, ElectionNotice.Revoked revoked, long now) {
+    private String describeRevocation(String election, ElectionNotice.Revoked revoked, long pauseNanos) {
         String general = LogPhrases.describeRevokeReason(
                 revoked.reason().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        long pauseMillis = view.findPauseNanos(now) / 1_000_000;
+        long pauseMillis = pauseNanos / 1_000_000;
         boolean isLost = revoked.reason() == ElectionNotice.Reason.QUORUM_LOST
                 || revoked.reason() == ElectionNotice.Reason.SUPERSEDED;
         if (isLost && pauseMillis > 0) {
@@ -318,7 +320,8 @@ final class LeaderLog {
 
     /** Writes lines for all notices since the last call. */
     void flush() {
-        queuedNotices.forEach(each -> collectLogEvents(each.election(), each.notice(), each.nanos()));
+        queuedNotices.forEach(
+                each -> collectLogEvents(each.election(), each.notice(), each.nanos(), each.pauseNanos()));
         queuedNotices.clear();
         events.values().forEach(each -> info.accept(each.toString()));
         events.clear();

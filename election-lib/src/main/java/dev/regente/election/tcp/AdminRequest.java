@@ -58,7 +58,7 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
                                 address,
                                 text,
                                 question.answer::complete,
-                                problem -> question.onFailure(new IOException(problem)))));
+                                problem -> question.onFailure(new IOException(problem.reason())))));
                 return question.answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } finally {
                 loop.stop();

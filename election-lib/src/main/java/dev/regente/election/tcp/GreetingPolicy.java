@@ -37,6 +37,12 @@ final class GreetingPolicy {
      */
     private static final String LINEAGE = "regente-lineage=";
 
+    /** The name of a channel that carries no messages, and says that the sender {@link #isUndecided}. */
+    private static final String UNDECIDED = "regente-undecided";
+
+    /** See {@link Mesh#setUndecided}. */
+    boolean isUndecided;
+
     private final MeshConfig config;
     private final Map<String, String> facts;
     private Set<NodeId> listed;
@@ -72,6 +78,16 @@ final class GreetingPolicy {
                 .map(name -> name.substring(LINEAGE.length()))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Returns whether the two nodes differ over their cluster, which one of them is still finding out and will log. */
+    boolean isRefusalExpected(Hello hello) {
+        return (isUndecided || hello.channels().contains(UNDECIDED))
+                && findClusterMismatch(hello.cluster()) == null
+                && hello.to().equals(config.self())
+                && (!listed.contains(hello.from())
+                        || !hasSameVoters(hello.facts())
+                        || conflictsWithLineage(findLineage(hello)));
     }
 
     boolean isOfEarlierReleaseWithOtherVoters(Hello hello) {
@@ -114,6 +130,9 @@ final class GreetingPolicy {
         List<String> channels = new ArrayList<>(config.channels());
         if (lineage != null) {
             channels.add(LINEAGE + lineage);
+        }
+        if (isUndecided) {
+            channels.add(UNDECIDED);
         }
         return new Hello(
                 FrameFormat.PROTOCOL_VERSION,

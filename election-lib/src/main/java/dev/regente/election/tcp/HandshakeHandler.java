@@ -161,7 +161,9 @@ final class HandshakeHandler {
     void refuseConnection(Link link, NodeId claimed, String why) {
         String reason = NetworkWarningLog.toPrintable(why);
         Peer peer = peers.find(claimed);
-        warnOfRefusal(link, peer == null ? null : claimed, reason);
+        if (link.hello() == null || !mesh.greeting.isRefusalExpected(link.hello())) {
+            warnOfRefusal(link, peer == null ? null : claimed, reason);
+        }
         if (peer != null && peer.link == null) {
             peer.problem = "refused: " + reason;
         }
@@ -185,7 +187,7 @@ final class HandshakeHandler {
 
     void handleRefusal(Link link, String reason) {
         Peer peer = link.inquiry == null ? peers.find(link.peer()) : null;
-        if (peer != null && !reason.equals(peer.loggedRefusal)) {
+        if (peer != null && !mesh.greeting.isUndecided && !reason.equals(peer.loggedRefusal)) {
             peer.loggedRefusal = reason;
             LOG.warn(
                     "{}: {} refused the connection: {}",

@@ -87,6 +87,7 @@ final class Link implements EventLoop.ChannelHandler {
     private boolean receivedSinceTick = true;
     private boolean unanswered;
     private boolean probing;
+    private boolean hasFallenSilent;
     private int quietTicks;
     private long answeredProbes;
 
@@ -531,7 +532,13 @@ final class Link implements EventLoop.ChannelHandler {
         flushAfterEvent();
     }
 
+    /** Returns whether the TCP connection was established, and has then timed out. */
+    boolean hasFallenSilent() {
+        return hasFallenSilent;
+    }
+
     private void onTimeout() {
+        hasFallenSilent = state != State.CONNECTING;
         String late = state == State.CONNECTING
                 ? "no answer in time"
                 : "no answer in time: the handshake took more than "

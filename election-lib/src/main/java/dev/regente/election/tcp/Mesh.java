@@ -85,6 +85,13 @@ public final class Mesh {
         default void onGreetedWithOtherVoters(NodeId peer) {}
     }
 
+    /**
+     * Why an admin request got no answer.
+     *
+     * @param hangs whether the other side has accepted the connection, and then stayed silent
+     */
+    public record Unanswered(String reason, boolean hangs) {}
+
     /** Receives the messages of one channel. Called on the event loop. */
     public interface Receiver {
         /**
@@ -256,6 +263,11 @@ public final class Mesh {
         }
     }
 
+    /** Sets whether this node has yet to agree with its peers on the voters, so that refusals over them are not logged. */
+    public void setUndecided(boolean isUndecided) {
+        greeting.isUndecided = isUndecided;
+    }
+
     private void disconnectPeers(String reason) {
         for (Link link : List.copyOf(links)) {
             if (link.inquiry == null && !link.isHalfOpen()) {
@@ -267,11 +279,9 @@ public final class Mesh {
     /**
      * Sends an admin request to a node, over a connection of its own. One of the two functions is called later, or at
      * once, unless this mesh closes or a newer request to the node replaces this one while it waits for its turn.
-     *
-     * @param onFailure gets the reason why no answer has arrived
      */
     public void ask(
-            NodeId node, Address address, String request, Consumer<String> onAnswer, Consumer<String> onFailure) {
+            NodeId node, Address address, String request, Consumer<String> onAnswer, Consumer<Unanswered> onFailure) {
         inquiries.ask(node, address, request, onAnswer, onFailure);
     }
 

@@ -54,7 +54,8 @@ final class PeerInquiries {
         }
 
         void fail(String reason) {
-            finish(request -> request.onFailure().accept(reason));
+            boolean hangs = peer.attempt != null && peer.attempt.hasFallenSilent();
+            finish(request -> request.onFailure().accept(new Mesh.Unanswered(reason, hangs)));
         }
 
         private void finish(Consumer<Request> outcome) {
@@ -78,7 +79,7 @@ final class PeerInquiries {
         }
     }
 
-    private record Request(String text, Consumer<String> onAnswer, Consumer<String> onFailure) {}
+    private record Request(String text, Consumer<String> onAnswer, Consumer<Mesh.Unanswered> onFailure) {}
 
     private final Mesh mesh;
     private final Map<NodeId, Inquiry> byNode = new HashMap<>();
@@ -87,7 +88,8 @@ final class PeerInquiries {
         this.mesh = mesh;
     }
 
-    void ask(NodeId node, Address address, String text, Consumer<String> onAnswer, Consumer<String> onFailure) {
+    void ask(
+            NodeId node, Address address, String text, Consumer<String> onAnswer, Consumer<Mesh.Unanswered> onFailure) {
         Inquiry inquiry = byNode.get(node);
         if (inquiry == null || !inquiry.peer.hasPrimaryAddress(address)) {
             inquiry = new Inquiry(node, address);

@@ -336,7 +336,7 @@ final class EditedCluster {
             if (running.get(id) != this) {
                 return;
             } else if (peer == null) {
-                tellFounding(new Event.Asked<>(new FoundingAsk.NoAnswer(to)));
+                tellFounding(new Event.Asked<>(new FoundingAsk.NoAnswer(to, false)));
                 return;
             }
             peer.tellFounding(new Event.Received<>(id, report));

@@ -46,7 +46,7 @@ class FoundingSimulationTest {
         Map<String, Integer> reached = new TreeMap<>();
         for (int seed = firstSeed; seed < firstSeed + runs; seed++) {
             Random random = new Random(seed * 0x9E3779B97F4A7C15L);
-            Changes changes = Changes.values()[Math.max(0, random.nextInt(4) - 1)];
+            Changes changes = List.of(Changes.values()).get(Math.max(0, random.nextInt(4) - 1));
             boolean hasLog = changes == Changes.SETTINGS_ONLY || (changes == Changes.BY_LEADER && random.nextBoolean());
             EditedCluster cluster = new EditedCluster(random.nextBoolean(), changes, hasLog, seed);
             List<Integer> voters = drawVoters(random);
@@ -94,7 +94,7 @@ class FoundingSimulationTest {
                 int bits = set;
                 List<Integer> step = new ArrayList<>(List.of(id));
                 IntStream.rangeClosed(1, 3)
-                        .filter(n -> (bits >> n - 1) % 2 == 1)
+                        .filter(n -> (bits >> (n - 1)) % 2 == 1)
                         .forEach(step::add);
                 if (step.lastIndexOf(id) > 0) {
                     steps.add(step);
