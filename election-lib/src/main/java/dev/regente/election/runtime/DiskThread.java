@@ -36,6 +36,9 @@ final class DiskThread {
 
     private static final Write END = new Write(null, null, failure -> {});
 
+    /** Has no result to report, so it does not wake the event loop of an idle node. */
+    private static final Write FILE_CHECK = new Write(null, null, failure -> {});
+
     /**
      * A record to write, and the callback for the result. An entry whose store is null writes nothing; it only has
      * {@code onDone} called after all earlier writes.
@@ -97,7 +100,7 @@ final class DiskThread {
 
     /** Schedules a check for deleted files, so that they are noticed even if nothing is written. */
     void scheduleFileCheck() {
-        runAfterWrites(() -> {});
+        queue.add(FILE_CHECK);
     }
 
     /** Returns the file that was found to be deleted, or empty if no file is missing. */
@@ -180,7 +183,10 @@ final class DiskThread {
         if (!withoutStore.isEmpty()) {
             runningOperation = ++operations;
             deletedFile = deletedFile.or(findDeletedFile);
-            reportResult(withoutStore, null);
+            withoutStore.removeIf(FILE_CHECK::equals);
+            if (!withoutStore.isEmpty()) {
+                reportResult(withoutStore, null);
+            }
         }
         runningOperation = 0;
     }

@@ -1,6 +1,5 @@
 package dev.regente.election.runtime;
 
-import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
@@ -80,14 +79,14 @@ class CallbackQueueTest {
     }
 
     @Test
-    void timerOfACallbackFiresOnTheCallbackThread() {
+    void timerOfACallbackFiresOnTheCallbackThread() throws Exception {
+        CompletableFuture<Boolean> firedOnCallbackThread = new CompletableFuture<>();
         callbacks.start(NODE);
 
         callbacks.add("starts a timer", () -> callbacks
-                .createTimer(() -> seen.add(callbacks.isCurrentThread()))
+                .createTimer(() -> firedOnCallbackThread.complete(callbacks.isCurrentThread()))
                 .start(1_000_000));
 
-        await(() -> !seen.isEmpty());
-        assertThat(seen).containsExactly(true);
+        assertThat(firedOnCallbackThread.get()).isTrue();
     }
 }
