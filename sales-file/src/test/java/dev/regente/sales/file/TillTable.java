@@ -23,7 +23,17 @@ final class TillTable {
         DISCOUNT("Discount", "Desconto", "DiscountAmount", "Valor do desconto"),
         TAX("Tax", "GST", "Imposto", "Total tax"),
         FREIGHT("Shipping", "Frete", "Taxa de entrega"),
-        TOTAL("Total", "Valor total", "Final Amount", "FinalAmount", "Net amount", "Total Item", "Paid", "Amount"),
+        TOTAL(
+                "Total",
+                "Valor total",
+                "Final Amount",
+                "FinalAmount",
+                "Net amount",
+                "Total Item",
+                "Paid",
+                "Amount",
+                "Inc VAT",
+                "Plus shipping"),
         ORDER_TOTAL("Order Total", "Total do pedido", "GrandTotal", "Total");
 
         private final List<String> headings;

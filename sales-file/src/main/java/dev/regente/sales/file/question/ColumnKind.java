@@ -42,8 +42,8 @@ enum ColumnKind {
                     + "| value| price)?$|\\b(atualizado|captured|capturado|com desconto|grand total|total geral)\\b"
                     + "|^(order total|(total|valor) do pedido)$");
     private static final Pattern TOTAL_WORDS = Pattern.compile("(valor |amount )?total");
-    private static final Pattern SUBTOTAL_WORD = words("sub ?total|before|antes|sem|excl\\w*");
-    private static final Pattern AFTER_WORD = words("after|apos|with|com|c|net of|incl\\w*");
+    private static final Pattern SUBTOTAL_WORD = words("sub ?total|before|antes|sem|without|exc?|excl\\w*");
+    private static final Pattern AFTER_WORD = words("after|apos|with|com|c|net of|plus|mais|inc|incl\\w*");
     private static final Pattern DISCOUNT_WORD =
             words("descontos?|desc|discounts?|descuentos?|rabatt|cupom|coupon|rebates");
     private static final Pattern SURCHARGE_WORD = words("tax|taxes|vat|[cs]?gst|iva|impostos?|impuestos?|icms|ipi|mwst"

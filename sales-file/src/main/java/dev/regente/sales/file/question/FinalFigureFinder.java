@@ -57,8 +57,15 @@ final class FinalFigureFinder {
     private ColumnKind kindOf(NumberColumn column) {
         boolean isFigure = column.heading().contains("total")
                 ? isLarge(column)
-                : ColumnKind.namesMoney(column.heading()) && column.size() > chosen.size();
+                : column.size() > chosen.size() && (ColumnKind.namesMoney(column.heading()) || includesChosen(column));
         return column.kind().isAdjustment() && isFigure ? ColumnKind.OPEN : column.kind();
+    }
+
+    /** Freight may cost more than some of the goods, but seldom more than each of them. */
+    private boolean includesChosen(NumberColumn column) {
+        return column.kind() == ColumnKind.SURCHARGE
+                && !chosen.kind().isPrice()
+                && holdsOnAllLines(line -> Math.max(0, chosen.valueAt(line) - column.valueAt(line)), 0);
     }
 
     private boolean isLarge(NumberColumn column) {
