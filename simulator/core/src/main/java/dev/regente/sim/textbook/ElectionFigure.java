@@ -139,14 +139,14 @@ public final class ElectionFigure {
     private String draw(Layout layout) {
         SvgWriter drawing = new SvgWriter();
         double height = drawPage(drawing, layout, true);
-        return drawing.toSvg(layout.width(), height, rounds.name());
+        return drawing.toSvg(layout.width(), height, captions.formatTitle(rounds.name()));
     }
 
     /** Draws a figure and returns its height, which does not depend on whether the pictures in the panels are drawn. */
     private double drawPage(SvgWriter drawing, Layout layout, boolean withPictures) {
         double width = layout.width();
         double y = MARGIN / 2.0;
-        for (String line : SvgWriter.wrapText(rounds.name(), 28, width - 2 * MARGIN - 20)) {
+        for (String line : SvgWriter.wrapText(captions.formatTitle(rounds.name()), 28, width - 2 * MARGIN - 20)) {
             y += 32;
             drawing.drawText(MARGIN, y - 8, line, 26, true);
         }

@@ -28,6 +28,11 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
         this(portuguese, false);
     }
 
+    /** Returns a scenario's name, and translates the one that stands for a missing name. */
+    public String formatTitle(String name) {
+        return name.equals("unnamed") ? localize(name, "sem nome") : name;
+    }
+
     /** Returns the heading of a round, such as "Round 2 (1 ms)". */
     public String formatHeading(Round round) {
         return round.number() == 0

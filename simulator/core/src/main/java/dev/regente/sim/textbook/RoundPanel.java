@@ -231,8 +231,11 @@ final class RoundPanel {
         Box best = null;
         List<String> bestLines = List.of();
         double leastCost = Double.MAX_VALUE;
+        double typeWidth = Math.min(240, SvgWriter.estimateWidth(label.type(), LABEL_SIZE));
         for (int lineWidth : new int[] {240, 180, 132, 100}) {
-            List<String> lines = SvgWriter.wrapText(text, LABEL_SIZE, lineWidth);
+            // A line that is narrower than the message's type would break that word.
+            double width = text.startsWith(label.type()) ? Math.max(lineWidth, typeWidth) : lineWidth;
+            List<String> lines = SvgWriter.wrapText(text, LABEL_SIZE, width);
             double boxWidth = 6
                     + lines.stream()
                             .mapToDouble(line -> BOLD * SvgWriter.estimateWidth(line, LABEL_SIZE))

@@ -122,6 +122,20 @@ class RandomExercisesTest {
         assertThat(endless).isBetween(1, EXERCISES / 2);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"bully", "ring", "chang-roberts"})
+    void labelsBreakNoWord(String algorithm) {
+        for (int seed = 0; seed < EXERCISES / 4; seed++) {
+            ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(draw(algorithm, seed, false));
+            String svg = new ElectionFigure(rounds, new RoundCaptions(true), List.of()).drawRounds(1, 8);
+            for (String type : rounds.answer().sent().keySet()) {
+                for (int letters = 2; letters < type.length(); letters++) {
+                    assertThat(svg).as("seed %d", seed).doesNotContain(">" + type.substring(0, letters) + "<");
+                }
+            }
+        }
+    }
+
     private static double measureSmallestTextOnSlide(String svg) {
         Matcher size = Pattern.compile("viewBox=\"0 0 (\\S+) (\\S+)\"").matcher(svg);
         assertThat(size.find()).isTrue();

@@ -12,6 +12,7 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.SpellingSuggestions;
 import dev.regente.sim.scenario.Units;
 import dev.regente.sim.text.SentenceTranslator;
+import dev.regente.sim.textbook.RoundCaptions;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,7 +47,7 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
                 portuguese
                         ? "%s: semente %d, %s s de tempo virtual, %d eventos, impressão digital %s%n"
                         : "%s: seed %d, %s s of virtual time, %d events, fingerprint %s%n",
-                portuguese && name.equals("unnamed") ? "sem nome" : name,
+                new RoundCaptions(portuguese).formatTitle(name),
                 outcome.scenario().seed(),
                 formatSeconds(outcome.virtualNanos()),
                 outcome.events(),
