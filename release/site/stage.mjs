@@ -62,12 +62,16 @@ function withSiteLinks(page, text) {
 
 /** Returns the sections of docs/README.md, in the form of VitePress's sidebar. */
 function sidebar() {
-  const sections = fs.readFileSync(`${root}/docs/README.md`, 'utf8').split(/^## /m).slice(1);
-  return sections.map((section) => ({
-    text: section.split('\n')[0],
-    collapsed: !/^(Start|Library)/.test(section),
-    items: [...section.matchAll(/^- \[(.*?)\]\((.*?)\)/gm)].map(([, text, link]) => ({text, link: `/${stage(path.posix.join('docs', link))}`})),
-  }));
+  return sections(fs.readFileSync(`${root}/docs/README.md`, 'utf8'), '##');
+}
+
+/** Returns each section that has this heading mark, with its listed pages and then its subsections. Only the guide is unfolded. */
+function sections(text, mark) {
+  return text.split(`\n${mark} `).slice(1).map((section) => {
+    const listed = section.split('\n#')[0].matchAll(/^(?:-|\d+\.) \[(.*?)\]\((.*?)\)/gm);
+    const links = [...listed].map(([, text, link]) => ({text, link: `/${stage(path.posix.join('docs', link))}`}));
+    return {text: section.split('\n')[0], collapsed: !/^(Guide|For a|Reference)/.test(section), items: [...links, ...sections(section, `${mark}#`)]};
+  });
 }
 
 /** Unpacks the Javadoc of each published library, and returns their names. */
@@ -103,22 +107,22 @@ function frontPage() {
     },
     features: [
       {
-        title: 'Run a job on one instance',
-        details: 'In Spring Boot, one annotation runs a scheduled job or a message listener on the leader only.',
-        linkText: 'Start with Spring Boot',
-        link: link('docs/library/spring-boot.md'),
-      },
-      {
-        title: 'Elect a leader in your own server',
-        details: 'Embed the library in plain Java, on Kubernetes, with a database, or on three machines and nothing else.',
-        linkText: 'Read the embedding guide',
-        link: link('docs/library/embedding-guide.md'),
+        title: 'Run work on one instance',
+        details: 'One annotation does it in Spring Boot. In plain Java, embed the library with a database, on Kubernetes, or on three machines.',
+        linkText: 'The guide for a team',
+        link: link('docs/concepts/README.md'),
       },
       {
         title: 'Learn or teach the algorithms',
         details: 'Break the Bully algorithm in a deterministic simulator, then write your own election in Java or Python.',
-        linkText: 'Find your first counterexample',
+        linkText: 'The guide for a course',
         link: link('docs/start/first-counterexample.md'),
+      },
+      {
+        title: 'Measure an algorithm of your own',
+        details: 'Run it under faults with thousands of seeds, search every order of events, and make the figures of a paper.',
+        linkText: 'The guide for a researcher',
+        link: link('docs/simulator/simulator.md'),
       },
     ],
   };
