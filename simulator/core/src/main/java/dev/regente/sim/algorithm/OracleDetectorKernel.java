@@ -24,7 +24,8 @@ import java.util.TreeSet;
  * distributed systems with crash failures", 1997): a candidate waits for each higher node until that node answers or is
  * known to be down.
  */
-public final class OracleDetectorKernel implements Kernel<ElectionMessage> {
+@SuppressWarnings("deprecation") // implements its name of release 0.5
+public final class OracleDetectorKernel implements Kernel<ElectionMessage>, DetectorKernel {
     /**
      * The time for which a ring node waits for its successor's acknowledgement. It is longer than any run, so that only
      * the oracle can make the node skip its successor.

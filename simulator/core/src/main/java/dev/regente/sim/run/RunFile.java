@@ -409,4 +409,42 @@ public record RunFile(
         throw new IllegalArgumentException(
                 "the recorded run is damaged: a stored random choice is longer than the" + " maximum of ten bytes");
     }
+
+    /** @deprecated use {@link #currentJavaVersion} */
+    @Deprecated
+    public static String thisJava() {
+        return currentJavaVersion();
+    }
+
+    /** @deprecated use {@link #currentProgramVersion} */
+    @Deprecated
+    public static String thisProgram() {
+        return currentProgramVersion();
+    }
+
+    /** @deprecated use {@link #requireNoManualSteps} */
+    @Deprecated
+    public void requireNoMoves(String work) {
+        requireNoManualSteps(work);
+    }
+
+    /** @deprecated use {@link #toText} */
+    @Deprecated
+    public String write() {
+        return toText();
+    }
+
+    /** @deprecated use the constructor that takes {@link IntermediateHashes} */
+    @Deprecated
+    public RunFile(
+            Scenario scenario,
+            Choices.Recording choices,
+            Fingerprint fingerprint,
+            String violation,
+            RunTrail trail,
+            String program,
+            String jdk,
+            List<Move> moves) {
+        this(scenario, choices, fingerprint, violation, (IntermediateHashes) trail, program, jdk, moves);
+    }
 }
