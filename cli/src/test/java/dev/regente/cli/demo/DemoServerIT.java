@@ -51,6 +51,11 @@ class DemoServerIT {
                     "the next coordinator", () -> figures(server).path("waits").size() == 1);
             assertThat(send(server, "POST", "start?node=3", "").statusCode()).isEqualTo(202);
             assertThat(cluster.isRunning(3)).isTrue();
+            // The page polls every node, and a fake node takes over only after that.
+            http.send(
+                    HttpRequest.newBuilder(URI.create(cluster.address(3) + "/api/cluster"))
+                            .build(),
+                    HttpResponse.BodyHandlers.discarding());
             RealCluster.await(
                     "the first one again", () -> figures(server).path("waits").size() == 2);
 
