@@ -109,6 +109,12 @@ class EditedSettingsIT {
             List<Integer> first = IntStream.rangeClosed(1, new int[] {3, 1, 5, 3}[opening])
                     .boxed()
                     .toList();
+            if (opening == 3) {
+                // If the others were running, they could reach node 3 before it has founded a cluster of its own.
+                try (Election alone = configure(3, List.of(3), 1000).build().start()) {
+                    await(alone::isLeader, this::describe);
+                }
+            }
             for (int id : opening == 3 ? List.of(1, 2) : first) {
                 start(id, first, 1000, false);
             }
@@ -117,9 +123,14 @@ class EditedSettingsIT {
                 foundApartAndReturn(first);
             }
             awaitReady(first);
+            if (opening == 1) {
+                start(2, List.of(1, 2, 3), 1000, false);
+                start(3, List.of(1, 2, 3), 1000, false);
+                followCommands(List.of(1, 2, 3));
+            }
         }
 
-        /** Node 3 starts late, and with itself as its only peer. */
+        /** Node 3 has run with itself as its only peer, and now meets the others. */
         private void foundApartAndReturn(List<Integer> voters) throws Exception {
             count("founded apart");
             try (Election alone = configure(3, List.of(3), 1000).build().start()) {
