@@ -95,7 +95,7 @@ class SmokeTest {
 
     @Test
     void commandRunsScenarioAndRefusesWrongOne() throws Exception {
-        assertThat(run(0, "", regente("sim run principal-returns"))).contains("all held");
+        assertThat(run(0, "", regente("sim run principal-returns --lang en"))).contains("all held");
         Path wrong = Files.writeString(dir.resolve("wrong.yaml"), "cluster: { nodez: 3 }\n");
         assertThat(run(2, "", regente("sim run", wrong))).contains("nodez").doesNotContain("\tat ");
     }

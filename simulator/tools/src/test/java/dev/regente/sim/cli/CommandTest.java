@@ -11,9 +11,15 @@ abstract class CommandTest {
 
     /** Runs a command and returns its exit status. */
     int sim(String... arguments) {
-        CommandLine command = SimCommand.createCommandLine();
+        CommandLine command = createEnglishCommandLine();
         command.setOut(new PrintWriter(out));
         command.setErr(new PrintWriter(err));
         return command.execute(arguments);
+    }
+
+    /** Returns the command as it is on an English system, whatever the language of this one. */
+    static CommandLine createEnglishCommandLine() {
+        return SimCommand.createCommandLine()
+                .setDefaultValueProvider(argument -> argument.paramLabel().equals("en|pt") ? "en" : null);
     }
 }

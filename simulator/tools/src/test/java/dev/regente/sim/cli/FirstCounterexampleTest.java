@@ -144,7 +144,7 @@ class FirstCounterexampleTest {
                 words[i] = folder.resolve(words[i]).toString();
             }
         }
-        CommandLine line = SimCommand.createCommandLine();
+        CommandLine line = CommandTest.createEnglishCommandLine();
         line.setOut(new PrintWriter(output));
         line.setErr(new PrintWriter(new StringWriter()));
         InputStream before = System.in;

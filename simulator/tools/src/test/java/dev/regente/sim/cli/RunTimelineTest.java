@@ -18,7 +18,7 @@ class RunTimelineTest {
 
     private String sim(String... words) {
         StringWriter out = new StringWriter();
-        CommandLine command = SimCommand.createCommandLine();
+        CommandLine command = CommandTest.createEnglishCommandLine();
         command.setOut(new PrintWriter(out));
         command.setErr(new PrintWriter(new StringWriter()));
         command.execute(words);
