@@ -70,9 +70,11 @@ public final class MembersCommand implements Callable<Integer> {
 
     @Option(
             names = "--force",
-            description = "With add or remove: proceed even if no majority of the voters would be reachable"
-                    + " afterwards; the cluster then has no leader until a majority is reachable. With add: also"
-                    + " accept a node that reuses the number of a node whose disk was lost.")
+            description = {
+                "With remove: proceed even if no majority of the voters would be reachable afterwards; the cluster"
+                        + " then has no leader until one is.",
+                "With add: do the same, and also accept a node that reuses the number of a node whose disk was lost."
+            })
     private boolean force;
 
     @Mixin

@@ -74,7 +74,7 @@ final class PeerSettings {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    "'" + text + "' in '" + entry.strip() + "' is not a priority: that is a whole number, or never");
+                    "'" + text + "' in '" + entry.strip() + "' is not a priority: use a whole number or 'never'");
         }
     }
 

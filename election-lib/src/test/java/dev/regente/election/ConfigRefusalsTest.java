@@ -137,7 +137,7 @@ class ConfigRefusalsTest {
                 row("'king' is not a role: voter, witness or observer", b -> named("orders")
                         .peers("1=a:1/king")),
                 row(
-                        "'high' in '1=a:1/priority=high' is not a priority: that is a whole number, or never",
+                        "'high' in '1=a:1/priority=high' is not a priority: use a whole number or 'never'",
                         b -> named("orders").peers("1=a:1/priority=high")),
                 row("a cluster needs at least one voter", b -> named("orders").peers("1=a:1/witness,2=b:1/observer")),
                 row(

@@ -44,11 +44,15 @@ public record ClassicRingSettings(
         if (order.isEmpty() || order.stream().distinct().count() != order.size()) {
             throw new IllegalArgumentException("a ring needs at least one node and no duplicates, but was " + order);
         }
-        if (hopNanos < 0 || successors < 1 || hopLimit < 0 || heartbeatNanos < 0) {
-            throw new IllegalArgumentException(
-                    "a ring needs at least one successor, and no negative times or limits, but has hopNanos " + hopNanos
-                            + ", successors " + successors + ", hopLimit " + hopLimit + ", heartbeatNanos "
-                            + heartbeatNanos);
+        requireAtLeast("hopNanos", hopNanos, 0);
+        requireAtLeast("successors", successors, 1);
+        requireAtLeast("hopLimit", hopLimit, 0);
+        requireAtLeast("heartbeatNanos", heartbeatNanos, 0);
+    }
+
+    private static void requireAtLeast(String name, long value, long least) {
+        if (value < least) {
+            throw new IllegalArgumentException(name + " of a ring must be at least " + least + ", but is " + value);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.regente.election.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
@@ -172,6 +173,13 @@ class ClassicRingTest {
         }
         run.start().settle(MAX_STEPS);
         assertThat(run.leaders()).containsExactly(2, 2, 5, 5, 5);
+    }
+
+    @Test
+    void refusedSettingsNameTheWrongValue() {
+        List<NodeId> order = ids(1, 2);
+        assertThatThrownBy(() -> new ClassicRingSettings(order.get(0), order, List.of(), true, true, 1, 0, 24, 0, 0))
+                .hasMessage("successors of a ring must be at least 1, but is 0");
     }
 
     @Test

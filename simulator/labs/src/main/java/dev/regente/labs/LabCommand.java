@@ -114,7 +114,11 @@ public final class LabCommand implements Callable<Integer> {
             for (String name : LabFiles.BUNDLED) {
                 Lab lab = Lab.read(LabFiles.find(name));
                 out.printf(
-                        "%-10s %3d  %s%n", name, lab.totalPoints(), lab.title().inLanguage(texts.portuguese()));
+                        "%-10s %3d %s  %s%n",
+                        name,
+                        lab.totalPoints(),
+                        texts.format("points"),
+                        lab.title().inLanguage(texts.portuguese()));
             }
             return PASSED;
         }

@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
         header = "Record the sales of a CSV file or an Excel workbook.",
         description = {
             "Record the sales of a file: CSV as spreadsheets, tills and web shops save it, or an Excel workbook (.xlsx).",
-            "One line names the columns: store and amount and, if wanted, date, id, seller, product, note, payment and customer.",
+            "One line names the columns: amount and, if wanted, store, date, id, seller, product, note, payment and customer.",
             "If the file is ambiguous, nothing is recorded, and the message lists the options that resolve the ambiguity.",
             "Invalid lines are reported before anything is sent. Importing the same file again records nothing twice."
         })

@@ -217,8 +217,7 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
         if (answer.leaders().isEmpty()) {
             return Optional.of(localize("nobody leads at the end", "ninguém lidera no fim"));
         } else if (answer.leaders().size() > 1) {
-            return Optional.of(formatList(answer.leaders())
-                    + localize(" lead at the same time at the end", " lideram ao mesmo tempo no fim"));
+            return Optional.of(formatList(answer.leaders()) + localize(" lead at the end", " lideram no fim"));
         }
         List<String> problems = new ArrayList<>();
         if (!answer.dissenters().isEmpty()) {

@@ -193,7 +193,7 @@ class TextbookExerciseRunnerTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             bully, nodes: 4, starters: []  |                                    | nobody leads at the end
-            bully, nodes: 4, starters: [1] | {at: 0s, partition: [[1,2],[3,4]]}, {at: 1ms, elect: 3} | 2 and 4 lead at the same time at the end
+            bully, nodes: 4, starters: [1] | {at: 0s, partition: [[1,2],[3,4]]}, {at: 1ms, elect: 3} | 2 and 4 lead at the end
             bully, nodes: 3, starters: [3] | {match: COORDINATOR 3->1, do: drop} | 1 does not follow 3
             bully, nodes: 3, down: [3]     | {at: 20ms, restart: 3}             | 2 and 3 led at the same time for a while
             """)

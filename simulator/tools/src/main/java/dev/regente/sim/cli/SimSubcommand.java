@@ -265,7 +265,11 @@ abstract class SimSubcommand implements Callable<Integer> {
         Replay.Result replayed = Replay.replayAndCompare(recorded, trace -> {});
         replayed.differences().forEach(difference -> err().println("replay differs from the recording: " + difference));
         NodeLabels labels = NodeLabels.of(recorded.scenario());
-        List<String> broken = Shrinker.findViolatedProperties(replayed.outcome());
+        List<String> violated = Shrinker.findViolatedProperties(replayed.outcome());
+        // a check that is also listed under "always" is one property
+        List<String> broken = violated.stream()
+                .filter(name -> violated.stream().noneMatch(check -> name.equals("always " + check)))
+                .toList();
         String chosen;
         try {
             chosen = Shrinker.chooseProperty(

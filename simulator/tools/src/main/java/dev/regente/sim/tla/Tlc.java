@@ -59,7 +59,10 @@ public final class Tlc {
                     ? Path.of(inJar.getJarFileURL().toURI())
                     : Path.of(System.getProperty("user.home"), MAVEN_JAR);
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("the class path has an invalid address: " + main, e);
+            throw new IllegalStateException(
+                    "the location of TLC's jar on the class path is no valid path: " + main
+                            + "; name the jar with --tlc",
+                    e);
         }
     }
 

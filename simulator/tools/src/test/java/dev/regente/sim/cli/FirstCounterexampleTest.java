@@ -55,6 +55,7 @@ class FirstCounterexampleTest {
             StringWriter output = new StringWriter();
             status = run(shown.command(), output);
             assertThat(status).as(shown.command() + "\n" + output).isBetween(0, 1);
+            assertThat(output.toString()).doesNotContain("several properties");
             List<String> lines = output.toString()
                     .replace(folder + java.io.File.separator, "")
                     .replace(".\\regente", "./regente")
