@@ -3,7 +3,6 @@ package dev.regente.models;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -11,9 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One run of TLC: a row of a table in {@code docs/spec/README.md}, so that the page can only show what TLC says.
+ * One run of TLC: a line of {@code docs/spec/runs.txt}, so that the manual can only show what TLC says.
  *
- * @param model the heading above the table
+ * @param model the name of the TLA+ module
  * @param removed the names in the constant {@code Mut}
  * @param constants what differs from the model's {@code .cfg} file, each as {@code NAME=VALUE}
  * @param result {@code holds in 1,234 states}, or {@code S1 fails in 12 steps}
@@ -21,30 +20,22 @@ import java.util.stream.Stream;
  */
 record Check(String model, List<String> removed, List<String> constants, String result, boolean isLong) {
     static final Path SPEC = Path.of(System.getProperty("regente.home", "../.."), "docs", "spec");
-    private static final String HEADER = "| removed | constants | result | build |";
 
     static List<Check> all() throws IOException {
-        List<Check> checks = new ArrayList<>();
-        String model = "";
-        boolean inTable = false;
-        for (String line : Files.readAllLines(SPEC.resolve("README.md"))) {
-            if (line.startsWith("## ")) {
-                model = line.substring(3);
-            } else if (inTable && line.startsWith("| ")) {
-                checks.add(parse(model, line));
-            }
-            inTable = line.startsWith(HEADER) || (inTable && line.startsWith("|"));
-        }
-        return checks;
+        return Files.readAllLines(SPEC.resolve("runs.txt")).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(Check::parse)
+                .toList();
     }
 
-    private static Check parse(String model, String row) {
-        String[] cells = row.replace("`", "").split("\\|");
+    private static Check parse(String row) {
+        String[] cells = row.split("\\|");
         String build = cells[4].strip();
         if (!build.equals("thorough") && !build.equals("long")) {
             throw new IllegalArgumentException("the build must be thorough or long: " + row);
         }
-        return new Check(model, words(cells[1], ","), words(cells[2], " "), cells[3].strip(), build.equals("long"));
+        return new Check(
+                cells[0].strip(), words(cells[1], ","), words(cells[2], " "), cells[3].strip(), build.equals("long"));
     }
 
     private static List<String> words(String cell, String separator) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** TLC gives the results that {@code docs/spec/README.md} shows. {@code -Dregente.models=PATTERN} selects rows. */
+/** TLC gives the results that {@code docs/spec/runs.txt} shows. {@code -Dregente.models=PATTERN} selects rows. */
 class ModelsIT {
     static Stream<Check> checks() throws IOException {
         Pattern wanted = Pattern.compile(System.getProperty("regente.models", ""));
