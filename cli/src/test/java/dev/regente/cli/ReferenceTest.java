@@ -40,6 +40,9 @@ class ReferenceTest {
     private static final String MARK = "<!-- Generated: mvn -pl cli -am test -Dtest=ReferenceTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dregente.docs.rewrite=true -->\n";
 
+    /** The commands that run as services. Their options stand in files, which people read without the command at hand. */
+    private static final Set<String> WITH_OPTIONS = Set.of("regente run", "regente node", "regente server");
+
     private static void compare(String name, CharSequence generated) throws IOException {
         Path page = Checkout.ROOT.resolve("docs/reference").resolve(name);
         String text = Files.readString(page).replace("\r\n", "\n");
@@ -72,31 +75,43 @@ class ReferenceTest {
         Set<String> explained = new TreeSet<>();
         all.forEach((name, command) -> {
             page.append(name.split(" ").length == 2 ? "\n## " : "\n### ").append(name + "\n\n");
-            page.append(prose(String.join(
-                            " ", command.getCommandSpec().usageMessage().description())) + "\n");
-            StringBuilder rows = new StringBuilder();
-            List<String> repeated = new ArrayList<>();
-            for (ArgSpec argument : command.getCommandSpec().args()) {
-                if (argument.hidden()
-                        || argument.inherited()
-                        || (argument instanceof OptionSpec it && (it.usageHelp() || it.versionHelp()))) {
-                    continue;
-                }
-                String row = "| " + label(argument) + " | " + prose(String.join(" ", argument.description())) + " |\n";
-                if (explained.add(row) || argument.isPositional()) {
-                    rows.append(row);
-                } else {
-                    repeated.add("`" + ((OptionSpec) argument).longestName() + "`");
-                }
+            String description = prose(
+                    String.join(" ", command.getCommandSpec().usageMessage().description()));
+            if (WITH_OPTIONS.contains(name)) {
+                page.append(description + "\n" + options(command, explained));
+            } else {
+                String firstSentence = description.split("(?<=\\.) ")[0];
+                page.append(firstSentence + "\n");
             }
-            page.append(rows.isEmpty() ? "" : "\n| argument | meaning |\n|---|---|\n" + rows);
-            page.append(repeated.isEmpty() ? "" : "\nAs above: " + String.join(", ", repeated) + ".\n");
         });
         compare("commands.md", page);
     }
 
+    /** Returns a table of the command's arguments. A row that an earlier table has explained becomes a mere name. */
+    private static String options(CommandLine command, Set<String> explained) {
+        StringBuilder table = new StringBuilder("\n| argument | meaning |\n|---|---|\n");
+        List<String> repeated = new ArrayList<>();
+        for (ArgSpec argument : command.getCommandSpec().args()) {
+            if (argument.hidden()
+                    || argument.inherited()
+                    || (argument instanceof OptionSpec it && (it.usageHelp() || it.versionHelp()))) {
+                continue;
+            }
+            String row = "| " + label(argument) + " | " + prose(String.join(" ", argument.description())) + " |\n";
+            if (explained.add(row) || argument.isPositional()) {
+                table.append(row);
+            } else {
+                repeated.add("`" + ((OptionSpec) argument).longestName() + "`");
+            }
+        }
+        return repeated.isEmpty()
+                ? table.toString()
+                : table + "\nIt also takes these options of [`regente run`](#regente-run): "
+                        + String.join(", ", repeated) + ".\n";
+    }
+
     private static void collect(String name, CommandLine command, Map<String, CommandLine> all) {
-        if (!command.getCommandSpec().usageMessage().hidden()) {
+        if (!command.getCommandSpec().usageMessage().hidden() && !name.endsWith(" help")) {
             all.put(name, command);
             for (CommandLine sub : new LinkedHashSet<>(command.getSubcommands().values())) {
                 collect(name + " " + sub.getCommandName(), sub, all);

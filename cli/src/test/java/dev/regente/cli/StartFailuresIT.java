@@ -31,11 +31,30 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /**
- * Every reason why a server does not start ends it with the status and the message in the table of {@code
- * docs/sales/bad-input.md}: a supervisor starts it again after status 1, and never after status 2.
+ * Every reason why a server does not start ends it with a message that names it, and with the status that {@code
+ * docs/reference/command-line.md} promises: a supervisor starts it again after status 1, and never after status 2.
  */
 class StartFailuresIT {
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| (.+) \\| ([12]) \\| `(.+)` \\|$");
+    /** Each cause with its exit status and a part of its message. */
+    private static final String EXPECTED = """
+            the election port is in use | 1 | cannot listen on
+            the port for clients is in use | 1 | cannot listen on
+            the address is not on this machine, or not yet | 1 | cannot listen on
+            the name of this machine is unknown, or not yet known | 1 | is unknown
+            the data directory is in use | 1 | is in use by another process
+            the disk is full, read-only or broken | 1 | No space left on device
+            the database of --store does not answer | 1 | refused
+            a certificate is not valid yet, because the clock is not set | 1 | valid only from
+            an option is wrong or missing | 2 | --id
+            the data directory belongs to another node | 2 | belongs to node 1
+            the data directory is a file | 2 | directory
+            the record of the node's votes is damaged | 2 | are damaged
+            the record of the node's votes is missing | 2 | is missing
+            a certificate has expired | 2 | has expired
+            a certificate or key is missing | 2 | none.p12
+            """;
+
+    private static final Pattern ROW = Pattern.compile("(?m)^(.+) \\| ([12]) \\| (.+)$");
     private static final String ELECTION_PORT = "7101";
 
     @TempDir
@@ -257,10 +276,8 @@ class StartFailuresIT {
         return causes;
     }
 
-    static Stream<Arguments> rows() throws IOException {
-        List<MatchResult> rows = ROW.matcher(Files.readString(Checkout.ROOT.resolve("docs/sales/bad-input.md")))
-                .results()
-                .toList();
+    static Stream<Arguments> rows() {
+        List<MatchResult> rows = ROW.matcher(EXPECTED).results().toList();
         assertThat(rows.stream().map(row -> row.group(1)))
                 .containsExactlyInAnyOrderElementsOf(
                         new StartFailuresIT().causes().keySet());
@@ -269,7 +286,7 @@ class StartFailuresIT {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void statusAndMessageAreDocumented(String cause, String status, String message) throws Exception {
+    void statusAndMessageNameTheCause(String cause, String status, String message) throws Exception {
         for (Server server : Server.values()) {
             Start start = new Start(server);
             if (causes().get(cause).prepare(start)) {

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Every fault has a bundled scenario in which it breaks Bully or a ring. That is a finding, not a violation, because the fault is
- * outside the assumptions. Some faults break nothing. The page on the scenario format lists the same scenarios.
+ * outside the assumptions. Some faults break nothing.
  */
 class FaultDemosTest {
     private static final String TWO_LEADERS = "one-leader-at-a-time";
@@ -97,12 +94,8 @@ class FaultDemosTest {
     }
 
     @Test
-    void pageOnTheFormatListsEveryScenario() throws IOException {
-        Path home = Path.of(System.getProperty("regente.home", ".."));
-        String page = Files.readString(home.resolve("docs/simulator/scenario-format.md"));
-        assertThat(DEMOS.values()).allSatisfy(demo -> {
-            assertThat(BundledScenarios.names()).contains(demo.scenario());
-            assertThat(page).contains("`" + demo.scenario() + "`");
-        });
+    void everyScenarioIsBundled() {
+        assertThat(BundledScenarios.names())
+                .containsAll(DEMOS.values().stream().map(Demo::scenario).toList());
     }
 }
