@@ -27,16 +27,13 @@ public enum Algorithm {
      */
     RING;
 
-    /**
-     * Returns a factory for this algorithm's nominator. The nominator is the part of the election's state machine that
-     * decides when a node becomes a candidate.
-     */
+    /** Returns a factory for this algorithm's {@link Nominator}. */
     Function<Nominator.Confirmation, Nominator> nominatorFactory() {
         return this == BULLY ? BullyNominator::new : RingNominator::new;
     }
 
     /**
-     * Creates the kernel (the state machine) of the textbook version of this algorithm, in which no majority confirms
+     * Creates the {@linkplain Kernel kernel} of the textbook version of this algorithm, in which no majority confirms
      * the leader.
      */
     Kernel<ElectionMessage> createClassicKernel(ElectionSettings settings) {

@@ -29,13 +29,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a kernel (a deterministic state machine) of your own beside the election. It shares the node's event loop,
- * connections and data directory. An attachment belongs to one {@link Election}; create a new attachment for each
- * election.
+ * Runs a {@linkplain Kernel kernel} of your own beside the election. It shares the node's event loop, connections and
+ * data directory. An attachment belongs to one {@link Election}; create a new attachment for each election.
  *
  * <p>Two functions connect the election and your kernel: one turns events of the election into requests to your kernel,
- * the other turns notices of your kernel (the facts that it publishes to its own node) into requests to the election.
- * Both are called on the event loop and must do nothing but convert their argument.
+ * the other turns {@linkplain Notice notices} of your kernel into requests to the election. Both are called on the
+ * event loop and must do nothing but convert their argument.
  *
  * <p>On a connection, the messages of attached kernels keep their order. The election's messages have priority over
  * them, so a kernel that sends more than the link can carry does not delay heartbeats. Up to 8 MiB are queued for one

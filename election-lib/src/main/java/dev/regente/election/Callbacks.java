@@ -54,7 +54,7 @@ final class Callbacks {
     /** The application address that this node advertises to other nodes; null if it advertises none. */
     @Nullable
     Service service;
-    /** Receives the lines of the trace (the record of every protocol event); null if tracing is off. */
+    /** Receives the lines of the {@linkplain ElectionBuilder#trace trace}; null if tracing is off. */
     @Nullable
     Consumer<String> trace;
 

@@ -4,6 +4,7 @@ import dev.regente.election.clocks.ClockComparison;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.LeaseStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +55,8 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Starts this node: opens the data directory or the lease store (a database or Kubernetes that confirms the
-     * leader), listens on the node's port, and joins the election. May be called again after a failure and after {@link
-     * #stop}, even from a callback.
+     * Starts this node: opens the data directory or the {@linkplain LeaseStore lease store}, listens on the node's
+     * port, and joins the election. May be called again after a failure and after {@link #stop}, even from a callback.
      *
      * @return this
      * @throws ElectionStartException if the node cannot start; no thread or socket is left open

@@ -2,6 +2,7 @@ package dev.regente.election;
 
 import static dev.regente.election.ElectionConfig.checkArgument;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.LeaseStore;
@@ -238,7 +239,7 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Sets whether a node of higher rank (priority, then node number) replaces a leader of lower rank; default
+     * Sets whether a node of higher {@linkplain Preemption rank} replaces a leader of lower rank; default
      * {@link Preemption#sticky}.
      */
     public ElectionBuilder preemption(Preemption policy) {
@@ -521,7 +522,7 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** Runs a kernel (a deterministic state machine) of your own on this node, over the election's connections. */
+    /** Runs a {@linkplain Kernel kernel} of your own on this node, over the election's connections. */
     public ElectionBuilder attach(Attachment<?> attachment) {
         singleElectionMethods.add("attach");
         attachments.add(Objects.requireNonNull(attachment, "attach"));

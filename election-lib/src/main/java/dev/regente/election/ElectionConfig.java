@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The checked configuration of one node. Created by {@link ElectionBuilder}.
  *
- * <p>A lease store is a database or Kubernetes that confirms the leader in place of voters. The method
- * {@link #register} calls it a register.
+ * <p>The method {@link #register} calls the {@linkplain LeaseStore lease store} a register.
  *
  * @param cluster the name of the cluster
  * @param self this node
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout how long a node waits for a heartbeat before it suspects the leader
  * @param lease how long a voter supports a leader after a heartbeat; used at {@link Safety#LEASED}
  * @param driftPpm the maximum drift of a clock, in parts per million
- * @param preemption whether a node of higher rank (priority, then node number) replaces a leader of lower rank
+ * @param preemption whether a node of higher {@linkplain Preemption rank} replaces a leader of lower rank
  * @param asksBeforeHandOff whether {@link ElectionEvent.Kind#HAND_OFF_WANTED} comes before a leadership transfer
  * @param data the data directory; empty for a node that stores nothing on disk
  * @param insecure whether unencrypted traffic to other machines is allowed

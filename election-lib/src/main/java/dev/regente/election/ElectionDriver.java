@@ -38,10 +38,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the kernel of one election to the application, on the node's event loop. The kernel is the protocol's state
- * machine. This class passes the application's requests to it, and passes its <em>notices</em> (the facts that it
- * publishes to its own node, such as "elected") back to the application. {@link MajorityDriver} adds the parts that
- * only elections with voters need.
+ * Connects the {@linkplain Kernel kernel} of one election to the application, on the node's event loop. This class
+ * passes the application's requests to it, and passes its {@linkplain Notice notices} back to the application.
+ * {@link MajorityDriver} adds the parts that only elections with voters need.
  */
 class ElectionDriver implements KernelSetup.Listener {
     /** The store in which the only election of a node keeps its votes. */
@@ -240,8 +239,8 @@ class ElectionDriver implements KernelSetup.Listener {
     }
 
     /**
-     * Passes a request from an attached kernel (an application's protocol beside the election) to the election's
-     * kernel, without queueing it. Called on the event loop.
+     * Passes a request from an {@linkplain Attachment attached kernel} to the election's kernel, without queueing it.
+     * Called on the event loop.
      */
     void requestNow(ElectionRequest request) {
         askAfterTask(toKernelRequest(request));

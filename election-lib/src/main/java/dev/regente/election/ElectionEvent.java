@@ -60,8 +60,8 @@ public record ElectionEvent(
     }
 
     /**
-     * Converts a notice (a fact that the election's kernel, or state machine, has published) to an event; returns null
-     * if the notice has no corresponding event. This is meant for simulations, which run that kernel themselves.
+     * Converts a {@linkplain Notice notice} of the election's kernel to an event; returns null if the notice has no
+     * corresponding event. This is meant for simulations, which run that kernel themselves.
      */
     public static @Nullable ElectionEvent of(Notice notice, NodeId self, long nanos, long wallMillis) {
         if (notice instanceof ElectionNotice.Suspected it) {

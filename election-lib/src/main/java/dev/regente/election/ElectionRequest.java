@@ -1,6 +1,7 @@
 package dev.regente.election;
 
 import dev.regente.election.kernel.Ask;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.protocol.ElectionAsk;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ElectionRequest {
 
     /**
-     * Converts this request to the form that the election's kernel (its state machine) accepts. This is meant for
+     * Converts this request to the form that the election's {@linkplain Kernel kernel} accepts. This is meant for
      * simulations, which run that kernel themselves.
      */
     default Ask toAsk() {

@@ -16,17 +16,11 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks who leads an election, for the queries of {@link Election}, and turns the kernel's notices into events and
- * callbacks. Written on the event loop, and read from any thread.
+ * Tracks who leads an election, for the queries of {@link Election}, and turns the kernel's {@linkplain Notice notices}
+ * into events and callbacks. Written on the event loop, and read from any thread.
  *
- * <p>This class uses the following terms:
- *
- * <ul>
- * <li>The <em>kernel</em> is the election protocol, written as a deterministic state machine. Its <em>notices</em> are
- * the facts that it publishes to its own node, such as "elected".
- * <li>A <em>generation</em> is one run of the node, from a start to the next stop or failure.
- * <li>A leadership is <em>announced</em> once its {@code onElected} callback has been queued.
- * </ul>
+ * <p>A leadership is <em>announced</em> once its {@code onElected} callback has been queued. The state outlives each
+ * {@link Generation} of the node.
  */
 final class ElectionState {
     private static final long NO_TOKEN = -1;

@@ -4,8 +4,10 @@ import dev.regente.election.eligibility.EligibilityCheckPool;
 import dev.regente.election.eligibility.EligibilityWatch;
 import dev.regente.election.founding.FoundingKernel;
 import dev.regente.election.founding.FoundingSettings;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.LeaseRecord;
+import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.runtime.CandidateRegistration;
 import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.lease.runtime.RegistrationException;
@@ -35,9 +37,9 @@ import org.jspecify.annotations.Nullable;
  * Holds the resources that a {@link Node} uses from one start to the next stop or failure. That period is called a
  * <em>generation</em>; each restart creates a new instance of this class.
  *
- * <p>The resources are the node's storage, its registration in the lease store (if a database or Kubernetes confirms
- * the leader), its event loop and its kernels (the protocols' state machines). A generation starts from the state that
- * was stored on disk, as a new process would. Its fields do not change after {@link #listen}.
+ * <p>The resources are the node's storage, its registration in the {@linkplain LeaseStore lease store} (if there is
+ * one), its event loop and its {@linkplain Kernel kernels}. A generation starts from the state that was stored on disk,
+ * as a new process would. Its fields do not change after {@link #listen}.
  */
 final class Generation implements NodeLoop.Owner {
     /** The callbacks from a generation to its node. Called on the event loop. */

@@ -2,6 +2,7 @@ package dev.regente.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.kernel.LeaseKernel;
@@ -15,9 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Holds the parts of one election on this node that outlive a restart of the node within the process: its name,
  * configuration and callbacks. Thread-safe.
  *
- * <p>Each run of the node, from a start to the next stop or failure, is called a generation ({@link Generation}). For
- * each generation, this class creates a new kernel (the election's state machine) and a new driver, which connects that
- * kernel to the application.
+ * <p>For each {@link Generation}, this class creates a new {@linkplain Kernel kernel} and a new driver, which connects
+ * that kernel to the application.
  */
 final class LocalElection {
     /** The name of the election; empty if it is the only election of its node. */
@@ -48,8 +48,7 @@ final class LocalElection {
      * Creates the kernel for the next generation, and returns its driver. The kind of kernel depends on what confirms
      * the leader: a lease store, a majority of voters, or nothing at the safety level {@code classic}.
      *
-     * @param self the number of this node. A lease store (a database or Kubernetes) assigns a new number at each
-     *     restart
+     * @param self the number of this node. A {@linkplain LeaseStore lease store} assigns a new number at each restart
      * @param term the store that keeps the votes of this node
      */
     ElectionDriver createDriver(String kernelName, NodeId self, Store term) {

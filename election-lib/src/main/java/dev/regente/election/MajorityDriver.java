@@ -6,6 +6,7 @@ import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.founding.FoundingAsk;
 import dev.regente.election.founding.Voters;
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
@@ -27,9 +28,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the kernel (the state machine) of an election in which a majority of voters confirms the leader. In addition
+ * Drives the {@linkplain Kernel kernel} of an election in which a majority of voters confirms the leader. In addition
  * to what {@link ElectionDriver} does, it reports whether this node can vote, and passes membership changes to the
- * network and to the attached kernels (the application's own state machines).
+ * network and to the {@linkplain Attachment attached kernels}.
  */
 class MajorityDriver extends ElectionDriver implements MemberService.Host {
     /** Decides with which voters the elections of a node run. Called on the event loop. */

@@ -65,8 +65,8 @@ public final class NamedElectionBuilder {
     }
 
     /**
-     * Sets whether a node of higher rank (priority, then node number) replaces a leader of lower rank; default: the
-     * node's policy.
+     * Sets whether a node of higher {@linkplain Preemption rank} replaces a leader of lower rank; default: the node's
+     * policy.
      */
     public NamedElectionBuilder preemption(Preemption policy) {
         preemption = Objects.requireNonNull(policy, "preemption");

@@ -140,8 +140,8 @@ record NetworkSettings(ElectionConfig config) {
     }
 
     /**
-     * Returns this node's <em>profile</em>, the text that it sends to each peer when it connects. The profile has the
-     * node's role, its priority and the address of its application.
+     * Returns this node's {@linkplain dev.regente.election.wire.Hello#profile profile}, which has the node's role, its
+     * priority and the address of its application.
      *
      * @param service the address of this node's application; null if the node advertises none
      */

@@ -35,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. The monitor guards the transitions, and is never held during I/O or a call of the application.
  * Queries take the monitor too, because a new generation's threads may call the application before the transition to
  * {@code RUNNING} is complete.
- *
- * <p>A generation is one run of the node, from a start to the next stop or failure. A lease store is a database or
- * Kubernetes, when it confirms the leader instead of voters.
  */
 abstract class Node implements Generation.Owner {
     private static final Log LOG = Log.of(Node.class);

@@ -51,10 +51,7 @@ public record Service(String address, Map<String, String> labels) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /**
-     * Parses the service from the profile (the text that a node sends about itself when it connects). Returns empty if
-     * the node advertises none.
-     */
+    /** Parses the service from a node's profile. Returns empty if the node advertises none. */
     static Optional<Service> parse(String profile) {
         Map<String, String> words = new TreeMap<>();
         for (String word : profile.split(" ", -1)) {

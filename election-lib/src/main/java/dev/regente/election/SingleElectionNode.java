@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * A node with exactly one election, which has its own network channel and its own file of votes. Attached kernels (the
- * application's own state machines) may run beside that election.
+ * A node with exactly one election, which has its own network channel and its own file of votes.
+ * {@linkplain Attachment Attached kernels} may run beside that election.
  */
 final class SingleElectionNode extends Node {
     private final LocalElection election;

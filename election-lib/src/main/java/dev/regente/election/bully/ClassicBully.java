@@ -207,7 +207,6 @@ public final class ClassicBully extends ClassicKernel {
         }
     }
 
-    /** Handles a request from the application on this node. */
     @Override
     public void asked(Ask ask, Host<ElectionMessage> host) {
         if (ask instanceof ElectionAsk.Learn news && roster.contains(news.peer().id())) {

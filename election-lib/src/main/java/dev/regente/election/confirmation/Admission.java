@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides whether this node may vote with its current data directory, which is called its <i>disk</i>. This is rule R13
- * in {@code docs/internals/protocol/confirmation.md}.
+ * Decides whether this node may vote with its current {@linkplain dev.regente.election.confirmation disk}. This is rule
+ * R13 in {@code docs/internals/protocol/confirmation.md}.
  *
  * <p>A node with an empty disk cannot know whether it has voted before, with an earlier disk. It therefore follows the
  * leader, but neither votes nor acknowledges heartbeats, until it is <i>admitted</i>. That happens in any of these
@@ -36,9 +36,6 @@ import java.util.TreeSet;
  * <p>Votes may be missing in two more cases: the disk was restored from an older copy (the code calls this a
  * <i>returned</i> disk), or a clone (another process on a copy of the disk) has taken part in elections. In both cases
  * the node goes through a replacement without an operator, because the disk is known to belong to this node.
- *
- * <p>A disk's <i>identity</i> is a random number. A node's <i>boot number</i> counts its starts. A <i>greeting</i> is
- * the first message on a connection. A voter's <i>promised term</i> is the highest term in which it has voted.
  */
 final class Admission {
     static final String RETRY = "ADMISSION";

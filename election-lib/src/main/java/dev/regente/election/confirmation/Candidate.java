@@ -16,8 +16,8 @@ import java.util.TreeSet;
  * Runs a campaign: collects the votes of a majority for this node, either to elect it or, if it already leads, to give
  * it a higher term (R12).
  *
- * <p>After acknowledging a leader, a voter supports no other node for one lease: this time is its <i>barrier</i>. A
- * barrier, here or at another voter, only delays a vote, so the campaign waits for it to end instead of failing.
+ * <p>A {@linkplain dev.regente.election.confirmation barrier}, here or at another voter, only delays a vote, so the
+ * campaign waits for it to end instead of failing.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */

@@ -30,7 +30,7 @@ final class CandidateCheck {
         return admission.findNonVotingReason();
     }
 
-    /** Asks a peer to send its greeting, which is the first message on a connection. */
+    /** Asks a peer to send its greeting. */
     void requestGreeting(NodeId peer) {
         admission.requestGreeting(peer);
     }

@@ -27,15 +27,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The election protocol of one node, as a deterministic state machine (a <i>kernel</i>), for clusters in which a
- * majority of voters elects the leader (safety levels {@code tokens} and {@code leased}). The node follows a leader
- * until it suspects that the leader has failed. Its {@link Nominator} then finds the next candidate, which needs the
- * votes and acknowledgements of a majority.
+ * The election protocol of one node, as a {@linkplain Kernel kernel}, for clusters in which a majority of voters elects
+ * the leader (safety levels {@code tokens} and {@code leased}). The node follows a leader until it suspects that the
+ * leader has failed. Its {@link Nominator} then finds the next candidate, which needs the votes and acknowledgements of
+ * a majority.
  *
  * <p>This class only dispatches events. The package description lists the classes that handle the events.
  *
- * <p>A <i>disk</i> is a node's data directory, identified by a random number (its <i>identity</i>). The numbered rules
- * are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
     /**
@@ -370,7 +369,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
     /**
      * Continues with the messages and steps that waited for a disk write, which has now become durable. {@code ticket}
-     * is the sequence number of that write.
+     * identifies that write.
      */
     @Override
     public void durable(long ticket, Host<ElectionMessage> host) {
@@ -421,7 +420,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         node.publish(new ElectionNotice.Halted("the term record cannot be written: " + reason));
     }
 
-    /** Handles a new connection to a peer: once this node has started, it sends its first message (the greeting). */
+    /** Handles a new connection to a peer: once this node has started, it sends its greeting. */
     @Override
     public void linkUp(NodeId peer, Host<ElectionMessage> host) {
         node.connectedPeers().add(peer);
@@ -478,7 +477,6 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
     // ------------------------------------------------------------------ requests of the application
 
-    /** Handles a request from the application on this node. */
     @Override
     public void asked(Ask ask, Host<ElectionMessage> host) {
         if (ask instanceof ElectionAsk.HandOff handOff) {

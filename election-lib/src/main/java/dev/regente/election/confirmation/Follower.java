@@ -11,15 +11,13 @@ import java.util.TreeSet;
 /**
  * Tracks which leader this node follows, and whether it suspects that the leader has failed.
  *
- * <p>After its start, a node waits a while (the <i>start grace</i>) for the first messages of its peers
- * (<i>greetings</i>), which may name a leader. A leader is <i>active</i> once a majority has acknowledged it.
+ * <p>After its start, a node waits a while (the <i>start grace</i>) for the
+ * {@linkplain dev.regente.election.confirmation greetings} of its peers, which may name a leader.
  */
 public final class Follower {
     /** The timer that fires when no heartbeat has arrived for the timeout. */
     public static final String LEADER_SILENT = "LEADER-SILENT";
-    /**
-     * The timer that ends the initial wait for the peers' first messages (greetings), which reveal an existing leader.
-     */
+    /** The timer that ends the initial wait for the peers' greetings, which reveal an existing leader. */
     static final String START_GRACE = "START-GRACE";
 
     private final LocalNode node;

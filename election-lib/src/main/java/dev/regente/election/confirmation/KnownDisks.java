@@ -47,8 +47,7 @@ public final class KnownDisks {
     }
 
     /**
-     * Returns the boot number (the count of starts) with which the given node's disk was last restored from a copy, or
-     * 0 if none is known.
+     * Returns the boot number with which the given node's disk was last restored from a copy, or 0 if none is known.
      */
     int findRestoredBoot(NodeId node) {
         int place = Arrays.binarySearch(nodes, node.number());

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  *
- * @param staleBy the node that has shown that this node's data directory (its <i>disk</i>) is outdated; null if none
- *     has
+ * @param staleBy the node that has shown that this node's disk is outdated; null if none has
  * @param earlierDisks the identities of the disks that belong to the cluster as it was before it was restored from a
  *     backup
  */

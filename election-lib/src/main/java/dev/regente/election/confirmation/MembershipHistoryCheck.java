@@ -22,9 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects peers whose membership history conflicts with this node's, and decides which side must stop (rule R15).
  *
- * <p>A <i>configuration</i> is one version of the member list; it carries a version number and a leader's term. A
- * <i>disk</i> is a node's data directory, identified by a random number (its <i>identity</i>). A disk is <i>stale</i>
- * if it has lost membership changes.
+ * <p>A {@linkplain dev.regente.election.confirmation configuration} carries a version number and a leader's term. A
+ * disk is <i>stale</i> if it has lost membership changes.
  *
  * <p>Nodes with old or empty disks can form a majority of the members that they know, and win terms that nobody else
  * sees. Because of its higher term, their configuration may then look newer than the real one. But rule R14 ensures

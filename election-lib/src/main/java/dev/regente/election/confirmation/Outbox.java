@@ -48,7 +48,7 @@ final class Outbox {
         }
     }
 
-    /** A message or step, with the sequence number (ticket) of the write that it waits for. */
+    /** A message or step, with the ticket of the write that it waits for. */
     private record WaitingFollowUp(long ticket, FollowUp next) {}
 
     private final LocalNode node;
@@ -66,10 +66,7 @@ final class Outbox {
         this.node = node;
     }
 
-    /**
-     * Writes the record, and performs {@code next} when the write is durable. Returns the sequence number
-     * (<i>ticket</i>) of the write.
-     */
+    /** Writes the record, and performs {@code next} when the write is durable. Returns the ticket of the write. */
     long write(TermRecord record, FollowUp next) {
         lastTicket = node.host().persist(TermRecord.STORE, record.toValue());
         waiting.add(new WaitingFollowUp(lastTicket, next));

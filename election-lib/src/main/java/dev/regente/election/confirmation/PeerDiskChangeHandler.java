@@ -8,12 +8,11 @@ import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 
 /**
- * Answers a peer whose data directory (<i>disk</i>) replaces a lost one or was restored from an older copy, and stops
- * counting the votes that the peer has forgotten (rule R13). {@link Admission} is the counterpart that runs on that
- * peer.
+ * Answers a peer whose disk replaces a lost one or was restored from an older copy, and stops counting the votes that
+ * the peer has forgotten (rule R13). {@link Admission} is the counterpart that runs on that peer.
  *
- * <p>A disk's <i>identity</i> is a random number. A node's <i>boot number</i> counts its starts. A restore raises that
- * number by {@link TermRecord.Disk#LEAP}. The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>A restore raises the {@linkplain dev.regente.election.confirmation boot number} by {@link TermRecord.Disk#LEAP}.
+ * The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 record PeerDiskChangeHandler(
         LocalNode node, Voter voter, Outbox outbox, Peers peers, Admission admission, Admission.Listener listener) {

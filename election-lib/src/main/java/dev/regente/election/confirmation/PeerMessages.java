@@ -29,9 +29,7 @@ import dev.regente.election.protocol.Rule;
  * Receives messages of other nodes: checks the sender of each, and passes the message to the component that is
  * responsible for its type.
  *
- * <p>A <i>greeting</i> is the first message on a connection. A <i>configuration</i> is one version of the member list.
- * A <i>disk</i> is a node's data directory, identified by a random number (its <i>identity</i>). A node's <i>boot
- * number</i> counts its starts. The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class PeerMessages {
     private final LocalNode node;
@@ -238,10 +236,7 @@ final class PeerMessages {
         }
     }
 
-    /**
-     * Passes a message to the nominator (the algorithm, such as Bully or Ring, that chooses the next candidate), unless
-     * it answers a probe: a pre-vote that only tests the connection.
-     */
+    /** Passes a message to the nominator, unless it answers a probe: a pre-vote that only tests the connection. */
     private void passToNominator(NodeId from, int boot, Body body) {
         if (body instanceof PreCheckAnswer answer) {
             roles.observeTerm(answer.promisedTerm());

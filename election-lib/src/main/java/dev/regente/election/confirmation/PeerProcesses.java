@@ -1,5 +1,6 @@
 package dev.regente.election.confirmation;
 
+import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.kernel.Value;
@@ -11,15 +12,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tells apart peer processes that use copies of the same data directory, or <i>disk</i> (rule R13).
+ * Tells apart peer processes that use copies of the same disk (rule R13).
  *
- * <p>A disk has a random number, its <i>identity</i>, which its copies share. Each start raises a node's <i>boot
- * number</i>. A process is <i>superseded</i> if another process has used the same identity with the same or a higher
- * boot number. A superseded process may not know the votes that the other process gave. So it is ignored until it
- * raises its own boot number, which it can only do by giving up its right to vote until it is admitted again.
+ * <p>The copies of a disk share its {@linkplain dev.regente.election.confirmation identity}. A process is
+ * <i>superseded</i> if another process has used the same identity with the same or a higher boot number. A superseded
+ * process may not know the votes that the other process gave. So it is ignored until it raises its own boot number,
+ * which it can only do by giving up its right to vote until it is admitted again.
  *
- * <p>This needs the program that runs the election (the <i>host</i>) to report the <i>session</i> of each connection: a
- * random number of the peer's process. Without sessions, {@link Peers} compares only boot numbers.
+ * <p>This needs the {@linkplain Host host} to report the <i>session</i> of each connection: a random number of the
+ * peer's process. Without sessions, {@link Peers} compares only boot numbers.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */

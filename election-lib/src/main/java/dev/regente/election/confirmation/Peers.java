@@ -9,12 +9,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tracks the identity of each peer's data directory (<i>disk</i>) and its boot number (how often it has started), and
+ * Tracks the identity of each peer's {@linkplain dev.regente.election.confirmation disk} and its boot number, and
  * decides whose messages and votes count (rule R13).
  *
- * <p>A disk's <i>identity</i> is a random number. A peer whose disk was restored from a copy requests
- * <i>readmission</i>: the right to vote again. The numbered rules are in {@code
- * docs/internals/protocol/confirmation.md}.
+ * <p>A peer whose disk was restored from a copy requests <i>readmission</i>: the right to vote again. The numbered
+ * rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class Peers {
     private final LocalNode node;
@@ -27,8 +26,8 @@ final class Peers {
     /** When the last message of each peer arrived. */
     private final TreeMap<NodeId, Long> lastHeardNanos = new TreeMap<>();
     /**
-     * For each peer, the sequence number (ticket) of the write that stores its identity. The peer's votes and
-     * acknowledgements count only once that write is durable.
+     * For each peer, the ticket of the write that stores its identity. The peer's votes and acknowledgements count only
+     * once that write is durable.
      */
     private final TreeMap<NodeId, Long> identityWriteTickets = new TreeMap<>();
 

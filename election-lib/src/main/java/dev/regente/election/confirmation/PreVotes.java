@@ -22,9 +22,7 @@ final class PreVotes {
     /** The nodes that got a no, and are sent a yes when the answer changes. */
     private final TreeMap<NodeId, RefusedPreVote> refused = new TreeMap<>();
 
-    /**
-     * The boot number (count of starts) and the round number of a refused pre-vote, which the later yes must repeat.
-     */
+    /** The boot number and the round number of a refused pre-vote, which the later yes must repeat. */
     private record RefusedPreVote(int boot, long round) {}
 
     PreVotes(LocalNode node, Voter voter, Follower follower, Leader leader) {

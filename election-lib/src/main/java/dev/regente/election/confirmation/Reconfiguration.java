@@ -17,12 +17,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the members of the cluster (rule R14). A <i>configuration</i> is one version of the member list. The first
- * one comes from the settings. An active leader can replace it by one whose majorities all overlap with the current
- * ones. A node that is not the leader adopts the newest configuration that it hears of.
+ * Changes the members of the cluster (rule R14). The first {@linkplain dev.regente.election.confirmation configuration}
+ * comes from the settings. An active leader can replace it by one whose majorities all overlap with the current ones. A
+ * node that is not the leader adopts the newest configuration that it hears of.
  *
- * <p>A <i>disk</i> is a node's data directory, identified by a random number (its <i>identity</i>). The numbered rules
- * are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class Reconfiguration {
     private final LocalNode node;
@@ -31,7 +30,7 @@ final class Reconfiguration {
     private final Leader leader;
     private final Consumer<NodeId> greet;
 
-    /** The sequence number (ticket) of the pending write of the current configuration; 0 once it is durable. */
+    /** The ticket of the pending write of the current configuration; 0 once it is durable. */
     private long ticket;
     /** The voters that have acknowledged this leader, in its present term, with the present configuration. */
     private final TreeSet<NodeId> storedBy = new TreeSet<>();
@@ -39,8 +38,7 @@ final class Reconfiguration {
     /**
      * Starts with the member list of the settings.
      *
-     * @param greet asks a new member to repeat its first message (its greeting), which was ignored while it was not a
-     *     member
+     * @param greet asks a new member to repeat its greeting, which was ignored while it was not a member
      */
     Reconfiguration(LocalNode node, Voter voter, Peers peers, Leader leader, Consumer<NodeId> greet) {
         this.node = node;

@@ -24,9 +24,7 @@ import java.util.function.Function;
  * Changes the role of this node: it follows, suspects its leader, campaigns, wins, leads, and gives up its leadership.
  * The state of each role is in {@link Follower}, {@link Candidate} and {@link Leader}, which do not know each other.
  *
- * <p>The <i>nominator</i> is the algorithm, such as Bully or Ring, that chooses the next candidate. A <i>release</i> is
- * a leader's statement that it has given up its term. A winner is <i>active</i> once a majority has acknowledged its
- * heartbeat. The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class RoleChanges implements Nominator.Confirmation {
     static final String RETRY = "RETRY";
@@ -125,8 +123,8 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     /**
-     * After its start, a node waits for the first messages (greetings) of its peers, which may name a leader. This
-     * method ends that wait early if all other voters have greeted and none of them follows a leader.
+     * After its start, a node waits for the greetings of its peers, which may name a leader. This method ends that wait
+     * early if all other voters have greeted and none of them follows a leader.
      */
     void endStartGraceIfAllGreeted() {
         if (node.isStarted()

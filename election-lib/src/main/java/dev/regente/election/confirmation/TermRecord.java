@@ -10,10 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A voter's durable votes, written as one record before any message that depends on them is sent.
  *
- * <p>A <i>disk</i> is a node's data directory. It is <i>admitted</i> once it may vote, which a new or restored one may
- * not at first. A <i>boot</i> is one start of the node. A <i>barrier</i> is the time, one lease long, in which a voter
- * that has acknowledged a leader supports no other node. The numbered rules are in {@code
- * docs/internals/protocol/confirmation.md}.
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  *
  * @param promisedTerm the highest term in which this node has voted or acknowledged, 0 if none. It supports no lower
  *     term

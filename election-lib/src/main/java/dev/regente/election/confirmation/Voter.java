@@ -21,15 +21,14 @@ import dev.regente.election.protocol.Rule;
  * Gives or refuses this node's votes and acknowledgements, also in its own campaigns.
  *
  * <p>A voter votes for one candidate in each term (R1). After acknowledging a leader, it supports no other node for one
- * lease: this is its <i>barrier</i> (R2, R3). After a restart it assumes that a barrier is still running: this is the
- * <i>quarantine</i> (R5).
+ * lease: this is its {@linkplain dev.regente.election.confirmation barrier} (R2, R3). After a restart it assumes that a
+ * barrier is still running: this is the <i>quarantine</i> (R5).
  *
  * <p>The record in memory may be ahead of the one on disk. That is safe, because a message that depends on a write
  * waits in the {@link Outbox} until the write is durable.
  *
- * <p>The <i>record</i> is this node's {@link TermRecord}. A <i>disk</i> is a node's data directory; it is
- * <i>admitted</i> once it may vote. A node's <i>boot number</i> counts its starts. The numbered rules are in {@code
- * docs/internals/protocol/confirmation.md}.
+ * <p>The <i>record</i> is this node's {@link TermRecord}. The numbered rules are in
+ * {@code docs/internals/protocol/confirmation.md}.
  */
 final class Voter {
     private final LocalNode node;
@@ -372,7 +371,7 @@ final class Voter {
         outbox.write(record, FollowUp.ofStep(kind, 0, 0));
     }
 
-    /** Stores the identity of a peer. Returns the sequence number (ticket) of the write. */
+    /** Stores the identity of a peer. Returns the ticket of the write. */
     long storeIdentity(NodeId peer, long identity) {
         return storeDisk(record.disk().withPeer(peer, identity, 0));
     }

@@ -4,10 +4,20 @@
  * the rules R1 to R15 of {@code docs/internals/protocol/confirmation.md}. It reads no clock, starts no thread and does
  * no I/O.
  *
- * <p>Terms used here: a <i>disk</i> is a node's data directory, identified by a random number. A <i>boot</i> is one
- * start of a node, and boots are numbered. A <i>barrier</i> is the time in which a voter supports only the leader that
- * it last acknowledged. A <i>release</i> is a leader's statement that it has given up its term, which ends those
- * barriers.
+ * <p>Terms used here:
+ *
+ * <ul>
+ * <li>A <i>disk</i> is a node's data directory. Its <i>identity</i> is a random number. It is <i>admitted</i> once it
+ * may vote, which a new or restored disk may not at first.
+ * <li>A <i>boot</i> is one start of a node. A node's <i>boot number</i> counts its starts.
+ * <li>A <i>greeting</i> is the first message on a connection.
+ * <li>A <i>configuration</i> is one version of the member list.
+ * <li>A voter's <i>promised term</i> is the highest term in which it has voted.
+ * <li>The winner of a term is <i>active</i> once a majority has acknowledged its heartbeat.
+ * <li>A <i>barrier</i> is the time, one lease long, in which a voter that has acknowledged a leader supports no other
+ * node.
+ * <li>A <i>release</i> is a leader's statement that it has given up its term, which ends those barriers.
+ * </ul>
  *
  * <p>{@link dev.regente.election.confirmation.ElectionKernel} receives the events, and {@link
  * dev.regente.election.confirmation.PeerMessages} the messages. One class for each role holds the state of that role:

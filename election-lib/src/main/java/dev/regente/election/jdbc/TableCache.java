@@ -19,10 +19,7 @@ import org.jspecify.annotations.Nullable;
  * tenant has its own tables for fencing, whereas all tenants share the tables of elections and jobs.
  */
 public final class TableCache {
-    /**
-     * The default name of the table that records the scheduled runs of jobs. The API calls a scheduled run a
-     * <em>slot</em>.
-     */
+    /** The default name of the table that records the scheduled runs of jobs. */
     public static final String SLOTS = "regente_slots";
 
     /** The maximum length of a job's name in the table of slots. */

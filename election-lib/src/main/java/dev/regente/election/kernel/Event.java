@@ -1,7 +1,7 @@
 package dev.regente.election.kernel;
 
 /**
- * An input of a {@link Kernel}, which is a deterministic state machine. There are eight kinds, and no other inputs.
+ * An input of a {@link Kernel}. There are eight kinds, and no other inputs.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
@@ -40,8 +40,7 @@ public sealed interface Event<M> {
     }
 
     /**
-     * The write with this ticket (the number that {@link Host#persist} returned) is durable, and so is every earlier
-     * write to the same store.
+     * The write with this {@linkplain Host#persist ticket} is durable, and so is every earlier write to the same store.
      */
     record Durable<M>(long ticket) implements Event<M> {
         @Override
@@ -51,8 +50,8 @@ public sealed interface Event<M> {
     }
 
     /**
-     * The write with this ticket (the number that {@link Host#persist} returned) has failed. Whether it is on disk is
-     * unknown, and its store accepts no more writes.
+     * The write with this {@linkplain Host#persist ticket} has failed. Whether it is on disk is unknown, and its store
+     * accepts no more writes.
      */
     record PersistFailed<M>(long ticket, String reason) implements Event<M> {
         @Override

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /**
  * Turns an {@link Explanation} into English sentences, for {@link Explanation#toSentence}.
  *
- * <p>The keys and reasons that the election protocols (kernels) produce are recorded in traces and read by programs, so
- * they cannot change. This class translates them at the moment when they are shown.
+ * <p>The keys and reasons that the election's kernels produce are recorded in traces and read by programs, so they
+ * cannot change. This class translates them at the moment when they are shown.
  */
 final class ExplanationSentences {
     private static final String NEW_DISK = "a new disk: ";

@@ -1,8 +1,8 @@
 package dev.regente.election.kernel;
 
 /**
- * Thrown by a protocol's state machine ({@link Kernel}) when an invariant is broken. The program that runs it then
- * stops the node and reports the reason.
+ * Thrown by a {@link Kernel} when an invariant is broken. The program that runs it then stops the node and reports the
+ * reason.
  */
 public final class InvariantBroken extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -5,8 +5,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry in the list of candidates that a {@link LeaseStore} (a database or Kubernetes) keeps: one process that may
- * become the leader.
+ * An entry in the list of candidates that a {@link LeaseStore} keeps: one process that may become the leader.
  *
  * @param number the number of the candidate, at least 1. Another process may take the number once the entry is removed
  * @param identity a random number that identifies the process, and encodes its lease duration

@@ -5,9 +5,9 @@ import java.security.SecureRandom;
 import java.time.Duration;
 
 /**
- * The record that a {@link LeaseStore} (a database or Kubernetes) keeps for one election. The record is either free,
- * held by a candidate, or held by an unknown process. Every write produces a record that differs from all earlier ones,
- * which makes compare-and-set safe.
+ * The record that a {@link LeaseStore} keeps for one election. The record is either free, held by a candidate, or held
+ * by an unknown process. Every write produces a record that differs from all earlier ones, which makes compare-and-set
+ * safe.
  *
  * @param token the fencing token of the holder; if the record is free, that of the last holder
  * @param holder the number of the candidate that holds the record; 0 if it is free or its holder is unknown

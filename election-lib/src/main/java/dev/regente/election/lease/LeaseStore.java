@@ -7,8 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Storage that all candidates share, such as a database or Kubernetes. It holds one record for each election, and a
- * list of the candidates. The candidate that has written itself into a record is the leader of that election.
+ * Storage that all candidates share, such as a database or Kubernetes, and that confirms the leader in place of a
+ * majority of voters. It holds one record for each election, and a list of the candidates. The candidate that has
+ * written itself into a record is the leader of that election.
  *
  * <p>{@code LeaseStoreContract} in the test kit checks an implementation.
  */

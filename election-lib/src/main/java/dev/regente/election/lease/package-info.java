@@ -1,6 +1,3 @@
-/**
- * The interface of a lease store: a database or Kubernetes that decides which node is the leader, so that no majority
- * of voters is needed.
- */
+/** The interface of a {@linkplain LeaseStore lease store}, with the records and candidates that it keeps. */
 @org.jspecify.annotations.NullMarked
 package dev.regente.election.lease;

@@ -19,7 +19,7 @@ public sealed interface MemberRequest {
     }
 
     /**
-     * Adds a node, or turns an observer (a member without a vote) into a voter.
+     * Adds a node, or turns an observer into a voter.
      *
      * @param force whether to add the node even if the cluster would lose its majority, or knows a different data
      *     directory under this node's number

@@ -40,8 +40,7 @@ import org.jspecify.annotations.Nullable;
  * leader takes the next step if it can, and answers with what it is waiting for. So a change can be interrupted,
  * repeated, and continued by the next leader. Used on the event loop only.
  *
- * <p>The kernel is the election's state machine. A node's "disk" is its data directory, which peers recognize by a
- * random number, its identity.
+ * <p>Peers recognize a node's {@linkplain dev.regente.election.confirmation disk} by its identity.
  */
 public final class MemberService {
     private static final Log LOG = Log.of(MemberService.class);

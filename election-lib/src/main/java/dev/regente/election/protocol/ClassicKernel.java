@@ -126,7 +126,6 @@ public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Ha
         }
     }
 
-    /** Handles a request from the application on this node. */
     @Override
     public void asked(Ask ask, Host<ElectionMessage> current) {
         if (ask instanceof ElectionAsk.Close) {

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 public final class Deadlines {
     /**
      * The name under which this object is stored in the kernel's saved state. The field is omitted while it is empty,
-     * and is never included in the fingerprint (the hash) of a recorded run.
+     * and is never included in the hash of a recorded run.
      */
     public static final String FIELD = "missedDeadlines";
 

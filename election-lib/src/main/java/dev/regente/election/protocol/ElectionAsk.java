@@ -1,13 +1,14 @@
 package dev.regente.election.protocol;
 
 import dev.regente.election.kernel.Ask;
+import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import java.util.List;
 
 /**
- * A request to the election on this node. It comes from the application, from the program that runs the election (the
- * <i>host</i>), or from a protocol that shares the election's connections.
+ * A request to the election on this node. It comes from the application, from the {@linkplain Host host}, or from a
+ * protocol that shares the election's connections.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */

@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One message of the election. The header identifies the sender's data directory (its <em>disk</em>) and its
- * <em>boot</em> number (how often it has started), so that messages from before a restart, or from another disk under
- * the same node id, are recognised (rule R13).
+ * One message of the election. The header identifies the sender's {@linkplain dev.regente.election.confirmation disk}
+ * and its boot number, so that messages from before a restart, or from another disk under the same node id, are
+ * recognised (rule R13).
  *
- * <p>A <i>configuration</i> is one version of the member list. A <i>barrier</i> is the time, one lease long, in which a
- * voter that has acknowledged a leader supports no other node. A voter's <i>promised term</i> is the highest term in
- * which it has voted. The <i>row</i> is the election's record in a lease store (a database or Kubernetes). The numbered
- * rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>The package {@link dev.regente.election.confirmation} defines the terms, such as barrier and configuration. A
+ * <i>row</i> is a {@link RegisterRow}. The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  *
  * <p>Several messages share two fields: {@code toBoot} is the boot number of the node that is being answered, and
  * {@code barredNanos} is how long the sender's barrier for another node still runs.

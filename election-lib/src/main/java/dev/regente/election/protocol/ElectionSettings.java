@@ -179,8 +179,8 @@ public record ElectionSettings(
     }
 
     /**
-     * Returns how long a voter refuses to support other nodes after acknowledging a leader (its barrier): the lease, or
-     * 0 without leases.
+     * Returns the length of a voter's {@linkplain dev.regente.election.confirmation barrier}: the lease, or 0 without
+     * leases.
      */
     public long barrierNanos() {
         return isLeased() ? times.leaseNanos : 0;

@@ -167,9 +167,7 @@ public final class LocalNode {
         boot = number;
     }
 
-    /**
-     * Returns whether the boot number (the count of this node's starts) is durable. No message may be sent before that.
-     */
+    /** Returns whether the boot number is durable. No message may be sent before that. */
     public boolean isStarted() {
         return started;
     }

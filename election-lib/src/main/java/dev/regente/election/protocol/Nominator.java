@@ -1,13 +1,14 @@
 package dev.regente.election.protocol;
 
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
  * Finds the node that should try to lead next, by an algorithm such as Bully or Ring. A wrong choice is safe, because
- * only durable votes of a majority make a leader. The election's state machine (the <i>kernel</i>) calls the
- * nominator's methods while it handles an event.
+ * only durable votes of a majority make a leader. The election's {@linkplain Kernel kernel} calls the nominator's
+ * methods while it handles an event.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */

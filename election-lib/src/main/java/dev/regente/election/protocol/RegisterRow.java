@@ -2,11 +2,12 @@ package dev.regente.election.protocol;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.lease.LeaseStore;
 
 /**
- * An election's row in a lease store, such as a database; the code also calls a lease store a <i>register</i>. The row
- * is changed only by compare-and-set. The same row never occurs twice in an election, because a process gives each row
- * that it writes a new version.
+ * An election's row in a {@linkplain LeaseStore lease store}; the code also calls a lease store a <i>register</i>. The
+ * row is changed only by compare-and-set. The same row never occurs twice in an election, because a process gives each
+ * row that it writes a new version.
  *
  * @param term the fencing token of the holder; if the row is free, that of the last holder
  * @param holder the node that holds the row, or null if it is free or its holder is unknown

@@ -4,8 +4,7 @@ package dev.regente.election.protocol;
  * The parts of the rules R1 to R15 of {@code docs/internals/protocol/confirmation.md} that tests and labs can switch
  * off, to show what breaks without them. The public API has no such switch.
  *
- * <p>A <em>barrier</em> is the period after acknowledging a leader in which a voter supports no other node. A
- * <em>disk</em> is a node's data directory. A <em>release</em> is a leader's statement that it has given up its term.
+ * <p>The package {@link dev.regente.election.confirmation} defines the terms, such as barrier, disk and release.
  */
 public enum Rule {
     /** R1: a candidate's own vote is durable before it sends its first vote request, and before it counts any vote. */

@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tracks, for a trace, the role that a node has announced in its notices: whether it leads, the highest term it
- * reported, and the leader it follows.
- *
- * <p>Notices are the facts that the node's kernel (its protocol state machine) publishes.
+ * Tracks, for a trace, the role that a node has announced in its {@linkplain Notice notices}: whether it leads, the
+ * highest term it reported, and the leader it follows.
  */
 public final class PublishedRole {
     /** The field paths under which the election protocols save the leader that they last announced. */

@@ -14,10 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A proxy between a kernel (a protocol's state machine) and the host that runs it. The proxy writes a trace line for
- * each event and its effects. It changes neither events nor effects. Sent and received messages of different nodes are
- * matched only later, when the trace files are read. Used on the thread of the host; the consumer of the lines must not
- * block.
+ * A proxy between a {@linkplain Kernel kernel} and the host that runs it. The proxy writes a trace line for each event
+ * and its effects. It changes neither events nor effects. Sent and received messages of different nodes are matched
+ * only later, when the trace files are read. Used on the thread of the host; the consumer of the lines must not block.
  *
  * <p>The host delivers the kernel's events and carries out its effects: messages, timers and disk writes.
  *

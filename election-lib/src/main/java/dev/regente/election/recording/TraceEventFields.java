@@ -2,6 +2,7 @@ package dev.regente.election.recording;
 
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
 import java.util.Map;
 
@@ -9,7 +10,7 @@ import java.util.Map;
  * Writes the fields of a trace event ({@code docs/simulator/trace-format.md}) that real nodes and simulated runs have
  * in common.
  *
- * <p>A trace records each event that a kernel (a protocol, written as a deterministic state machine) has handled.
+ * <p>A trace records each event that a {@linkplain Kernel kernel} has handled.
  */
 public final class TraceEventFields {
     private TraceEventFields() {}
@@ -35,10 +36,7 @@ public final class TraceEventFields {
         return otherwise;
     }
 
-    /**
-     * Adds to {@code event} a record that the kernel has asked to write to disk. The ticket is the sequence number of
-     * the write.
-     */
+    /** Adds to {@code event} a record that the kernel has asked to write to disk. */
     public static void addWrite(JsonLine event, String store, long ticket, Value record) {
         event.add(
                 "wrote",

@@ -320,7 +320,6 @@ public abstract class ClassicRing extends ClassicKernel {
         }
     }
 
-    /** Handles a request from the application on this node. */
     @Override
     public final void asked(Ask ask, Host<ElectionMessage> host) {
         if (ask instanceof Start) {

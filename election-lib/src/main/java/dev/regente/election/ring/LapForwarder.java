@@ -12,9 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Forwards laps (messages that travel round the ring) to the next node of the ring that acknowledges them. Skips nodes
- * without a connection, nodes that do not acknowledge in time, and nodes that the lap has passed already. The node that
- * starts a lap is its <i>initiator</i>, and each transmission is a numbered <i>hop</i>.
+ * Forwards {@linkplain dev.regente.election.ring laps} to the next node of the ring that acknowledges them. Skips nodes
+ * without a connection, nodes that do not acknowledge in time, and nodes that the lap has passed already.
  */
 final class LapForwarder {
     private static final String HOP = "HOP-";

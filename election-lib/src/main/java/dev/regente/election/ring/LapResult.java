@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Collects the state of each node that this node's lap (its message round the ring) has visited, and picks the
- * highest-ranked node that can win the election.
+ * Collects the state of each node that this node's {@linkplain dev.regente.election.ring lap} has visited, and picks
+ * the highest-ranked node that can win the election.
  */
 final class LapResult {
     private static final Comparator<LapEntry> RANK =

@@ -9,7 +9,10 @@ import dev.regente.election.protocol.ElectionMessage.Nominated;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Converts ring messages (laps) to {@link Value}s and back, so that the election can save its state. */
+/**
+ * Converts {@linkplain dev.regente.election.ring laps} to {@link Value}s and back, so that the election can save its
+ * state.
+ */
 final class LapSerializer {
     private LapSerializer() {}
 

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Limits how long a node waits for its <i>lap</i>, a message that travels round the ring, to return. A lap takes longer
- * the more nodes the ring has, especially if some are silent, but the guaranteed election time must not grow with the
- * ring. The node also sends a pre-vote directly to all voters, and those answers arrive within one timeout in a ring of
- * any size. So the node can campaign on the strength of these answers, without the lap.
+ * Limits how long a node waits for its {@linkplain dev.regente.election.ring lap} to return. A lap takes longer the
+ * more nodes the ring has, especially if some are silent, but the guaranteed election time must not grow with the ring.
+ * The node also sends a pre-vote directly to all voters, and those answers arrive within one timeout in a ring of any
+ * size. So the node can campaign on the strength of these answers, without the lap.
  *
  * <p>To keep nodes from campaigning at the same time, they take <i>turns</i> in the order of their rank: after each
  * timeout, the node checks whether its turn has come. One timeout is enough for a higher-ranked node to store its own

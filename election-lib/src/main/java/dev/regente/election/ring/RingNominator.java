@@ -21,8 +21,8 @@ import java.util.TreeSet;
 
 /**
  * The Ring algorithm as a {@link Nominator}, which only chooses the candidate (the <i>nominee</i>). The nominee still
- * needs the votes of a majority. A message travels round the ring (a <i>lap</i>) and collects the state of each node;
- * the highest-ranked node that can win is then nominated. Based on the algorithms of G. Le Lann (1977), E. Chang and R.
+ * needs the votes of a majority. A {@linkplain dev.regente.election.ring lap} collects the state of each node; the
+ * highest-ranked node that can win is then nominated. Based on the algorithms of G. Le Lann (1977), E. Chang and R.
  * Roberts (1979) and the textbooks.
  *
  * <p>The textbook algorithm can fail in many ways, so this class differs from it as follows (see {@code

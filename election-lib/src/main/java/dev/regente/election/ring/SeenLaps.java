@@ -7,9 +7,7 @@ import dev.regente.election.protocol.ElectionMessage.Nominated;
 import java.util.Comparator;
 import java.util.TreeMap;
 
-/**
- * Remembers the newest ring message (lap) of each initiator (the node that started it), so that none is handled twice.
- */
+/** Remembers the newest {@linkplain dev.regente.election.ring lap} of each initiator, so that none is handled twice. */
 final class SeenLaps {
     /** Orders the messages of one initiator: a nomination comes after the lap that led to it. */
     private static final Comparator<SeenLap> ORDER = Comparator.comparingInt(SeenLap::boot)

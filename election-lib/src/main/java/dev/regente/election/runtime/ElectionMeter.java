@@ -1,14 +1,14 @@
 package dev.regente.election.runtime;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
 
 /**
- * Derives the metrics of an election from the events and notices of its kernel (the protocol's state machine). Used on
- * the event loop only.
- *
- * <p>Notices are the facts that the kernel publishes, such as a renewed lease.
+ * Derives the metrics of an election from the events and {@linkplain Notice notices} of its {@linkplain Kernel kernel}.
+ * Used on the event loop only.
  */
 public final class ElectionMeter {
     /**

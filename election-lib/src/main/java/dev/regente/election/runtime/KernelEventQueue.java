@@ -1,11 +1,12 @@
 package dev.regente.election.runtime;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.loop.EventLoop;
 import java.util.ArrayDeque;
 
 /**
- * Ensures that the kernels (deterministic state machines) of a node handle one event at a time. If a kernel causes
- * another event, that event is queued until the kernel has returned. Used on the event loop only.
+ * Ensures that the {@linkplain Kernel kernels} of a node handle one event at a time. If a kernel causes another event,
+ * that event is queued until the kernel has returned. Used on the event loop only.
  */
 final class KernelEventQueue {
     private final EventLoop loop;

@@ -5,6 +5,7 @@ import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.InvariantBroken;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
@@ -25,11 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Runs one kernel (a deterministic state machine) on a real node: delivers its events, and carries out the messages,
- * timers and disk writes that it requests. Used on the event loop only, except for {@link #request}.
- *
- * <p>A store is a file in which the kernel saves records, its durable state. A channel is a named stream of messages
- * within a connection. An {@link Ask} is a request from the application to the kernel.
+ * Runs one {@linkplain Kernel kernel} on a real node: delivers its events, and carries out the messages, timers and
+ * disk writes that it requests. Used on the event loop only, except for {@link #request}.
  */
 public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     private static final Log LOG = Log.of(KernelHost.class);
@@ -261,8 +259,8 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     }
 
     /**
-     * Queues the record for the disk thread, and returns a number (the <em>ticket</em>) that identifies the write. The
-     * kernel later gets {@link Event.Durable} or {@link Event.PersistFailed} with that ticket.
+     * Queues the record for the disk thread, and returns the {@linkplain Host#persist ticket} of the write. The kernel
+     * later gets {@link Event.Durable} or {@link Event.PersistFailed} with that ticket.
      */
     @Override
     public long persist(String store, Value record) {

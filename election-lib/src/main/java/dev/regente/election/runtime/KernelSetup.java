@@ -12,13 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A kernel (a protocol's deterministic state machine) with its stores and listeners, ready to run on a node.
+ * A {@linkplain Kernel kernel} with its stores and listeners, ready to run on a node.
  *
- * <p>The kernel's notices are the facts that it publishes to its own node. Its explanations say why it did, refused or
- * ignored something. Its stores are the files for its durable state.
- *
- * @param name the name of the kernel and of its channel (its stream of messages within a connection); the name must be
- *     unique on the node and the same on all nodes
+ * @param name the name of the kernel and of its {@linkplain dev.regente.election.tcp channel}; the name must be unique
+ *     on the node and the same on all nodes
  * @param kernel the protocol, not started yet
  * @param codec encodes and decodes the kernel's messages
  * @param stores the kernel's stores, by the names that the kernel uses for them
@@ -65,10 +62,7 @@ public record KernelSetup<M>(
             return Optional.empty();
         }
 
-        /**
-         * Called when a peer has connected and sent its profile (its role and priority), before the kernel is told of
-         * the new connection.
-         */
+        /** Called when a peer has connected and sent its profile, before the kernel is told of the new connection. */
         default void onPeerConnected(NodeId peer, String profile) {}
 
         /**

@@ -1,6 +1,7 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.ClockDriftDetector;
 import dev.regente.election.loop.LogPhrases;
@@ -22,8 +23,7 @@ import java.util.stream.Collectors;
  * next failover fail. The same event in many elections is merged into one line. The caller supplies the time and the
  * log. Used on the event loop only.
  *
- * <p>The lines come from notices, which are the facts that an election's state machine publishes. A lease store is a
- * database or Kubernetes, when it confirms the leader instead of voters.
+ * <p>The lines come from the {@linkplain Notice notices} of an election's kernel.
  */
 final class LeaderLog {
     private static final long SECOND = 1_000_000_000L;

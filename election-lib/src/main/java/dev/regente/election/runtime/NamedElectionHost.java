@@ -2,6 +2,7 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionMessage;
 import java.util.ArrayList;
@@ -15,8 +16,8 @@ import java.util.TreeSet;
  * Runs one election of a node that takes part in many named elections. Such an election can be opened and closed while
  * the node runs.
  *
- * <p>Each election is a kernel (a deterministic state machine). All of them send their messages over the {@link
- * SharedChannel}, which is a single stream of messages to each peer.
+ * <p>Each election is a {@linkplain Kernel kernel}. All of them send their messages over the {@link SharedChannel},
+ * which is a single stream of messages to each peer.
  */
 public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     /** The state of the link to a peer that is connected, but has not opened this election. */

@@ -3,8 +3,10 @@ package dev.regente.election.runtime;
 import dev.regente.election.clocks.ClockComparison;
 import dev.regente.election.founding.NodeReport;
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.Log;
@@ -33,17 +35,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Starts and stops the threads of a node, and lets other threads run tasks on its event loop. The kernels (the
- * protocols' state machines) and the network share the event loop; the disk and the lease store have a thread each.
- * Thread-safe, except for the methods that must be called on the event loop.
+ * Starts and stops the threads of a node, and lets other threads run tasks on its event loop. The
+ * {@linkplain Kernel kernels} and the network share the event loop; the disk and the
+ * {@linkplain LeaseStore lease store} have a thread each. Thread-safe, except for the methods that must be called on
+ * the event loop.
  *
  * <p>If a kernel finds one of its invariants broken, the node stops and no kernel gets another event. Any other failure
  * of the event loop or the disk thread, such as an {@code OutOfMemoryError}, may leave the node's state inconsistent.
  * The node then ends at once, as if the process had crashed, and its {@link Owner} may start a new node with the same
  * stores.
- *
- * <p>A kernel's stores are the files for its durable state. A channel is a named stream of messages within a
- * connection. A lease store is a database or Kubernetes that confirms the leader in place of voters.
  */
 public final class NodeLoop {
     /**

@@ -9,8 +9,6 @@ import java.util.concurrent.locks.LockSupport;
  * Shuts a node down, either gracefully, or after a broken invariant, or after a failure such as an {@code
  * OutOfMemoryError}. Used on the event loop only. Any method may itself run out of memory; calling it again then
  * continues its work.
- *
- * <p>A lease store is a database or Kubernetes that confirms the leader in place of voters.
  */
 final class NodeShutdown {
     /** The logger keeps its name from earlier releases, because operators configure loggers by name. */

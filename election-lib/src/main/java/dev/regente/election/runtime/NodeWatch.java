@@ -21,8 +21,6 @@ import java.util.Optional;
  * Monitors a running node: detects jumps of its clock, compares its clock with those of its peers, and passes its
  * events to the {@link LeaderLog}, which logs who leads or why nobody does. Used on the event loop only, except for
  * {@link #compareClocks}.
- *
- * <p>Notices are the facts that a kernel (a protocol's state machine) publishes to its own node.
  */
 final class NodeWatch implements LeaderLog.NodeStateView {
     private static final Log LOG = Log.of(NodeWatch.class);

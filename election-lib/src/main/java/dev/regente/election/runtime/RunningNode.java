@@ -2,7 +2,9 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.founding.FoundingAsk;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.NanoClock;
@@ -26,12 +28,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Holds the components of a running node: the hosts that run its kernels (the protocols' state machines), and the
- * network, disk thread and lease store that they share. Forwards network events to the kernels. Once the node runs, it
- * is used on the event loop only.
- *
- * <p>A channel is a named stream of messages within a connection. A lease store is an
- * external system (a database or Kubernetes) that grants the leadership in place of a vote.
+ * Holds the components of a running node: the hosts that run its {@linkplain Kernel kernels}, and the network, disk
+ * thread and {@linkplain LeaseStore lease store} that they share. Forwards network events to the kernels. Once the node
+ * runs, it is used on the event loop only.
  */
 final class RunningNode implements Mesh.Listener {
     final NodeId self;
@@ -188,8 +187,8 @@ final class RunningNode implements Mesh.Listener {
     }
 
     /**
-     * Returns whether an attached kernel (an application's protocol beside the election) must not talk to this peer,
-     * because the node's election ignores the peer. See {@link ElectionKernel#ignores}.
+     * Returns whether an attached kernel must not talk to this peer, because the node's election ignores the peer. See
+     * {@link ElectionKernel#ignores}.
      */
     boolean mustIgnorePeer(KernelHost<?> kernel, NodeId peer) {
         if (kernel.setup().election() != null) {

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Multiplexes many elections over one channel (a stream of messages within each connection). Each election sees only
- * the peers that have opened it too. Used on the event loop only.
+ * Multiplexes many elections over one {@linkplain dev.regente.election.tcp channel}. Each election sees only the peers
+ * that have opened it too. Used on the event loop only.
  *
  * <p>All messages that are sent to one peer in one iteration of the event loop are packed into one network frame, whose
  * payload is called a <em>bundle</em>. A <em>round</em> is the set of heartbeats, or of their acknowledgements, that

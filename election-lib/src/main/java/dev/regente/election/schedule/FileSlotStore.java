@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the last scheduled run (<em>slot</em>) of each job in a directory. Each job has one small file, which is
- * replaced atomically.
+ * Stores the last {@linkplain Schedule slot} of each job in a directory. Each job has one small file, which is replaced
+ * atomically.
  */
 final class FileSlotStore implements SlotStore {
     /**

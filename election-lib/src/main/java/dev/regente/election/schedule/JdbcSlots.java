@@ -19,10 +19,10 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the last scheduled run (<em>slot</em>) of each job in a database table. A job also keeps a few auxiliary rows
- * there, such as its lock. The table is looked up, and created if it is missing, at the first use of the {@code
- * DataSource}. The store is thread-safe, and its settings are immutable: methods such as {@link #inTable} return a
- * copy.
+ * Stores the last {@linkplain Schedule slot} of each job in a database table. A job also keeps a few auxiliary rows
+ * there, such as its lock. The table is looked up, and created if it is missing, at the first use of the
+ * {@code DataSource}. The store is thread-safe, and its settings are immutable: methods such as {@link #inTable} return
+ * a copy.
  */
 public final class JdbcSlots implements SlotStore {
     /** The name of the table unless another is given. */

@@ -13,7 +13,7 @@ public interface JobListener {
     default void added(String job) {}
 
     /**
-     * Called when the work of a scheduled run (<em>slot</em>) has ended.
+     * Called when the work of a {@linkplain Schedule slot} has ended.
      *
      * @param slot when the job was due
      * @param time how long the work took

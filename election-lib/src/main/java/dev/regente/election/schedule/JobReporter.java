@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports the events of a job to the log, to its listener and to health checks, and asks the election for a larger
  * fencing token when the job needs one. Used by one thread at a time.
- *
- * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due.
  */
 final class JobReporter implements JobEventListener {
     private static final Log LOG = Log.of(ScheduledJob.class);

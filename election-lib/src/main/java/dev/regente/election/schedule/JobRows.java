@@ -22,9 +22,7 @@ import org.jspecify.annotations.Nullable;
  * of row a name, and encodes its content in those three fields. Existing installations have stored these names and
  * encodings, so neither may change. Thread-safe.
  *
- * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due. A leader <em>claims</em>
- * a slot by writing it into a row before the run. A <em>gap</em> is a range of slots that a leader has skipped, for
- * example because its clock was ahead.
+ * <p>The package {@link dev.regente.election.schedule.kernel} defines the terms, such as claim and gap.
  */
 final class JobRows {
     private static final String SCHEDULE = "/schedule";

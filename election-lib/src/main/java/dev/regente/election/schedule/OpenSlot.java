@@ -12,8 +12,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scheduled run (<em>slot</em>) of an {@linkplain ScheduledJob#exactlyOnce exactly-once job} that this node has
- * reserved in the store and not yet committed. Used by one thread.
+ * A {@linkplain Schedule slot} of an {@linkplain ScheduledJob#exactlyOnce exactly-once job} that this node has reserved
+ * in the store and not yet committed. Used by one thread.
  *
  * <p>The work begins a transaction, calls {@link #begin}, does its writes, calls {@link #markDone}, and commits. After
  * any exception it rolls back. When the transaction has ended either way, and before its connection is used again, the

@@ -11,9 +11,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a follower count the scheduled runs (<em>slots</em>) of a job that no node has run in time. The leader cannot
- * always report them, because the leader may be an instance that does not have this job. The counter reads the store
- * once at the start, and afterwards only when a slot should have been started. Used by one thread at a time.
+ * Lets a follower count the {@linkplain Schedule slots} of a job that no node has run in time. The leader cannot always
+ * report them, because the leader may be an instance that does not have this job. The counter reads the store once at
+ * the start, and afterwards only when a slot should have been started. Used by one thread at a time.
  */
 final class OverdueSlotCounter {
     private static final Log LOG = Log.of(ScheduledJob.class);

@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job that runs on the leader, once for each time at which its schedule is due. Such a scheduled run is called a
- * <em>slot</em>. Every node creates the same job, and calls {@link #runDue} about once a second:
+ * A job that runs on the leader, once for each {@linkplain Schedule slot} of its schedule. Every node creates the same
+ * job, and calls {@link #runDue} about once a second:
  *
  * <pre>{@code
  * ScheduledJob report = ScheduledJob.of(

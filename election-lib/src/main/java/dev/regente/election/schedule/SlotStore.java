@@ -10,7 +10,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores, for each job, the last scheduled run (<em>slot</em>) that a leader has claimed. A leader claims a slot by
+ * Stores, for each job, the last {@linkplain Schedule slot} that a leader has claimed. A leader claims a slot by
  * writing it to this store before the run, so that no other node runs the same slot. All nodes of a cluster use the
  * same store. Thread-safe; methods block.
  *

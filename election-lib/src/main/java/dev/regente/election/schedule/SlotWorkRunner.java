@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the application's work for a scheduled run (<em>slot</em>) in one of the three {@linkplain Mode modes}, and
+ * Calls the application's work for a {@linkplain Schedule slot} in one of the three {@linkplain Mode modes}, and
  * translates its result or exception into an {@link Outcome} for the job's state machine.
  */
 record SlotWorkRunner(Mode mode, WorkInvoker call) {

@@ -4,9 +4,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delays the retries of an {@linkplain ScheduledJob#inTransaction inTransaction} job when the same scheduled run
- * (<em>slot</em>) keeps failing. The first attempts have no delay, because a deadlock usually does not recur. After
- * that the delay doubles from a second to a minute.
+ * Delays the retries of an {@linkplain ScheduledJob#inTransaction inTransaction} job when the same
+ * {@linkplain Schedule slot} keeps failing. The first attempts have no delay, because a deadlock usually does not
+ * recur. After that the delay doubles from a second to a minute.
  */
 final class TransactionRetryDelay {
     private static final int ATTEMPTS_WITHOUT_PAUSE = 3;

@@ -1,6 +1,5 @@
 /**
- * Jobs that run on the current leader, once for each time at which they are due. Such a scheduled run is called a
- * <em>slot</em>.
+ * Jobs that run on the current leader, once for each scheduled run, or {@linkplain Schedule slot}.
  *
  * <p>Checking {@code isLeader()} when the job is due is not enough. If the leader fails at that moment, no node runs
  * the job. If leadership moves between nodes whose clocks differ, two nodes run it. With {@link

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Creates the greeting ({@link Hello}) that this node sends on a new connection, and validates the greeting of the
  * other side.
  *
- * <p>The greeting is the message in which each side of a new connection introduces itself. It includes the settings
- * that must be equal on all nodes, which the code calls facts.
+ * <p>The greeting includes the settings that must be equal on all nodes, which the code calls facts.
  */
 final class GreetingPolicy {
     private static final int MAX_SHOWN = 8;

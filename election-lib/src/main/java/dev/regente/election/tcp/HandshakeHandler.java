@@ -13,9 +13,8 @@ import java.util.Set;
  * Handles the first message on a new connection. The connection then becomes the link with a peer, is refused, or gets
  * the answer to an admin request. Used on the event loop only.
  *
- * <p>The greeting ({@code Hello}) is the message in which each side of a new connection introduces itself. It includes
- * a random number that identifies the sender's data directory (its "disk"). A clone is a second process that runs on a
- * copy of that directory. A probe is a small message that the peer must answer, to show that it is alive.
+ * <p>The {@linkplain Hello greeting} includes a random number that identifies the sender's data directory (its "disk").
+ * A clone is a second process that runs on a copy of that directory.
  */
 final class HandshakeHandler {
     private static final Log LOG = Log.of(Mesh.class);

@@ -26,10 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One TCP connection to a peer or an admin client, from connecting through authentication to closing. It belongs to a
- * {@code Mesh}, which is the set of all connections of one node. Used on the event loop only.
- *
- * <p>The greeting is the message in which each side of a new connection introduces itself. A probe is a small frame
- * that the peer must answer, to show that it is alive. A channel is a named stream of messages within a connection.
+ * {@link Mesh}. Used on the event loop only.
  */
 final class Link implements EventLoop.ChannelHandler {
     private static final long CLOSE_TIMEOUT_NANOS = 200_000_000L;

@@ -25,8 +25,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * Manages all TCP connections of a node. There is one connection with each peer, which the node with the higher id
- * opens ("dials"). Both sides first send a greeting that identifies them. Each connection then carries several
- * channels, which are named streams of messages.
+ * opens ("dials"). Both sides first send a {@linkplain Hello greeting} that identifies them. Each connection then
+ * carries several {@linkplain dev.regente.election.tcp channels}.
  *
  * <p>A message is dropped if there is no connection or the connection's queue is full: sending never blocks, and a
  * message is never sent again. The listener is told at once when a connection ends.
@@ -62,7 +62,7 @@ public final class Mesh {
         /** Called about once a second. */
         default void tick() {}
 
-        /** Called when a peer has connected and sent its profile (its role and priority). */
+        /** Called when a peer has connected and sent its profile. */
         void onLinkUp(NodeId peer, String profile);
 
         /** Called when the connection with a peer was lost. */

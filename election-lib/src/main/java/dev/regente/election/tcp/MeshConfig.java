@@ -11,10 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The configuration of a {@link Mesh}, which is a node's set of connections to its peers.
- *
- * <p>The greeting is the message in which each side of a new connection introduces itself. A probe is a small frame
- * that the peer must answer, to show that it is alive. A channel is a named stream of messages within a connection.
+ * The configuration of a {@link Mesh}.
  *
  * @param cluster the name of the cluster; other clusters are refused
  * @param self this node

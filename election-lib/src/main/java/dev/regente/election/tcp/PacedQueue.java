@@ -31,10 +31,7 @@ final class PacedQueue {
     private final SendWindow window = new SendWindow();
     private final ArrayDeque<Message> waiting = new ArrayDeque<>();
 
-    /**
-     * The number of the channel (a stream within the connection) that carries the parts of split messages; 0 if
-     * messages must stay whole.
-     */
+    /** The number of the channel that carries the parts of split messages; 0 if messages must stay whole. */
     private int partsChannel;
     /** How many bytes of the first message have been sent as parts. */
     private int offset;
@@ -73,8 +70,8 @@ final class PacedQueue {
     }
 
     /**
-     * Sends a probe, which is a control frame that the peer answers on receipt. All probes of the connection must be
-     * sent through this method, because answers are matched to probes only by their order.
+     * Sends a {@linkplain dev.regente.election.tcp probe}. All probes of the connection must be sent through this
+     * method, because answers are matched to probes only by their order.
      */
     void sendProbe() {
         if (out.add(FrameFormat.CONTROL, ControlFrames.encodeKindOnly(ControlFrames.PROBE))) {

@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of one peer, and of the connection with it. Used on the event loop only.
  *
- * <p>A target is a resolved socket address of the peer. The greeting is the message in which each side of a new
- * connection introduces itself. It contains two random numbers: the identity of the sender's data directory, and the
- * session number of the sender's process. A probe is a small frame that the peer must answer, to show that it is alive.
+ * <p>A target is a resolved socket address of the peer. The {@linkplain Hello greeting} contains two random numbers:
+ * the identity of the sender's data directory, and the session number of the sender's process.
  */
 final class Peer {
     private static final int MAX_DUPLICATES = 8;

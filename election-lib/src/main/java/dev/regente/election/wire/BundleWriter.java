@@ -67,7 +67,7 @@ public final class BundleWriter {
 
     private final BitSet electionsAfterRound = new BitSet();
 
-    /** Reports that this node has opened an election, in which it has the given profile (its role and priority). */
+    /** Reports that this node has opened an election, in which it has the given profile. */
     public void writeElectionOpened(int number, String name, String profile) {
         endRound();
         out.writeByte(OPEN).writeUnsigned(number).writeText(name).writeText(profile);

@@ -432,7 +432,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         return in.readFlag() ? readRow(in) : null;
     }
 
-    /** Writes the id of a lap, which is one trip of a message around the ring of nodes. */
+    /** Writes the id of a {@linkplain dev.regente.election.ring lap}. */
     private static void writeLapId(LapId lap, ByteWriter out) {
         out.writeNode(lap.initiator()).writeUnsigned(lap.boot()).writeSigned(lap.seq());
     }

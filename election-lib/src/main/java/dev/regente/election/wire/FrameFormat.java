@@ -17,9 +17,9 @@ import java.util.zip.CRC32C;
  * read them. A frame is {@code length(4) crc32c(4) channel(1) payload}, with the sizes in bytes. Both the length and
  * the checksum cover the channel and the payload.
  *
- * <p>A channel is a stream of messages within the connection. Channel 0 controls the connection; the other channels are
- * announced in the greeting ({@link Hello}) that opens the connection. If a shared key is configured, each payload ends
- * with an authentication tag, which a {@link FrameAuthenticator} computes.
+ * <p>{@linkplain dev.regente.election.tcp Channel} 0 controls the connection; the other channels are announced in the
+ * greeting ({@link Hello}) that opens the connection. If a shared key is configured, each payload ends with an
+ * authentication tag, which a {@link FrameAuthenticator} computes.
  */
 public final class FrameFormat {
     /** The number of bytes before the channel: length and checksum. */

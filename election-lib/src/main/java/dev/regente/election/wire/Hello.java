@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The greeting, which is the first frame that each side of a connection sends.
+ * The greeting: the first frame that each side of a connection sends, to introduce itself.
  *
  * @param version the protocol version; if it is not the receiver's, the other fields are not read
  * @param cluster the name of the cluster
@@ -19,8 +19,7 @@ import java.util.TreeMap;
  *     clone
  * @param facts the settings that must be equal on all nodes, by name
  * @param profile the role and priority of the sender, its advertised service and its {@link LeaseTimes}, as a text
- * @param channels the names of the sender's channels (streams of messages within the connection); the first one has
- *     number 1
+ * @param channels the names of the sender's {@linkplain dev.regente.election.tcp channels}; the first one has number 1
  */
 public record Hello(
         int version,

@@ -8,10 +8,9 @@ import java.util.Optional;
  * Splits a large message into parts, so that heartbeats can be sent between the parts, and reassembles the message at
  * the receiver.
  *
- * <p>A connection carries several streams of messages, called channels. Each part is sent as one frame on the special
- * channel {@link #CHANNEL}. A part consists of one byte with the number of the message's own channel, one byte that is
- * 1 for the last part and 0 otherwise, and a piece of the message. All parts of one message are sent before those of
- * the next message.
+ * <p>Each part is sent as one frame on the special {@linkplain dev.regente.election.tcp channel} {@link #CHANNEL}. A
+ * part consists of one byte with the number of the message's own channel, one byte that is 1 for the last part and 0
+ * otherwise, and a piece of the message. All parts of one message are sent before those of the next message.
  *
  * <p>An instance reassembles the parts of one connection, and is not thread-safe.
  */

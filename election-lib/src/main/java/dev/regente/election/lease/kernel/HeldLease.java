@@ -1,14 +1,15 @@
 package dev.regente.election.lease.kernel;
 
 import dev.regente.election.kernel.StateFields;
+import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.LocalNode;
 import java.util.Set;
 
 /**
- * The lease of this node while it is the leader. Each successful write of the election's row in the lease store (a
- * database or Kubernetes) extends the lease.
+ * The lease of this node while it is the leader. Each successful write of the election's row in the
+ * {@linkplain LeaseStore lease store} extends the lease.
  */
 final class HeldLease {
     static final String HEARTBEAT = "HEARTBEAT";

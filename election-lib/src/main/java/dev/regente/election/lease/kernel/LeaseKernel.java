@@ -11,6 +11,7 @@ import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
@@ -31,8 +32,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The election protocol of a node that uses a lease store (a database or Kubernetes) instead of a majority of voters.
- * The protocol is a deterministic state machine, called a <i>kernel</i>.
+ * The election {@linkplain Kernel kernel} of a node that uses a {@linkplain LeaseStore lease store} instead of a
+ * majority of voters.
  *
  * <p>The store keeps one record for each election, called the <i>row</i>. The node that has written its own id into the
  * row is the leader, and the term in the row is its fencing token. So each token has one holder, even if clocks or
@@ -48,13 +49,13 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
 
     /**
      * The name of the saved-state field that tracks late answers of the store. Releases before 0.5 lack it, so it is
-     * left out of the fingerprint (the hash) of a recorded run.
+     * left out of the hash of a recorded run.
      */
     public static final String LATE_ANSWERS = "lateAnswers";
 
     /**
      * The name of the saved-state field that says whether a leadership transfer is pending. Releases before 0.6 lack
-     * this field, so it is left out of the fingerprint (the hash) of a recorded run.
+     * this field, so it is left out of the hash of a recorded run.
      */
     public static final String AWAITS_SUCCESSOR = "awaitsSuccessor";
 
@@ -282,7 +283,6 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
 
     // ------------------------------------------------------------------ requests of the application
 
-    /** Handles a request from the application on this node. */
     @Override
     public void asked(Ask ask, Host<ElectionMessage> host) {
         if (ask instanceof ElectionAsk.HandOff handOff) {

@@ -1,10 +1,12 @@
 package dev.regente.election.lease.kernel;
 
+import dev.regente.election.lease.LeaseStore;
+
 /**
  * The safety rules of an election through a lease store ({@code docs/internals/protocol/register.md}) that tests can
  * switch off, to show what breaks without them. The public API has no such switch.
  *
- * <p>The <i>row</i> is the election's record in the lease store (a database or Kubernetes); it names the leader and its
+ * <p>The <i>row</i> is the election's record in the {@linkplain LeaseStore lease store}; it names the leader and its
  * term. A leader that gives up <i>releases</i> the row by writing it without a holder.
  */
 public enum LeaseRule {

@@ -26,8 +26,7 @@ import java.util.function.LongUnaryOperator;
  * holds the election's <i>row</i>, its record in the store. The role changes when the store answers, when another
  * candidate is heard or suspected, and when the nominator starts a campaign.
  *
- * <p>The <i>lease store</i> is a database or Kubernetes. The <i>nominator</i> is the algorithm, such as Bully or Ring,
- * that chooses the next candidate. An <i>identity</i> is the random number of a process.
+ * <p>An <i>identity</i> is the random number of a process.
  */
 final class LeaseStateMachine implements Nominator.Confirmation {
     /** The timer for the store's answer. When it fires, the node reads the row, in case a message was lost. */

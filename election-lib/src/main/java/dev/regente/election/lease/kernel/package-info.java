@@ -1,5 +1,5 @@
 /**
- * The election protocol in which a lease store (a database or Kubernetes) confirms the leader. It is a deterministic
- * state machine, and uses no clocks, threads or I/O.
+ * The election protocol in which a {@linkplain dev.regente.election.lease.LeaseStore lease store} confirms the leader.
+ * It is written as a {@linkplain dev.regente.election.kernel.Kernel kernel}.
  */
 package dev.regente.election.lease.kernel;

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers this process in the list of candidates of a lease store (a database or Kubernetes), and renews its entry
+ * Registers this process in the list of candidates of a {@linkplain LeaseStore lease store}, and renews its entry
  * regularly. If the process cannot register, for example because other candidates have incompatible settings, it stays
  * off the list and only follows the leader.
  *

@@ -2,6 +2,7 @@ package dev.regente.election.lease.runtime;
 
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshConfig;
@@ -11,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event loop's access to the lease store (a database or Kubernetes). The default methods are for a node that has no
+ * The event loop's access to the {@linkplain LeaseStore lease store}. The default methods are for a node that has no
  * lease store.
  */
 public interface LeaseStoreLink {

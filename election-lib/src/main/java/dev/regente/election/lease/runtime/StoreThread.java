@@ -1,6 +1,7 @@
 package dev.regente.election.lease.runtime;
 
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.LeaseRecord;
@@ -31,8 +32,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread that talks to the lease store (a database or Kubernetes). It executes the requests of the elections' state
- * machines, called <i>kernels</i>. A dedicated thread is needed because the store or its connection pool may block. All
+ * The thread that talks to the {@linkplain LeaseStore lease store}. It executes the requests of the elections'
+ * {@linkplain Kernel kernels}. A dedicated thread is needed because the store or its connection pool may block. All
  * requests that are queued while the thread is busy are executed together as the next batch.
  *
  * <p>The thread also performs a periodic <i>upkeep</i>: it renews this node's entry in the list of candidates, and

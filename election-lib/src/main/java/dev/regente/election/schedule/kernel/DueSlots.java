@@ -1,5 +1,6 @@
 package dev.regente.election.schedule.kernel;
 
+import dev.regente.election.schedule.Schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -8,7 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds and counts the times at which a schedule is due, which are called <em>slots</em>.
+ * Finds and counts the {@linkplain Schedule slots} of a schedule.
  *
  * @param schedule returns the first slot after a given time, or null if there is none
  */

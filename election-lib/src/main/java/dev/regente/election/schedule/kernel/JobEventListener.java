@@ -6,9 +6,6 @@ import java.time.Instant;
 /**
  * The events that the state machines of a scheduled job report, for logs and metrics. An implementation must not change
  * those state machines.
- *
- * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due. A leader <em>claims</em>
- * a slot in the store before it runs it. The <em>run lock</em> keeps runs of the job on two nodes from overlapping.
  */
 public interface JobEventListener {
     /** Called when this node starts to wait for a run on another node. */

@@ -1,14 +1,15 @@
 package dev.regente.election.schedule.kernel;
 
+import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides for how long a leader can pause its reads of a job's row in the store. A pause lasts until the next scheduled
- * run (<em>slot</em>) is due, or until a failed run may be retried. A pause also ends when this node's fencing token
- * changes, because another leader may have changed the row in between.
+ * Decides for how long a leader can pause its reads of a job's row in the store. A pause lasts until the next
+ * {@linkplain Schedule slot} is due, or until a failed run may be retried. A pause also ends when this node's fencing
+ * token changes, because another leader may have changed the row in between.
  */
 final class JobPollBackoff {
     private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(1);

@@ -4,10 +4,7 @@ package dev.regente.election.schedule.kernel;
  * The safety rules of the protocol that runs scheduled jobs. Tests switch off one rule at a time, to show that the
  * tests detect the resulting errors. The public API has no such switch.
  *
- * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due. A leader <em>claims</em>
- * a slot by writing it into the store before the run. The slot is then <em>open</em> until it is marked as done. A
- * claim is <em>unconfirmed</em> if the store did not reply to its write. The <em>run lock</em> keeps runs of the job on
- * two nodes from overlapping.
+ * <p>The package {@link dev.regente.election.schedule.kernel} defines the terms, such as claim and open slot.
  */
 public enum JobRule {
     /** Start work only after the compare-and-set that claims its slot has succeeded. */

@@ -1,7 +1,9 @@
 package dev.regente.election.schedule.kernel;
 
+import dev.regente.election.schedule.Schedule;
+
 /**
- * The settings of a job for one poll, which is one check for scheduled runs (<em>slots</em>) that are due.
+ * The settings of a job for one poll, which is one check for {@linkplain Schedule slots} that are due.
  *
  * <p>A leader <em>claims</em> a slot by writing it into the store before the run. The <em>run lock</em> keeps runs of
  * the job on two nodes from overlapping.

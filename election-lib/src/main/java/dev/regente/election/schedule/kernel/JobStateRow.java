@@ -1,13 +1,12 @@
 package dev.regente.election.schedule.kernel;
 
+import dev.regente.election.schedule.Schedule;
 import java.time.Instant;
 
 /**
  * One of the rows in which a scheduled job keeps its state in the store that all nodes share.
  *
- * <p>A <em>slot</em> is one scheduled run of a job, identified by the time at which it is due. A leader <em>claims</em>
- * a slot by writing it into the store before the run. A {@linkplain SlotGaps gap} is a range of slots that a leader
- * skipped because its clock was ahead. A later leader with the correct time still runs those slots.
+ * <p>A later leader with the correct time still runs the {@linkplain Schedule slots} of a {@linkplain SlotGaps gap}.
  */
 public sealed interface JobStateRow {
     /**

@@ -3,6 +3,7 @@ package dev.regente.election.schedule.kernel;
 import static dev.regente.election.schedule.kernel.JobStateRow.RowKey.gapEnd;
 import static dev.regente.election.schedule.kernel.JobStateRow.RowKey.lastInGap;
 
+import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.kernel.JobStateRow.GapEnd;
 import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
 import dev.regente.election.schedule.kernel.JobStateRow.Run;
@@ -11,9 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the ranges of scheduled runs (<em>slots</em>) that a leader has skipped, called <em>gaps</em>. For example, a
- * leader whose clock is a day ahead claims (reserves in the store) one of tomorrow's slots. Without a record of the gap
- * before that slot, leaders with the correct time would run nothing for a day.
+ * Stores the ranges of {@linkplain Schedule slots} that a leader has skipped, called <em>gaps</em>. For example, a
+ * leader whose clock is a day ahead claims one of tomorrow's slots. Without a record of the gap before that slot,
+ * leaders with the correct time would run nothing for a day.
  *
  * <p>A gap has two rows. The start row holds the last slot that was claimed before the gap, and advances as slots
  * within the gap are claimed. The end row holds the slot that ends the gap. Storing a gap takes three writes (clear the

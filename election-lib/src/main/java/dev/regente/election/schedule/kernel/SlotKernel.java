@@ -1,5 +1,6 @@
 package dev.regente.election.schedule.kernel;
 
+import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.kernel.JobSettings.Mode;
 import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
 import dev.regente.election.schedule.kernel.JobStateRow.Run;
@@ -16,9 +17,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which scheduled runs (<em>slots</em>) of a job this node executes. It is a deterministic state machine
- * without threads, clocks or I/O. About once a second the caller begins a <em>poll</em> with {@link #beginPoll}, and
- * then carries out each step that {@link #nextStep} returns until that is null.
+ * Decides which {@linkplain Schedule slots} of a job this node executes. It uses no threads, clocks or I/O. About once
+ * a second the caller begins a <em>poll</em> with {@link #beginPoll}, and then carries out each step that
+ * {@link #nextStep} returns until that is null.
  *
  * <p>To <em>claim</em> a slot is to write it into the job's row with a compare-and-set. A claimed slot is <em>open</em>
  * until it is marked as done. A poll that finds one slot due reads the last slot, acquires the run lock (which keeps

@@ -1,13 +1,14 @@
 package dev.regente.election.schedule.kernel;
 
+import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Tracks the conflict in which a job's last scheduled run (<em>slot</em>) has a larger fencing token than this node has
- * as the leader. The node then runs no slot, so that the tokens of a job never decrease. This class decides when the
- * node should ask its election for a larger token. The conflict has three possible causes:
+ * Tracks the conflict in which a job's last {@linkplain Schedule slot} has a larger fencing token than this node has as
+ * the leader. The node then runs no slot, so that the tokens of a job never decrease. This class decides when the node
+ * should ask its election for a larger token. The conflict has three possible causes:
  *
  * <ul>
  *   <li>Usually this node has just been replaced as the leader and does not know it yet. The conflict ends by itself.

@@ -8,9 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks this node's claims that got no reply from the store. A <em>claim</em> is the write with which a leader
- * reserves a scheduled run (<em>slot</em>) in the job's row. Without a reply, the node does not know whether the write
- * took effect, and has not started the work. If it later finds its claim in the row, it can safely run that slot.
+ * Tracks this node's {@linkplain dev.regente.election.schedule.kernel claims} that got no reply from the store. Without
+ * a reply, the node does not know whether the write took effect, and has not started the work. If it later finds its
+ * claim in the row, it can safely run that slot.
  *
  * <p>There are at most two unconfirmed claims: an earlier claim that was found in the row, and the latest claim, which
  * tried to replace the earlier one.
