@@ -14,8 +14,8 @@ import java.sql.SQLException;
 import java.util.regex.Pattern;
 
 /**
- * Opens the database that the option {@code --database} names, for use as a lease store (the place where the leader's
- * lease is kept). Error messages never quote the database URL, which may contain secrets.
+ * Opens the database that the option {@code --database} names, for use as a {@linkplain LeaseStore lease store}. Error
+ * messages never quote the database URL, which may contain secrets.
  */
 final class DatabaseLeaseStoreFactory {
     private static final Pattern WITH_PASSWORD = Pattern.compile("(?i)[?&;](password|pwd)=|//[^/?;]*:[^/?;]*@");

@@ -47,8 +47,8 @@ final class EventPrinter implements Consumer<ElectionEvent> {
     }
 
     /**
-     * Sets the node number that appears in the printed events. This is needed with a lease store (a database or
-     * Kubernetes that holds the lease), because the store assigns the number each time the node starts.
+     * Sets the node number that appears in the printed events. This is needed with a lease store, because the store
+     * assigns the number each time the node starts.
      */
     void setNodeNumber(int number) {
         if (number != self) {

@@ -19,11 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * The options of a node that takes part in an election, for {@code regente node} and {@code regente run}.
- *
- * <p>A lease store is a database or Kubernetes that holds the leader's lease, in place of a majority of fixed nodes.
- */
+/** The options of a node that takes part in an election, for {@code regente node} and {@code regente run}. */
 final class NodeOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;

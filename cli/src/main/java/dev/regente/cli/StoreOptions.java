@@ -7,10 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/**
- * The options that select a lease store (Kubernetes or a database). The store holds the leader's lease, so that no
- * majority vote of fixed nodes is needed.
- */
+/** The options that select a {@linkplain LeaseStore lease store}: Kubernetes or a database. */
 final class StoreOptions {
     @Option(
             names = "--kubernetes",

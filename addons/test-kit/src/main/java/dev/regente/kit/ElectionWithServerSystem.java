@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 
 /**
  * The system that the simulator runs for a {@link SimulatedCluster}. Each node runs the library's leader election
- * together with the user's server, which is written as a kernel (a deterministic state machine). The election's
- * guarantees are checked during the run.
+ * together with the user's server, which is written as a {@linkplain Kernel kernel}. The election's guarantees are
+ * checked during the run.
  *
  * @param server creates the user's kernel, given the id of a node and the ids of the other nodes
  * @param fromElection translates a notice of the election into requests
@@ -186,7 +186,7 @@ record ElectionWithServerSystem(
             return parts;
         }
 
-        /** Translates a notice (an output event of one kernel) into requests for the node's other kernel. */
+        /** Translates a {@linkplain Notice notice} into requests for the node's other kernel. */
         @Override
         public List<Routed> route(NodeId node, String part, Notice notice) {
             return route(node, part, notice, 0);

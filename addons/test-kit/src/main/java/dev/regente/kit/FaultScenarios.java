@@ -98,8 +98,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     }
 
     /**
-     * Runs your own election algorithm, written as a {@link Kernel} (a deterministic state machine). No guarantees are
-     * checked for such an algorithm by default, so state what must hold with {@link #always} or {@link #eventually}.
+     * Runs your own election algorithm, written as a {@link Kernel}. No guarantees are checked for such an algorithm by
+     * default, so state what must hold with {@link #always} or {@link #eventually}.
      */
     public FaultScenarios kernel(Class<? extends Kernel<?>> type) {
         return algorithm("class:" + type.getName());

@@ -1,5 +1,6 @@
 package dev.regente.kit;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.determinism.DeterminismChecks;
 import dev.regente.sim.determinism.KernelLint;
 import dev.regente.sim.files.ScenarioSource;
@@ -14,8 +15,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The simulation runs of a {@link KernelTest}, one for each seed. They test a kernel: a deterministic state machine
- * that implements an algorithm. The runs start when {@link #check} or {@link #forEach} is called.
+ * The simulation runs of a {@link KernelTest}, one for each seed. They test a {@linkplain Kernel kernel}. The runs
+ * start when {@link #check} or {@link #forEach} is called.
  */
 public final class KernelRuns {
     /**

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Marks a test of your own kernel (a deterministic state machine that implements an algorithm). The test runs a
- * scenario many times in virtual time, each time with a different seed.
+ * Marks a test of your own {@linkplain Kernel kernel}. The test runs a scenario many times in virtual time, each time
+ * with a different seed.
  *
  * <pre>
  * &#64;KernelTest(kernel = MyRing.class, scenario = "scenarios/ring-of-five.yaml", runs = 500)

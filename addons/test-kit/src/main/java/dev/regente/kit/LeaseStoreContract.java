@@ -34,9 +34,6 @@ import org.junit.jupiter.api.Timeout;
  *
  * <p>These tests do not cover failures of the store's own servers. You must ensure separately that an acknowledged
  * write survives such failures, and that a stale replica never answers a read.
- *
- * <p>A lease store is an external system, such as a database, that holds one lease record per election and the list of
- * candidates (the nodes that may become the leader).
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 public abstract class LeaseStoreContract {

@@ -1,5 +1,7 @@
 package dev.regente.kit;
 
+import dev.regente.election.kernel.Kernel;
+
 /** A situation that actually occurred in a simulation run. A planned fault that had no effect does not count. */
 public enum Observation {
     /** A process crashed or was paused, a link was cut, or a disk was slow, failed or was replaced. */
@@ -14,10 +16,7 @@ public enum Observation {
     CRASH_DURING_WRITE,
     /** A fault began while there was no leader. */
     FAULT_DURING_ELECTION,
-    /**
-     * Your kernel (the state machine under test) published an output event, such as the answer to a client. The API
-     * calls such an event a notice.
-     */
+    /** Your {@linkplain Kernel kernel} published a {@link Notice}, such as the answer to a client. */
     RESULT,
     /** Your kernel published an output event after the leadership had moved to another node. */
     RESULT_AFTER_FAILOVER

@@ -30,16 +30,15 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
- * A cluster of your own server in virtual time. Every node runs the library's election and your kernel (your server's
- * logic as a deterministic state machine). The two are connected by {@link #fromElection} and {@link #toElection}, the
- * same functions that {@link dev.regente.election.Attachment} takes in production. Every run has different random
- * conditions (latencies, loss, clocks, disks) and faults (crashes, pauses, partitions, one-way cuts), and ends with a
- * fault-free period.
+ * A cluster of your own server in virtual time. Every node runs the library's election and your
+ * {@linkplain Kernel kernel}. The two are connected by {@link #fromElection} and {@link #toElection}, the same
+ * functions that {@link dev.regente.election.Attachment} takes in production. Every run has different random conditions
+ * (latencies, loss, clocks, disks) and faults (crashes, pauses, partitions, one-way cuts), and ends with a fault-free
+ * period.
  *
  * <p>Not thread-safe. A run takes milliseconds, because its time is virtual.
  *
- * <p>Your kernel receives local requests as {@link Ask}s, and publishes its output events, called notices, as
- * {@link Notice}s.
+ * <p>Your kernel receives local requests as {@link Ask}s, and publishes its output events as {@link Notice}s.
  */
 public final class SimulatedCluster {
     private static final long RECOVERY_NANOS = Duration.ofSeconds(15).toNanos();

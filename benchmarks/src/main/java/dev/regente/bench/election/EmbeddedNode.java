@@ -13,6 +13,7 @@ import dev.regente.election.JdbcRegister;
 import dev.regente.election.Safety;
 import dev.regente.election.Security;
 import dev.regente.election.kubernetes.KubernetesLeases;
+import dev.regente.election.lease.LeaseStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -25,9 +26,9 @@ import java.util.concurrent.CountDownLatch;
  * <p>Arguments: the node id, all addresses, the data directory, the algorithm, the safety level, the number of named
  * elections, and then heartbeat, timeout and lease in milliseconds.
  *
- * <p>To use a lease store (a database or Kubernetes, which then grants the leadership), pass its URL instead of the
- * addresses, and the cluster name instead of the directory. The program then reports only its own leadership, because
- * the store assigns the node numbers, which do not match the ids of the processes.
+ * <p>To use a {@linkplain LeaseStore lease store}, pass its URL instead of the addresses, and the cluster name instead
+ * of the directory. The program then reports only its own leadership, because the store assigns the node numbers, which
+ * do not match the ids of the processes.
  */
 public final class EmbeddedNode {
     /** The value of the "number of named elections" argument that selects a single unnamed election. */

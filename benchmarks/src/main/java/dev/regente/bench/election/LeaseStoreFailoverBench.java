@@ -2,6 +2,7 @@ package dev.regente.bench.election;
 
 import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.PostgresServer;
+import dev.regente.election.lease.LeaseStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -11,9 +12,9 @@ import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the failover times of instances that elect their leader through a lease store (a database or Kubernetes),
- * and counts their requests to that store. An instance reports only its own leadership, because the libraries with
- * which Regente is compared do not tell a follower who leads.
+ * Measures the failover times of instances that elect their leader through a {@linkplain LeaseStore lease store}, and
+ * counts their requests to that store. An instance reports only its own leadership, because the libraries with which
+ * Regente is compared do not tell a follower who leads.
  *
  * @param programs builds the command lines of the instances
  * @param modes the ways in which the leader is removed; only {@code kill} and {@code stop} are kept

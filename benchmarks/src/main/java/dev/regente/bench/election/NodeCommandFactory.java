@@ -118,10 +118,7 @@ record NodeCommandFactory(ClusterOptions options, Path launcher, List<String> jv
                 CommandLineArguments.of(java, EmbeddedNode.class.getName(), id, peers, data, settings);
     }
 
-    /**
-     * Returns the command that runs {@link EmbeddedNode} with a lease store: a database or Kubernetes, which grants the
-     * leadership.
-     */
+    /** Returns the command that runs {@link EmbeddedNode} with a lease store. */
     NodeCluster.Command createLeaseStoreCommand(String url, String cluster, String algorithm, String level) {
         // Use this program's class path, because the launcher's class path for nodes has no JDBC driver.
         List<String> java = List.of(jvm.get(0), "-Xmx256m", "-cp", System.getProperty("java.class.path"));

@@ -1,6 +1,7 @@
 package dev.regente.bench.election;
 
 import dev.regente.bench.tool.CommandLineArguments;
+import dev.regente.election.lease.LeaseStore;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,8 +13,8 @@ import java.util.TreeMap;
 
 /**
  * Starts nodes of other libraries that elect a leader. Their programs, in {@code benchmarks/other-libraries}, report
- * the leader in the same format as Regente's nodes. Some of the libraries use a lease store (a database or Kubernetes,
- * which grants the leadership). {@link #close} stops the ZooKeeper servers that Curator needs.
+ * the leader in the same format as Regente's nodes. Some of the libraries use a {@linkplain LeaseStore lease store}.
+ * {@link #close} stops the ZooKeeper servers that Curator needs.
  */
 final class OtherLibraries implements AutoCloseable {
     private static final String PACKAGE = "dev.regente.comparison.";

@@ -195,8 +195,8 @@ final class ChaosClient implements Runnable {
             sent = true;
             HttpConnection.Answer answer = sendOnce(path, token, body);
             if (answer.status() == 307) {
-                // The node only redirected the request to the coordinator (the cluster's leader). Until the request is
-                // sent again, it cannot have had any effect.
+                // The node only redirected the request to the coordinator. Until the request is sent again, it cannot
+                // have had any effect.
                 sent = false;
                 disconnect();
                 connection = new HttpConnection(URI.create(answer.location()).getPort(), TIMEOUT_MILLIS);

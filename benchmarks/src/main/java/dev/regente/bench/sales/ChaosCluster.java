@@ -261,10 +261,7 @@ final class ChaosCluster implements AutoCloseable {
         }
     }
 
-    /**
-     * Queries the nodes and returns the id of the one that is serving as the coordinator (the leader), or 0 if there is
-     * none.
-     */
+    /** Queries the nodes and returns the id of the one that is serving as the coordinator, or 0 if there is none. */
     int findCoordinator() {
         return memberIds().stream()
                 .filter(id -> responseContains(id, "/api/cluster", "\"serving\":true"))

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /**
  * Runs one chaos test: it injects random faults into a cluster of sales servers while clients send requests. It then
  * checks that the history of requests and responses is linearizable, which means that a single server could have given
- * the same responses. The coordinator is the cluster's leader.
+ * the same responses.
  */
 final class ChaosTestRunner {
     private static final int MAX_PROBLEMS_SHOWN = 20;

@@ -125,8 +125,8 @@ public final class MisbehavingClientsBench extends AbstractBenchmark {
     }
 
     /**
-     * Returns a factory of clients that record sales, and that retry a sale while the cluster has no coordinator
-     * (leader). The measured time of a sale includes its retries.
+     * Returns a factory of clients that record sales, and that retry a sale while the cluster has no coordinator. The
+     * measured time of a sale includes its retries.
      */
     private static LoadGenerator.ClientFactory createRetryingSellers(SalesCluster cluster)
             throws IOException, InterruptedException {

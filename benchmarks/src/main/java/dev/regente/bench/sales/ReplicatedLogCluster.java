@@ -30,8 +30,7 @@ import java.util.concurrent.CountDownLatch;
 
 /**
  * Runs the sales server's replicated log on three nodes, without HTTP or a database, so that a benchmark can measure
- * the log alone. All three nodes run in this process, with real sockets and disks. A {@code Notice} is an event that a
- * node's replica of the log reports to its application.
+ * the log alone. All three nodes run in this process, with real sockets and disks.
  */
 final class ReplicatedLogCluster implements AutoCloseable {
     private static final int NODES = 3;

@@ -44,7 +44,7 @@ public final class SalesCluster implements AutoCloseable {
      * Creates a cluster on the given ports. The first half are the HTTP ports, and the second half the election ports.
      *
      * @param size the initial number of nodes; if there are ports for more, those nodes can join later, starting as
-     *     observers (nodes that do not vote)
+     *     observers
      */
     public SalesCluster(Path directory, int size, List<Integer> ports) throws IOException {
         this.directory = directory;

@@ -15,9 +15,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
 /**
- * The automatic demonstration. Clients sell while coordinators (elected leaders) are killed and restarted; at the end,
- * every acknowledged sale is checked on every node. The principal is the preferred leader, which coordinates whenever
- * it is healthy.
+ * The automatic demonstration. Clients sell while {@linkplain dev.regente.sales.log.SalesLog coordinators} are killed
+ * and restarted; at the end, every acknowledged sale is checked on every node. The principal is the preferred leader,
+ * which coordinates whenever it is healthy.
  */
 final class AutoDemo {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A client of the demo's sales cluster that records twenty sales a second while it is enabled, and regularly checks
- * that the coordinator (the elected leader) still has all acknowledged sales. One thread does both in turn, so no sale
- * is in progress during a check. The client uses its own seller account, so no other client changes the number of that
- * seller's sales.
+ * that the {@linkplain dev.regente.sales.log.SalesLog coordinator} still has all acknowledged sales. One thread does
+ * both in turn, so no sale is in progress during a check. The client uses its own seller account, so no other client
+ * changes the number of that seller's sales.
  */
 final class BackgroundSeller implements AutoCloseable {
     static final String CPF = "67890123456";

@@ -14,8 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Tracks which node of the demo's sales cluster is the coordinator (the leader) by polling all running nodes, and keeps
- * their latest answers. It polls only while a caller waits in {@link #pollUntil}. Not thread-safe.
+ * Tracks which node of the demo's sales cluster is the {@linkplain dev.regente.sales.log.SalesLog coordinator} by
+ * polling all running nodes, and keeps their latest answers. It polls only while a caller waits in {@link #pollUntil}.
+ * Not thread-safe.
  */
 final class ClusterStatusPoller {
     private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(500);

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The result of the automatic failover demonstration: the kills and leader changes, and whether all checks passed. The
- * components are the fields of the JSON report. Times are in milliseconds, and null if unknown. A coordinator is an
- * elected leader. A gap is a period in which no client received an acknowledgement of a sale.
+ * components are the fields of the JSON report. Times are in milliseconds, and null if unknown. A gap is a period in
+ * which no client received an acknowledgement of a sale.
  *
  * @param held whether all checks passed
  * @param returns the events in which the preferred leader became the coordinator again
@@ -43,7 +43,7 @@ record DemoReport(
      */
     record Kill(double atMillis, int node, long pid, String role, Double gapMillis, Double changeMillis) {}
 
-    /** An event in which the principal, the preferred leader, became coordinator again. */
+    /** An event in which the principal became coordinator again. */
     record PrincipalReturn(double atMillis, long term, Double gapMillis, Double changeMillis) {}
 
     /** The first time that a node was seen to be the coordinator in a term. */

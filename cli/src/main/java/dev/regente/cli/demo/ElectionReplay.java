@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reconstructs an election of a demonstration from the nodes' traces (their event logs). An election is identified by
- * the fencing token that its winner received.
+ * Reconstructs an election of a demonstration from the nodes' traces. An election is identified by the fencing token
+ * that its winner received.
  */
 record ElectionReplay(NodeTraceReader traces) {
     private static final long BEFORE_MILLIS = 2_000;

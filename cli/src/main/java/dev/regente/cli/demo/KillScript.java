@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Kills and restarts coordinators (elected leaders) during the demo, in two alternating kinds of rounds. In the first
- * kind, the principal (the preferred leader) is killed, a temporary coordinator takes over, and the principal is
+ * Kills and restarts {@linkplain dev.regente.sales.log.SalesLog coordinators} during the demo, in two alternating kinds
+ * of rounds. In the first kind, the principal is killed, a temporary coordinator takes over, and the principal is
  * restarted and takes over again. In the second kind, the temporary coordinator is killed too, after the principal has
  * restarted but before the principal has taken over.
  */

@@ -18,8 +18,8 @@ import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
 /**
- * Reads the traces (event logs with one JSON object per line) of all nodes of a demonstration. The nodes run on one
- * machine, so their clocks agree. Traces can be long, so only the lines of the requested period are parsed as JSON.
+ * Reads the traces of all nodes of a demonstration. The nodes run on one machine, so their clocks agree. Traces can be
+ * long, so only the lines of the requested period are parsed as JSON.
  *
  * @param traces the trace files, which the nodes were given with {@code --trace}
  */

@@ -53,9 +53,9 @@ record OutageCalculator(List<Answer> answers) {
 
     /**
      * Returns the time from one coordinator's last acknowledgement to the next coordinator's first acknowledgement.
-     * (The coordinator is the elected leader.) Only a change of coordinator within a second of the given time counts.
-     * Unlike {@link #findOutageAfter}, this method ignores gaps in which the coordinator did not change. Returns the
-     * longest such time if there are several changes, and a negative value if there is no change.
+     * Only a change of coordinator within a second of the given time counts. Unlike {@link #findOutageAfter}, this
+     * method ignores gaps in which the coordinator did not change. Returns the longest such time if there are several
+     * changes, and a negative value if there is no change.
      */
     long findCoordinatorChangeNear(long nearNanos) {
         long longest = -1;

@@ -12,7 +12,7 @@ final class SaleLedger {
     /**
      * An acknowledged sale.
      *
-     * @param cpf the seller's Brazilian taxpayer number
+     * @param cpf the seller's CPF
      * @param repeated whether the sale was acknowledged only after a retry
      * @param node the address of the node that answered
      */

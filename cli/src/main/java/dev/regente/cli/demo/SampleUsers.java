@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** The users of the sample data, with invented CPFs (Brazilian taxpayer numbers) and a public password. */
+/** The users of the sample data, with invented {@linkplain dev.regente.sales.domain.Cpf CPFs} and a public password. */
 final class SampleUsers {
     static final List<String> SELLERS = List.of("12345678901", "23456789012", "34567890123", "45678901234");
     static final String MANAGER = "56789012345";

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * retried with the same id for up to a minute.
  *
  * @param client a client that is logged in as this seller
- * @param cpf the seller's login, a Brazilian taxpayer number
+ * @param cpf the seller's login, a CPF
  * @param stop the latch that stops this seller when it reaches zero
  */
 record SimulatedSeller(

@@ -10,9 +10,9 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Demonstrates fencing on real processes. The coordinator (the elected leader) is paused between its leadership check
- * and its write. Another node is elected with a higher fencing token. The old coordinator then resumes and tries to
- * write, and the database rejects its outdated token.
+ * Demonstrates fencing on real processes. The {@linkplain dev.regente.examples.kit.server.ClusterNode coordinator} is
+ * paused between its leadership check and its write. Another node is elected with a higher fencing token. The old
+ * coordinator then resumes and tries to write, and the database rejects its outdated token.
  */
 final class AtmDemo {
     private static final String ACCOUNT = "20230001";

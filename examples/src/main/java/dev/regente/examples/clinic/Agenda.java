@@ -19,9 +19,9 @@ import java.util.stream.IntStream;
  * <p>Each specialist has a fixed number of places (appointment times) per day. A patient may have one future booking
  * per specialist, or one entry in the waiting list of a full day.
  *
- * <p>Patients are identified by their CPF (Brazilian taxpayer number). A CPF is not secret, so a stranger can book with
- * it. Such a booking does not count towards the limit of the real patient, if the patient logs in with a password.
- * {@link BookingAccess} decides what the user may see and change.
+ * <p>Patients are identified by their {@linkplain dev.regente.examples.clinic CPF}. A CPF is not secret, so a stranger
+ * can book with it. Such a booking does not count towards the limit of the real patient, if the patient logs in with a
+ * password. {@link BookingAccess} decides what the user may see and change.
  */
 final class Agenda {
     private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern("dd/MM/uuuu HH:mm:ss");

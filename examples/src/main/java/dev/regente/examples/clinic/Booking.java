@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A patient's appointment with a specialist, or an entry in a waiting list. Patients are identified by their CPF, the
- * Brazilian taxpayer number.
+ * A patient's appointment with a specialist, or an entry in a waiting list. Patients are identified by their
+ * {@linkplain dev.regente.examples.clinic CPF}.
  *
  * @param place the index of the time slot in the day, from 0; values from {@link #WAITING} up are entries in the day's
  *     waiting list

@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * Decides who may see and change a booking at the clinic. An instance is used within one database transaction.
  *
- * <p>Patients are identified by their CPF (Brazilian taxpayer number). A CPF is not secret, so knowing it is enough to
- * make a booking, but not to see or change a booking. Access is granted to:
+ * <p>Patients are identified by their {@linkplain dev.regente.examples.clinic CPF}. A CPF is not secret, so knowing it
+ * is enough to make a booking, but not to see or change a booking. Access is granted to:
  *
  * <ul>
  * <li>anyone with the booking's access code, a short secret that is given to the client that made the booking;

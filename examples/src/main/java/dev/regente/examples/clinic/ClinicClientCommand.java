@@ -125,10 +125,7 @@ public final class ClinicClientCommand extends ClientCommand {
         return reply.isError("401") && client.call(booking).isOk() ? client.call(request) : reply;
     }
 
-    /**
-     * Asks for a CPF (Brazilian taxpayer number), and then for a password or booking code if the server requires one.
-     * Returns the CPF.
-     */
+    /** Asks for a CPF, and then for a password or booking code if the server requires one. Returns the CPF. */
     private String logIn() throws IOException {
         String cpf = dialog.ask(Booking::validateCpf, "ask.cpf");
         while (client.call("BUSCA", cpf).isError("401")) {

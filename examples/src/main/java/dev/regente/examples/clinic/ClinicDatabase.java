@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Reads and writes the clinic's tables within one transaction. It contains all SQL and no business rules. Patients are
- * identified by their CPF, the Brazilian taxpayer number.
+ * Reads and writes the clinic's tables within one transaction. It contains all SQL and no business rules.
  *
  * <p>An access code is a short secret that gives access to one booking without a password. A booking is <em>linked</em>
  * if the patient's password gives access to it too, and <em>unlinked</em> otherwise. A notice is an entry of the audit

@@ -25,8 +25,7 @@ import java.util.stream.Collectors;
  * the protocol are Portuguese words. {@link Agenda} implements the booking rules, and {@link BookingAccess} decides who
  * may see and change a booking.
  *
- * <p>The coordinator is the elected leader, the only node that writes. Patients are identified by their CPF (Brazilian
- * taxpayer number).
+ * <p>Only the {@linkplain ClusterNode coordinator} writes.
  */
 final class ClinicService implements Service {
     /** The commands that a node answers even when there is no coordinator, because they change nothing. */

@@ -8,8 +8,7 @@ import java.util.TreeSet;
  * secret that belongs to one booking. {@link BookingAccess} decides what these credentials allow.
  *
  * @param staff whether the user has logged in with the staff password
- * @param cpf the CPF (Brazilian taxpayer number) of the patient whose password the user has presented, or an empty
- *     string
+ * @param cpf the CPF of the patient whose password the user has presented, or an empty string
  * @param passwordHash the hash of that patient's password. It is kept so that this connection loses its access if the
  *     password is changed later
  * @param codes the access codes that the user received or typed, each prefixed with the booking's CPF

@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A scripted demonstration of redelivery, run on real server processes. It kills the coordinator (the active node)
- * after a recipient has fetched mails but not confirmed them, and checks that the new coordinator delivers those mails
- * again.
+ * A scripted demonstration of redelivery, run on real server processes. It kills the
+ * {@linkplain dev.regente.examples.kit.server.ClusterNode coordinator} after a recipient has fetched mails but not
+ * confirmed them, and checks that the new coordinator delivers those mails again.
  */
 final class MailDemo {
     private static final String PASSWORD = "secret1";

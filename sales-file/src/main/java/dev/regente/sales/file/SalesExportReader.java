@@ -32,7 +32,7 @@ public final class SalesExportReader implements Closeable {
     /** The maximum line length in characters, which is several times that of any exported line. */
     private static final int MAX_LINE = 8192;
 
-    /** The sale on one line of the file, and whether that sale was voided (cancelled). */
+    /** The sale on one line of the file, and whether that sale was voided. */
     public record Entry(SaleRow sale, boolean voided) {}
 
     /** Thrown if a line is not in the export format. */

@@ -33,9 +33,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A file of sales to import, as saved by a till (cash register), a web shop or a spreadsheet. It is either a text file
- * with separators, such as CSV, or an Excel workbook. One line has the column headings; there may be titles above that
- * line, and totals below the sales. Not thread-safe.
+ * A file of sales to import, as saved by a {@linkplain dev.regente.sales.file till}, a web shop or a spreadsheet. It is
+ * either a text file with separators, such as CSV, or an Excel workbook. One line has the column headings; there may be
+ * titles above that line, and totals below the sales. Not thread-safe.
  *
  * <p>The file is read line by line, in two steps. First {@link #checkAndDetectFormat} detects the formats of dates and amounts. Then
  * {@link #readSales} passes the sales, with their ids, to a visitor.

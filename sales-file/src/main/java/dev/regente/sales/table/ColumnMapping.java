@@ -294,9 +294,7 @@ public final class ColumnMapping {
         return mayHaveOrderTotals;
     }
 
-    /**
-     * Returns the columns that identify the till (cash register). Each till may have its own sequence of order numbers.
-     */
+    /** Returns the columns that identify the till. Each till may have its own sequence of order numbers. */
     public List<Integer> tillColumns() {
         return tills;
     }

@@ -8,9 +8,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Recognizes column headings such as quantities, tills (cash registers) and fees. Such columns have no role ({@link
- * SaleField}) of their own in a sale, but they affect how the amounts are read. The patterns expect headings that have
- * been passed through {@link #normalize}.
+ * Recognizes column headings such as quantities, {@linkplain dev.regente.sales.file tills} and fees. Such columns have
+ * no role ({@link SaleField}) of their own in a sale, but they affect how the amounts are read. The patterns expect
+ * headings that have been passed through {@link #normalize}.
  */
 public final class HeadingPatterns {
     static final Set<String> QUANTITIES = Set.of(

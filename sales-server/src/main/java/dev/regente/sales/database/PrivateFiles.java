@@ -12,8 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 
 /**
- * Creates files and directories that only their owner can read, because the database contains CPFs (Brazilian taxpayer
- * numbers) and password hashes.
+ * Creates files and directories that only their owner can read, because the database contains
+ * {@linkplain dev.regente.sales.domain.Cpf CPFs} and password hashes.
  */
 public final class PrivateFiles {
     private PrivateFiles() {}

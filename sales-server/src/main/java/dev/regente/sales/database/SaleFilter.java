@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * Selects the sales to list. An empty {@code seller}, {@code store} or {@code chain} does not restrict the list.
  *
- * @param voided true to list only voided (cancelled) sales, false to list only valid sales, or empty to list both
+ * @param voided true to list only voided sales, false to list only valid sales, or empty to list both
  * @param after the position of the last sale on the previous page, or empty for the first page
  */
 public record SaleFilter(

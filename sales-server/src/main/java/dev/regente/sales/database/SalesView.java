@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Read-only queries on one consistent state of the sales data. A view is valid only inside {@link SalesDataReader#read}.
- * Totals exclude voided (cancelled) sales, and periods include both ends.
+ * Read-only queries on one consistent state of the sales data. A view is valid only inside
+ * {@link SalesDataReader#read}. Totals exclude voided sales, and periods include both ends.
  */
 public class SalesView {
     private static final String COLUMNS =
@@ -44,7 +44,7 @@ public class SalesView {
     /**
      * A row of a ranking.
      *
-     * @param id the CPF (Brazilian tax ID) of a seller, or the id of a store or chain
+     * @param id the CPF of a seller, or the id of a store or chain
      */
     public record RankingRow(String id, String name, Total total) {}
 

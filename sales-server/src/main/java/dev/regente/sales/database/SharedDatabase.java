@@ -20,10 +20,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The sales data in one PostgreSQL database that all nodes share. Only the coordinator (the leader) writes. Each
- * transaction first checks the fencing token (the term number of the writer), so a former coordinator cannot write once
- * its successor has {@linkplain #registerToken registered} a higher token. A command is acknowledged when its
- * transaction commits, and is as durable as the database makes it.
+ * The sales data in one PostgreSQL database that all nodes share. Only the
+ * {@linkplain dev.regente.sales.log.SalesLog coordinator} writes. Each transaction first checks the fencing token of
+ * the writer, so a former coordinator cannot write once its successor has {@linkplain #registerToken registered} a
+ * higher token. A command is acknowledged when its transaction commits, and is as durable as the database makes it.
  */
 public final class SharedDatabase implements SalesDataReader {
     private static final int SCHEMA = 2;

@@ -28,9 +28,9 @@ final class SharedDatabasePools {
     /** Time limit for a health check. */
     static final int PROBE_SECONDS = 2;
     /**
-     * The setting that makes the server end idle transactions. A coordinator (leader) that fails during a transaction
-     * leaves locks behind. Without this setting the next coordinator would wait for these locks until the operating
-     * system closes the connection, after two hours.
+     * The setting that makes the server end idle transactions. A coordinator that fails during a transaction leaves
+     * locks behind. Without this setting the next coordinator would wait for these locks until the operating system
+     * closes the connection, after two hours.
      */
     private static final String IDLE_TRANSACTION_TIMEOUT = "idle_in_transaction_session_timeout = '5s'";
 

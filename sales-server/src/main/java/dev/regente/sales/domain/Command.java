@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * A command in the replicated log of the sales system. Every node must get the same result from a command, so the
  * result may depend only on the command itself and on the state left by earlier entries. For that reason the
- * coordinator (the leader) reads its clock, computes hashes and draws random session tokens in advance, and puts the
- * values into the command.
+ * {@linkplain dev.regente.sales.log.SalesLog coordinator} reads its clock, computes hashes and draws random session
+ * tokens in advance, and puts the values into the command.
  *
  * <p>In the records below, {@code atMillis} is the coordinator's wall-clock time in milliseconds since 1970, and {@code
  * by} identifies the user who issued the command.
@@ -109,12 +109,12 @@ public sealed interface Command {
      */
     record ImportSource(String id, String file) {}
 
-    /** Voids (cancels) a sale. */
+    /** Voids a sale. */
     record VoidSale(String sale, Sale.Voiding by) implements Command {}
 
     /**
-     * Voids (cancels) the sales of the import whose id is {@code source}. One command voids at most {@link
-     * ImportVoidingRules#STEP} sales, so a large import needs several commands.
+     * Voids the sales of the import whose id is {@code source}. One command voids at most
+     * {@link ImportVoidingRules#STEP} sales, so a large import needs several commands.
      */
     record VoidImport(String source, Sale.Voiding by) implements Command {}
 

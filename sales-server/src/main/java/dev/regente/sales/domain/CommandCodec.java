@@ -224,8 +224,8 @@ public final class CommandCodec {
     }
 
     /**
-     * Encodes a sale. Whether the sale is voided (cancelled) is not encoded, because a command only ever contains new
-     * sales, and voiding is a separate command.
+     * Encodes a sale. Whether the sale is voided is not encoded, because a command only ever contains new sales, and
+     * voiding is a separate command.
      */
     private static Value.Rec encodeSale(Sale sale) {
         Value.Rec rec = Value.rec("sale")

@@ -13,7 +13,7 @@ public sealed interface Decision {
     record SaleRecorded(Sale sale, boolean repeat) implements Decision {}
 
     /**
-     * The sale is void (cancelled).
+     * The sale is void.
      *
      * @param repeat whether the same manager voided it earlier, with the same reason
      */

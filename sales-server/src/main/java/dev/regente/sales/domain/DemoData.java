@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The sample data that is used in courses: five users, three chains, six stores, and nine sales that add up to
- * 1,670.00. All numbers are invented. The CPFs (Brazilian tax IDs) deliberately have wrong check digits.
+ * 1,670.00. All numbers are invented. The {@linkplain Cpf CPFs} deliberately have wrong check digits.
  */
 public final class DemoData {
     /** The password of all sample users. */

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rules of {@link SalesMachine} for voiding (cancelling) and restoring all sales that were imported from one file.
- * Each command changes a limited number of sales, so that no log entry blocks a node for long. A sale that was voided
- * on its own, rather than with its import, stays voided when the import is restored.
+ * The rules of {@link SalesMachine} for voiding and restoring all sales that were imported from one file. Each command
+ * changes a limited number of sales, so that no log entry blocks a node for long. A sale that was voided on its own,
+ * rather than with its import, stays voided when the import is restored.
  */
 public record ImportVoidingRules(SalesState state) {
     /** The maximum number of sales that one command changes. */

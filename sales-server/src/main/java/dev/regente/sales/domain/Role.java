@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Role {
     /** Records sales. */
     SELLER,
-    /** Sees totals, voids (cancels) sales, adds chains, stores and other managers. */
+    /** Sees totals, voids sales, adds chains, stores and other managers. */
     MANAGER;
 
     /** Returns the role's name in HTTP requests and responses: {@code seller} or {@code manager}. */

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The rules by which {@link SalesMachine} records single sales, records batches of sales, and voids (cancels) a sale. A
- * "return" is a refund for returned goods, which is recorded like a sale. Each {@code check} method returns the reason
- * to decline the command, or empty if the check passes.
+ * The rules by which {@link SalesMachine} records single sales, records batches of sales, and voids a sale. A "return"
+ * is a refund for returned goods, which is recorded like a sale. Each {@code check} method returns the reason to
+ * decline the command, or empty if the check passes.
  */
 record SaleRules(SalesState state) {
     private static final int MAX_FAULTS = 100;

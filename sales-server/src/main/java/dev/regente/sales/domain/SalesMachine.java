@@ -9,8 +9,8 @@ import java.util.Optional;
  * deterministic: equal states and equal commands give equal decisions and equal new states, on every node and at every
  * replay. It is not thread-safe, and throws no exceptions of its own.
  *
- * <p>If a command that records or voids (cancels) a sale, or adds a chain or store, is repeated with the same content,
- * the machine returns the original decision. The id of a declined sale can be used again.
+ * <p>If a command that records or voids a sale, or adds a chain or store, is repeated with the same content, the
+ * machine returns the original decision. The id of a declined sale can be used again.
  */
 public final class SalesMachine {
     /** The maximum number of sessions per user. A further login ends the session that would expire first. */

@@ -9,7 +9,7 @@ import java.util.Optional;
  * the replicated log. Only that class changes the data, and only on one thread. Each {@code put} method stores an
  * object, replacing any object with the same key.
  *
- * <p>A sale is called void if a manager has cancelled it, and valid otherwise.
+ * <p>A sale is called valid unless it is {@linkplain Sale void}.
  */
 public interface SalesState {
     Optional<User> findUser(Cpf cpf);
@@ -29,7 +29,7 @@ public interface SalesState {
     /** Returns whether there is a manager whose account has not been closed. */
     boolean hasManager();
 
-    /** Returns whether this CPF (Brazilian tax ID) belongs to a manager whose account has not been closed. */
+    /** Returns whether this {@linkplain Cpf CPF} belongs to a manager whose account has not been closed. */
     default boolean isManager(Cpf cpf) {
         return findUser(cpf)
                 .filter(user -> user.role() == Role.MANAGER && !user.isClosed())

@@ -67,8 +67,7 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     }
 
     /**
-     * Attaches this log's kernels (state machines that run on the election's event loop) to an election that is being
-     * built.
+     * Attaches this log's kernels to an election that is being built.
      *
      * @param ownHttp this node's advertised HTTP address
      */
@@ -196,8 +195,8 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     }
 
     /**
-     * Sends an operator's command to the coordinator (the leader). The message may be lost, so the caller must repeat
-     * it until the command's effect is visible in the database.
+     * Sends an operator's command to the {@linkplain SalesLog coordinator}. The message may be lost, so the caller must
+     * repeat it until the command's effect is visible in the database.
      */
     public final void sendToCoordinator(Value.Bytes payload) {
         leadership()
@@ -214,7 +213,7 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
 
     // ---- status
 
-    /** Returns this node's fencing token (its term) while it accepts requests as the leader; otherwise 0. */
+    /** Returns this node's fencing token while it accepts requests as the leader; otherwise 0. */
     abstract long servingToken();
 
     /** Returns how many milliseconds ago this node's data was last known to be up to date, or empty if it never was. */

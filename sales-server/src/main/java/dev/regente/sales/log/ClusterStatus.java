@@ -14,8 +14,8 @@ import java.util.OptionalLong;
  * @param self this node
  * @param leader the leader, if it is known. A new leader may not be accepting requests yet
  * @param term the term of the current or last leader; 0 if this node has known none since it started
- * @param token this node's fencing token (its term as the leader) while {@code serving} is true; otherwise 0
- * @param serving whether this node is the coordinator (the leader) and accepts requests
+ * @param token this node's fencing token while {@code serving} is true; otherwise 0
+ * @param serving whether this node is the {@linkplain SalesLog coordinator} and accepts requests
  * @param ageMillis how long ago this node's data was last known to be up to date; empty if it never was
  * @param nodes all configured nodes, in configured order
  * @param trouble why this running node can neither coordinate nor answer queries; empty if it is healthy
@@ -40,7 +40,7 @@ public record ClusterStatus(
      * A member of the cluster.
      *
      * @param address the {@code host:port} of its election port
-     * @param role {@code voter}, {@code witness} (votes but never leads) or {@code observer} (does not vote)
+     * @param role {@code voter}, {@code witness} or {@code observer}
      * @param lastIndex the last index of its log, if this node knows it
      * @param http its HTTP address, once it has reported one
      * @param layout the newest format version of log entries that it can read; 0 until it has reported one

@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Tracks how stale a follower's data is.
  *
- * <p>Each message from the coordinator (the leader) contains the coordinator's commit index. Once this node has applied
- * the log up to that index, its data counts as having been up to date when that message arrived. The age of the data is
- * the time since the latest such arrival. One thread updates this object, and any thread may read it.
+ * <p>Each message from the {@linkplain SalesLog coordinator} contains the coordinator's commit index. Once this node
+ * has applied the log up to that index, its data counts as having been up to date when that message arrived. The age of
+ * the data is the time since the latest such arrival. One thread updates this object, and any thread may read it.
  */
 final class FreshnessTracker {
     /** A node may take over leadership only if its data is no older than this. */

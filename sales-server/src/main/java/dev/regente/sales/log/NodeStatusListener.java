@@ -5,7 +5,7 @@ import dev.regente.election.kernel.NodeId;
 /** Receives status changes of this node and its peers. Implementations must not block. */
 public interface NodeStatusListener {
     /**
-     * Called when this node starts serving, that is, accepting requests as the coordinator (the leader).
+     * Called when this node starts serving, that is, accepting requests as the {@linkplain SalesLog coordinator}.
      *
      * @param token the term in which this node leads
      * @param applied the index of the last log entry applied to this node's database

@@ -46,6 +46,6 @@ public sealed interface PeerMessage {
      */
     record SnapshotPart(long index, long offset, long total, Value.Bytes bytes) implements PeerMessage {}
 
-    /** Asks the coordinator (the leader) to submit a command that an operator gave on the sender's machine. */
+    /** Asks the {@linkplain SalesLog coordinator} to submit a command that an operator gave on the sender's machine. */
     record OperatorCommand(Value.Bytes payload) implements PeerMessage {}
 }

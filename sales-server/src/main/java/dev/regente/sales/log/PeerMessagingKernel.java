@@ -14,8 +14,7 @@ import java.time.Duration;
 import java.util.TreeSet;
 
 /**
- * A kernel (a deterministic state machine) that exchanges messages between the sales servers outside the replicated
- * log.
+ * A {@linkplain Kernel kernel} that exchanges messages between the sales servers outside the replicated log.
  *
  * <p>Each node sends its HTTP address to every connected peer until the peer confirms it, so that followers can
  * redirect clients to the leader. The kernel also sends the node's last log index to the peers once a second, tells its

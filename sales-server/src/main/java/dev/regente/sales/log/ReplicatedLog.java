@@ -7,6 +7,7 @@ import dev.regente.election.ElectionConfig;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.Eligibility;
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
@@ -34,13 +35,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A {@link SalesLog} that is replicated on the nodes' own disks. The replication protocol is a state machine, the
- * replica, which runs on the election's event loop and reports to this class through events called notices. When the
- * replica reports a committed entry, a {@link LogEntryApplier} applies the entry to this node's database. Thread-safe.
+ * A {@link SalesLog} that is replicated on the nodes' own disks. The replication protocol is a
+ * {@linkplain Kernel kernel}, the replica, which runs on the election's event loop and reports to this class through
+ * {@linkplain Notice notices}. When the replica reports a committed entry, a {@link LogEntryApplier} applies the entry
+ * to this node's database. Thread-safe.
  *
- * <p>A new coordinator (leader) begins its term by appending an empty entry, and starts to serve requests once that
- * entry is applied. Its database then contains everything that was ever acknowledged. It stops serving when the replica
- * reports that the leadership has ended. The coordinator's fencing token is the number of its term.
+ * <p>A new {@linkplain SalesLog coordinator} begins its term by appending an empty entry, and starts to serve requests
+ * once that entry is applied. Its database then contains everything that was ever acknowledged. It stops serving when
+ * the replica reports that the leadership has ended.
  */
 public class ReplicatedLog extends AbstractSalesLog {
     private static final QueuedLog LOG = QueuedLog.of(ReplicatedLog.class).onAllThreads();

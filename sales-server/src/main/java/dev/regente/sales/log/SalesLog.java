@@ -7,8 +7,11 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * The ordered log of commands, as the HTTP server sees it. Thread-safe and non-blocking. The returned stages complete
- * within a bounded time and fail only with {@link SalesLogException}. They complete on a thread that must not be blocked, so
- * continue on your own executor.
+ * within a bounded time and fail only with {@link SalesLogException}. They complete on a thread that must not be
+ * blocked, so continue on your own executor.
+ *
+ * <p>The <em>coordinator</em> is the elected leader of the sales servers, and the only node that adds commands to the
+ * log. Its fencing token is the number of its term.
  */
 public interface SalesLog {
 
@@ -31,8 +34,8 @@ public interface SalesLog {
     CompletionStage<?> confirmRead();
 
     /**
-     * Returns whether this node is the coordinator (the leader) and accepts requests. The result of {@link #status} has
-     * the same information.
+     * Returns whether this node is the coordinator and accepts requests. The result of {@link #status} has the same
+     * information.
      */
     boolean isServing();
 

@@ -12,12 +12,12 @@ import java.util.function.Supplier;
 
 /**
  * Checks once a second whether this node can write to the shared database. If not, the node becomes ineligible for
- * leadership, and a coordinator (leader) transfers leadership to an eligible node. If no other node is eligible, the
- * coordinator keeps its leadership. That avoids pointless failovers, and lets the coordinator continue as soon as the
- * database is back.
+ * leadership, and a {@linkplain SalesLog coordinator} transfers leadership to an eligible node. If no other node is
+ * eligible, the coordinator keeps its leadership. That avoids pointless failovers, and lets the coordinator continue as
+ * soon as the database is back.
  *
  * <p>The checks run on a dedicated thread. Safety does not depend on them, because the database itself rejects writes
- * that carry an outdated fencing token (the writer's term).
+ * that carry an outdated fencing token.
  */
 final class SharedDatabaseMonitor implements AutoCloseable {
     private static final QueuedLog LOG =

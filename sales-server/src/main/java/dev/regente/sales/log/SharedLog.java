@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * A {@link SalesLog} that is stored in a database that all nodes share, instead of being replicated. One thread writes
  * the commands. All commands that are waiting go into one transaction, which commits only if this node's fencing token
- * (its term as the leader) is still the highest. A command is acknowledged when its transaction has committed.
+ * is still the highest. A command is acknowledged when its transaction has committed.
  */
 public final class SharedLog extends AbstractSalesLog {
     private static final QueuedLog LOG = QueuedLog.of(SharedLog.class).onAllThreads();

@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * The part of a log replica that acts as the coordinator (the leader). It becomes active when the election grants this
- * node a token, which is the number of its term.
+ * The part of a log replica that acts as the {@linkplain dev.regente.sales.log.SalesLog coordinator}. It becomes active
+ * when the election grants this node a token, which is the number of its term.
  *
  * <p>The coordinator first brings its own log up to date. It then commits the opening entry, an empty entry that marks
  * the start of its term. From then until the term ends, it accepts proposals (new entries for the log) and reads.

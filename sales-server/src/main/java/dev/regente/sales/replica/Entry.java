@@ -5,7 +5,7 @@ import dev.regente.election.kernel.Value;
 /**
  * An entry of the replicated log. An entry's index is its position in the log, and its term never changes.
  *
- * @param term the term of the coordinator (leader) that first wrote the entry
+ * @param term the term of the {@linkplain Coordinator coordinator} that first wrote the entry
  * @param payload the bytes that the application proposed; empty for the opening entry, which a new coordinator writes
  *     at the start of its term
  */

@@ -4,9 +4,9 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * Prepares a leadership transfer (a hand-off) on the coordinator, which is the current leader. During the preparation
- * the coordinator accepts no new log entries. It waits until the target node has the whole log and knows that all of it
- * is committed.
+ * Prepares a leadership transfer (a hand-off) on the {@linkplain Coordinator coordinator}. During the preparation the
+ * coordinator accepts no new log entries. It waits until the target node has the whole log and knows that all of it is
+ * committed.
  */
 final class HandOff {
     private static final String HAND_OFF = "hand-off";

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Brings the log of a newly elected coordinator (leader) up to date before it accepts requests. This is the first phase
- * of Paxos.
+ * Brings the log of a newly elected {@linkplain Coordinator coordinator} up to date before it accepts requests. This is
+ * the first phase of Paxos.
  *
  * <p>The coordinator asks every voter to promise that it will follow no older term. A voter writes its promise to disk,
  * and then replies with the position at which its log ends. The coordinator copies entries from the most up-to-date of

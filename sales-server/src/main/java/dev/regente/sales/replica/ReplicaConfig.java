@@ -22,8 +22,8 @@ public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
     /**
      * Timeouts and intervals, in nanoseconds.
      *
-     * @param beat the interval between the heartbeats of the coordinator (the leader), which is also the shortest delay
-     *     before the coordinator resends a message
+     * @param beat the interval between the heartbeats of the {@linkplain Coordinator coordinator}, which is also the
+     *     shortest delay before the coordinator resends a message
      * @param fetch how long a new coordinator waits for a reply from the node from which it copies missing entries; the
      *     time doubles with each timeout in a term
      * @param open how long a new coordinator may take to start accepting proposals before it must step down

@@ -15,14 +15,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * One node's replica of the replicated log, written as a kernel (a deterministic state machine). The kernel publishes a
- * committed entry by handing it to the application in a {@link ReplicaNotice.Committed}. A published entry stays at its
- * index on every node, despite crashes, delays and network partitions.
+ * One node's replica of the replicated log, written as a {@linkplain Kernel kernel}. The kernel publishes a committed
+ * entry by handing it to the application in a {@link ReplicaNotice.Committed}. A published entry stays at its index on
+ * every node, despite crashes, delays and network partitions.
  *
- * <p>The node becomes the coordinator (the leader) when an election grants it a token, which is a term number ({@link
- * ReplicaRequest.Lead}). The kernel assumes only that no token is granted to two nodes. Several nodes may believe that
- * they lead, but a majority follows at most one of them. Before a node follows a leader, it promises to accept no older
- * term, and writes that promise to disk.
+ * <p>The node becomes the {@linkplain Coordinator coordinator} when an election grants it a token
+ * ({@link ReplicaRequest.Lead}). The kernel assumes only that no token is granted to two nodes. Several nodes may
+ * believe that they lead, but a majority follows at most one of them. Before a node follows a leader, it promises to
+ * accept no older term, and writes that promise to disk.
  *
  * <p>No method blocks. The kernel writes to one append-only store on disk, the journal. The {@link Host} that runs the
  * kernel must keep all records of the journal.
@@ -125,7 +125,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         }
     }
 
-    /** Called when the disk writes up to the one with this ticket (sequence number) are durable. */
+    /** Called when the disk writes up to the one with this ticket are durable. */
     @Override
     public void durable(long ticket, Host<ReplicaMessage> host) {
         if (log.markDurable(ticket)) {

@@ -13,9 +13,8 @@ import java.util.List;
  * disk. The node refuses leaders whose term is lower than the promised term.
  *
  * <p>Entries and promises are written to one store, the journal, so that their writes stay in order. Each write gets a
- * ticket, which is an increasing number. The host (the server or the simulator) later uses the ticket to report that
- * the write is durable. A change takes effect in memory at once, but the node tells other nodes about it only after it
- * is durable.
+ * ticket, which the {@linkplain Host host} later uses to report that the write is durable. A change takes effect in
+ * memory at once, but the node tells other nodes about it only after it is durable.
  */
 public final class ReplicaLog {
     /** The name of the store on disk. */

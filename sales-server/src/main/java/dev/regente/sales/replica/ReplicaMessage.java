@@ -3,8 +3,8 @@ package dev.regente.sales.replica;
 import java.util.List;
 
 /**
- * A message between replicas of the sales log. Below, the coordinator is the elected leader, and a promise is a voter's
- * durable commitment to follow no older term.
+ * A message between replicas of the sales log. Below, a promise is a voter's durable commitment to follow no older
+ * term.
  *
  * <p>Each message carries its term, but does not say whether it was sent before or after a restart of its sender. That
  * is safe for two reasons. A restarted coordinator never continues its old term, and so ignores replies from before the

@@ -4,11 +4,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
 
-/**
- * A local event that this node's replica of the log publishes to the server or the election.
- *
- * <p>The coordinator is the leader. A token is the term number that the election grants to a leader.
- */
+/** A local event that this node's replica of the log publishes to the server or the election. */
 public sealed interface ReplicaNotice extends Notice {
 
     /**

@@ -8,14 +8,14 @@ import java.util.List;
 
 /**
  * A request that the sales server or the election makes to the replica on the same node. The replica answers with
- * {@link ReplicaNotice}s. ({@link Ask} is the library's name for a local request to a state machine.)
+ * {@link ReplicaNotice}s.
  */
 public sealed interface ReplicaRequest extends Ask {
 
     /**
-     * The election granted this node a token (a term number), so the node should become the coordinator (the leader) of
-     * that term. The reply is {@link ReplicaNotice.Serving}, or {@link ReplicaNotice.NotServing} if the node cannot
-     * serve.
+     * The election granted this node a token, so the node should become the {@linkplain Coordinator coordinator} of the
+     * term with that number. The reply is {@link ReplicaNotice.Serving}, or {@link ReplicaNotice.NotServing} if the
+     * node cannot serve.
      */
     record Lead(long token) implements ReplicaRequest {}
 

@@ -3,8 +3,7 @@ package dev.regente.sales.replica;
 /**
  * The safety rules that protect the acknowledged entries of the replicated log. Tests and course exercises switch off
  * one rule at a time, to show that the simulator detects the resulting loss of entries. A server always enforces all
- * rules. Below, the coordinator is the elected leader. A node <em>promises</em> a term by recording on disk that it
- * will follow no older term.
+ * rules. A node <em>promises</em> a term by recording on disk that it will follow no older term.
  */
 public enum ReplicaRule {
     /** An entry is committed only when a majority has it. */

@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The state that is shared by the roles of one replica, such as follower and coordinator (leader). It includes the log,
- * the commit index, and the {@link Host} through which the replica sends messages, writes to disk and starts timers.
+ * The state that is shared by the roles of one replica, such as follower and {@linkplain Coordinator coordinator}. It
+ * includes the log, the commit index, and the {@link Host} through which the replica sends messages, writes to disk and
+ * starts timers.
  *
  * <p>To publish an entry is to hand it to the application as committed. A node is eligible if it may become the leader.
  */
@@ -69,7 +70,7 @@ final class ReplicaState {
     private boolean diskSlow;
     private boolean farBehind;
     private boolean notVoting;
-    /** The ticket (sequence number) of the disk write that is being timed; -1 if there is none. */
+    /** The ticket of the disk write that is being timed; -1 if there is none. */
     private long timedTicket = -1;
 
     ReplicaState(

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The voter (follower) role of a replica. It promises new coordinators (leaders) that it will follow no older term,
- * stores the coordinator's entries, and lets a new coordinator copy its log.
+ * The voter (follower) role of a replica. It promises new {@linkplain Coordinator coordinators} that it will follow no
+ * older term, stores the coordinator's entries, and lets a new coordinator copy its log.
  */
 final class ReplicaVoter {
     private static final String LATE = "late-promise";
@@ -37,8 +37,8 @@ final class ReplicaVoter {
     /** The newest heartbeat round that this node has acknowledged to its coordinator. */
     private long answeredRound;
     /**
-     * The sequence numbers (tickets) of the disk writes that store entries which are not acknowledged yet. When such a
-     * write becomes durable, this node sends an acknowledgement.
+     * The tickets of the disk writes that store entries which are not acknowledged yet. When such a write becomes
+     * durable, this node sends an acknowledgement.
      */
     private final ArrayDeque<Long> unacknowledged = new ArrayDeque<>();
 

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * Replicates the log of the coordinator (the leader) to the followers, and tracks how far each follower has
+ * Replicates the log of the {@linkplain Coordinator coordinator} to the followers, and tracks how far each follower has
  * acknowledged that log. Replication starts once {@link LogAdoption} has brought the coordinator's own log up to date.
  */
 final class Replication {
@@ -23,10 +23,7 @@ final class Replication {
      */
     static final class Follower {
         final NodeId id;
-        /**
-         * Whether the follower's acknowledgements count towards a majority. Those of an observer (a non-voting member)
-         * do not.
-         */
+        /** Whether the follower's acknowledgements count towards a majority. Those of an observer do not. */
         final boolean votes;
 
         /** The index of the next entry to send to the follower. */

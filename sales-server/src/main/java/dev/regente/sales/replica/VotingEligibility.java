@@ -88,8 +88,8 @@ final class VotingEligibility {
     }
 
     /**
-     * If this node is an observer (a non-voting member) with a new disk, stores the non-voting status on that disk. The
-     * node then stays non-voting after a restart, even if it was a voter with an earlier disk.
+     * If this node is an observer with a new disk, stores the non-voting status on that disk. The node then stays
+     * non-voting after a restart, even if it was a voter with an earlier disk.
      */
     private void persistObserverStatus() {
         if (status == VotingStatus.WAITS && isObserver() && log.votingStatus() == null) {

@@ -11,9 +11,9 @@ public enum VotingStatus {
      */
     VOTES("votes"),
     /**
-     * The node sends nothing until the election confirms that it never voted with another data directory ({@link
-     * ReplicaRequest.Admitted}). This is the status on a first start. An observer (a non-voting member) with this
-     * status copies the log, and votes once it is promoted to a voter.
+     * The node sends nothing until the election confirms that it never voted with another data directory
+     * ({@link ReplicaRequest.Admitted}). This is the status on a first start. An observer with this status copies the
+     * log, and votes once it is promoted to a voter.
      */
     WAITS("not-admitted"),
     /**

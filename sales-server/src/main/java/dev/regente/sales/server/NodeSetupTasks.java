@@ -123,7 +123,7 @@ final class NodeSetupTasks implements AutoCloseable {
 
     /**
      * Warns if another node advertises the same HTTP address as this node. A client that is redirected to the
-     * coordinator (the leader) could then reach the wrong node.
+     * coordinator could then reach the wrong node.
      */
     private void warnIfAddressIsShared() {
         ClusterStatus status = log.status();

@@ -15,9 +15,9 @@ import java.util.function.BiConsumer;
 import org.slf4j.event.Level;
 
 /**
- * Logs cluster events for the operator: which node is the coordinator (the leader), why that changed, and which nodes
- * connect and disconnect. The log of one node is enough to explain an incident. Failures are warnings; a first start, a
- * graceful shutdown and a planned leadership transfer are not. Thread-safe.
+ * Logs cluster events for the operator: which node is the {@linkplain dev.regente.sales.log.SalesLog coordinator}, why
+ * that changed, and which nodes connect and disconnect. The log of one node is enough to explain an incident. Failures
+ * are warnings; a first start, a graceful shutdown and a planned leadership transfer are not. Thread-safe.
  */
 final class OperatorLog implements NodeStatusListener {
 

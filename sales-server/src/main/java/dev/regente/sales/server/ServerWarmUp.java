@@ -37,8 +37,9 @@ import java.util.stream.Stream;
 
 /**
  * Warms up the JVM before a node reports that it is ready. Three temporary nodes, on free ports and in a temporary
- * directory, elect a coordinator (leader) and handle logins, sales and a report over HTTP, with several leadership
- * transfers. The classes are then loaded and compiled, so that the first sale after a failover is fast.
+ * directory, elect a {@linkplain dev.regente.sales.log.SalesLog coordinator} and handle logins, sales and a report over
+ * HTTP, with several leadership transfers. The classes are then loaded and compiled, so that the first sale after a
+ * failover is fast.
  */
 final class ServerWarmUp implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of("dev.regente.sales.server.ServerRehearsal");

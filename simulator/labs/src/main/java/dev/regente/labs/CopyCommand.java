@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code lab copy}: copies a lab (a programming assignment) with its hidden tests, so that a teacher can adapt it. */
+/** {@code lab copy}: copies a {@linkplain Lab lab} with its hidden tests, so that a teacher can adapt it. */
 @Command(
         name = "copy",
         header = "Copies a lab with its hidden tests, for teachers.",

@@ -37,8 +37,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code lab grade}, which grades all students' solutions to a lab (a programming assignment). It reads the
- * folder or zip file of submissions that a learning platform such as Moodle exports.
+ * The command {@code lab grade}, which grades all students' solutions to a {@linkplain Lab lab}. It reads the folder or
+ * zip file of submissions that a learning platform such as Moodle exports.
  */
 @Command(
         name = "grade",

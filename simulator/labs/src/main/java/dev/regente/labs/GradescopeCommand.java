@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The command {@code lab gradescope}. It writes the zip file that a teacher uploads to the Gradescope web service to
- * have submissions graded automatically. The file contains this program and a lab (a programming assignment).
+ * have submissions graded automatically. The file contains this program and a {@linkplain Lab lab}.
  */
 @Command(
         name = "gradescope",

@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code lab}: the commands that create, test and grade programming assignments. */
+/** {@code lab}: the commands that create, test and grade {@linkplain Lab labs}. */
 @Command(
         name = "lab",
         description = "Creates, tests and grades assignments in which students implement elections.",

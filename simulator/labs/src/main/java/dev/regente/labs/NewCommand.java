@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code lab new}, which creates the project in which a student solves a lab (a programming assignment).
- * The project can be opened directly in an IDE.
+ * The command {@code lab new}, which creates the project in which a student solves a {@linkplain Lab lab}. The project
+ * can be opened directly in an IDE.
  */
 @Command(
         name = "new",

@@ -1,5 +1,6 @@
 package dev.regente.labs;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.runtime.CallbackThread;
@@ -41,9 +42,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code lab node}, which runs a student's solution to a lab (a programming assignment) as a real node
- * instead of in the simulator. The solution is a kernel, that is, a deterministic state machine. The library's TCP
- * transport and disk storage connect it to the outside world.
+ * The command {@code lab node}, which runs a student's solution to a {@linkplain Lab lab} as a real node instead of in
+ * the simulator. The solution is a {@linkplain Kernel kernel}. The library's TCP transport and disk storage connect it
+ * to the outside world.
  */
 @Command(
         name = "node",

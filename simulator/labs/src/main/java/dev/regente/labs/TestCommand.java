@@ -22,9 +22,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code lab test}, which runs the tests of a lab (a programming assignment) on a student's project and
- * prints the points. With {@code --seed}, it instead replays one simulated run and writes an HTML page that shows the
- * run.
+ * The command {@code lab test}, which runs the tests of a {@linkplain Lab lab} on a student's project and prints the
+ * points. With {@code --seed}, it instead replays one simulated run and writes an HTML page that shows the run.
  */
 @Command(
         name = "test",

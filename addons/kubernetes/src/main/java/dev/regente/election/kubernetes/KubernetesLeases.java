@@ -1,6 +1,7 @@
 package dev.regente.election.kubernetes;
 
 import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.SlotStore;
 import java.io.File;
 import java.io.IOException;
@@ -137,7 +138,7 @@ public final class KubernetesLeases implements LeaseStore {
     }
 
     /**
-     * Returns a store that records the scheduled runs (slots) of jobs, using two Leases for each job.
+     * Returns a store that records the {@linkplain Schedule slots} of jobs, using two Leases for each job.
      *
      * @param cluster the cluster name that was passed to {@link dev.regente.election.Election#builder}
      */

@@ -2,6 +2,7 @@ package dev.regente.election.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.SlotStore;
 import java.io.IOException;
 import java.time.Instant;
@@ -11,9 +12,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the scheduled runs of jobs, which the API calls slots, in Kubernetes Leases. Each job has two Leases, so that
- * its data survives the deletion of either. The data is a set of named <em>rows</em>, such as {@code report} for the
- * last run of that job and {@code report/running} for its lock. Thread-safe.
+ * Stores the {@linkplain Schedule slots} of jobs in Kubernetes Leases. Each job has two Leases, so that its data
+ * survives the deletion of either. The data is a set of named <em>rows</em>, such as {@code report} for the last run of
+ * that job and {@code report/running} for its lock. Thread-safe.
  *
  * <p>Both Leases hold a copy of the same data. A change gets the next sequence number, and is written to the first copy
  * and then to the second. The second write commits the change. Each operation begins by making the copies equal. If the

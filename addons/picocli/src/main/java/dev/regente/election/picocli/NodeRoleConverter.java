@@ -4,10 +4,7 @@ import dev.regente.election.Role;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * Converts the command-line value {@code voter}, {@code witness} (votes but never leads) or {@code observer} (does not
- * vote) to a {@link Role}.
- */
+/** Converts the command-line value {@code voter}, {@code witness} or {@code observer} to a {@link Role}. */
 public final class NodeRoleConverter implements ITypeConverter<Role> {
     @Override
     public Role convert(String text) {

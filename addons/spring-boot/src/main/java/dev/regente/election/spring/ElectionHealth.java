@@ -20,8 +20,7 @@ import org.springframework.beans.factory.ObjectProvider;
  * The checks also work if the application has no election or a fake one. The indicators must exist even then, because
  * Spring Boot refuses to start if a health group names a missing indicator.
  *
- * <p>A <em>component</em> is a lifecycle bean or message listener container that runs only on the leader. A <em>job
- * group</em> is a named set of scheduled methods that has its own leader.
+ * <p>A <em>component</em> is a lifecycle bean or message listener container that runs only on the leader.
  *
  * @param downReason why the indicator is down; empty if it is up
  */

@@ -1,5 +1,6 @@
 package dev.regente.election.spring;
 
+import dev.regente.election.schedule.Schedule;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -15,11 +16,10 @@ import java.lang.annotation.Target;
  * void nightlyReport() { ... }
  * }</pre>
  *
- * <p>With a {@code cron} or {@code fixedRate} schedule, each scheduled run (called a <em>slot</em>) happens once in the
- * whole cluster. A slot that was missed because no node led runs later.
- * {@link dev.regente.election.schedule.ScheduledJob} describes the limits. The slots are stored in the application's
- * database, or in the directory {@code regente.slots}. If the application itself calls the method, it runs at once on
- * the leader, and no slot is recorded.
+ * <p>With a {@code cron} or {@code fixedRate} schedule, each {@linkplain Schedule slot} happens once in the whole
+ * cluster. A slot that was missed because no node led runs later. {@link dev.regente.election.schedule.ScheduledJob}
+ * describes the limits. The slots are stored in the application's database, or in the directory {@code regente.slots}.
+ * If the application itself calls the method, it runs at once on the leader, and no slot is recorded.
  *
  * <p>When the application stops, it keeps the leadership until running methods have ended, for at most
  * {@code regente.stop-timeout}.

@@ -63,9 +63,9 @@ public class LeaderOnlyConfiguration {
     }
 
     /**
-     * Returns the store that records the scheduled runs (slots) of jobs. It is the first of these that is available:
-     * the application's own bean, the directory {@code regente.slots}, Kubernetes, and the application's database.
-     * Returns null if there is none.
+     * Returns the store that records the slots of jobs. It is the first of these that is available: the application's
+     * own bean, the directory {@code regente.slots}, Kubernetes, and the application's database. Returns null if there
+     * is none.
      */
     private static @Nullable SlotStore findSlotStore(
             ObjectProvider<SlotStore> store, ApplicationDatabase database, Environment environment) {

@@ -10,9 +10,10 @@ import java.util.List;
 import javax.net.SocketFactory;
 
 /**
- * Sends requests to the active node of a cluster: the elected leader, also called the coordinator. If that node fails,
- * the client finds the new active node, logs in again, and repeats the request. A request that changes data has a
- * unique id, so that the server executes the request only once. Not thread-safe.
+ * Sends requests to the active node of a cluster, its
+ * {@linkplain dev.regente.examples.kit.server.ClusterNode coordinator}. If that node fails, the client finds the new
+ * active node, logs in again, and repeats the request. A request that changes data has a unique id, so that the server
+ * executes the request only once. Not thread-safe.
  */
 public final class ClusterClient implements AutoCloseable {
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
@@ -27,10 +28,7 @@ public final class ClusterClient implements AutoCloseable {
     private LineConnection connection;
 
     private HostPort currentNode;
-    /**
-     * The coordinator (the active node) to which the last reply redirected this client, or null if that reply was not a
-     * redirect.
-     */
+    /** The coordinator to which the last reply redirected this client, or null if that reply was not a redirect. */
     private HostPort namedCoordinator;
 
     private int nextNode;

@@ -141,7 +141,7 @@ public final class LocalCluster implements AutoCloseable {
         });
     }
 
-    /** Waits for a coordinator (the elected leader, which is the only active node) and returns its number. */
+    /** Waits for a coordinator and returns its number. */
     public int awaitCoordinator() throws IOException {
         try (ClusterClient client = createClient()) {
             // Send a command that does not exist (ATIVO). Inactive nodes redirect the client, so only the active node
@@ -152,8 +152,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until every node knows a coordinator (the active node). Until then, a newly started node may be unable to
-     * vote in the next election.
+     * Waits until every node knows a coordinator. Until then, a newly started node may be unable to vote in the next
+     * election.
      */
     void awaitCoordinatorKnown() throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();

@@ -47,7 +47,7 @@ public final class AccountCommands {
         }
     }
 
-    /** The option that names a user by CPF (Brazilian taxpayer number). */
+    /** The option that names a user by {@linkplain SalesClient CPF}. */
     static class CpfOption {
         @Option(
                 names = "--cpf",

@@ -144,7 +144,7 @@ public final class ImportCommand extends SalesAction.WriteAction {
     private BatchImporter importer;
     private ImportByIdAction byId;
 
-    /** The id of an earlier import of the same file that was voided (cancelled) and could be restored, or null. */
+    /** The id of an earlier import of the same file that was voided and could be restored, or null. */
     private String restorableImport;
 
     @Override

@@ -6,7 +6,7 @@ import dev.regente.sales.file.model.CatalogEntry;
 import java.util.Optional;
 
 /**
- * The login screen, which asks for a CPF (Brazilian taxpayer number) and a password. If the login fails, it offers to
+ * The login screen, which asks for a {@linkplain SalesClient CPF} and a password. If the login fails, it offers to
  * create an account, because the server does not reveal whether the CPF is unknown or the password is wrong.
  */
 final class LoginScreen {

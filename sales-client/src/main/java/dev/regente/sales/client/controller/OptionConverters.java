@@ -25,7 +25,7 @@ final class OptionConverters {
         }
     }
 
-    /** Removes the punctuation from a CPF, the Brazilian taxpayer number that identifies a user. */
+    /** Removes the punctuation from a CPF. */
     static final class CpfConverter implements ITypeConverter<String> {
         @Override
         public String convert(String text) {

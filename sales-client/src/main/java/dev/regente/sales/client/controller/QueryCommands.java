@@ -162,10 +162,7 @@ public final class QueryCommands {
         }
     }
 
-    /**
-     * Shows each node's state, including the node that it regards as the coordinator (the cluster's leader). This
-     * command needs no login.
-     */
+    /** Shows each node's state, including the node that it regards as the coordinator. This command needs no login. */
     @Command(name = "status", description = "Show the state of each node, and which one coordinates.")
     public static final class Status extends SalesAction {
         @Option(names = "--check", description = "Exit with 1 if no coordinator is serving; for scripts and monitors.")

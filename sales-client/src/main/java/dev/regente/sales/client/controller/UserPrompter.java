@@ -75,7 +75,7 @@ final class UserPrompter {
         }
     }
 
-    /** Asks for a CPF (Brazilian taxpayer number) and returns its eleven digits. */
+    /** Asks for a CPF and returns its eleven digits. */
     String askCpf(String promptKey) throws EndOfInput {
         return askUntilValid(
                 typed -> Optional.of(typed.replaceAll("[\\s.-]", "")).filter(digits -> digits.matches("\\d{11}")),

@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The commands that void (cancel) sales or whole imports of files, list the imports, and restore voided imports. Each
- * change is recorded in the audit trail.
+ * The commands that void sales or whole imports of files, list the imports, and restore voided imports. Each change is
+ * recorded in the audit trail.
  */
 public final class VoidCommands {
     private VoidCommands() {}

@@ -42,7 +42,7 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
     /**
      * Creates an importer for one file.
      *
-     * @param importId the id with which the whole import can be voided (cancelled) later
+     * @param importId the id with which the whole import can be voided later
      * @param file the file name to show to users
      * @param skipBad true to skip lines that the server rejects, false to stop at the first rejected batch
      * @param duplicates the finder that tells which sales the servers have already recorded

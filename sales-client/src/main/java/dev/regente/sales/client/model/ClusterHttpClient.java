@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends HTTP requests to the coordinator (the cluster's leader). It follows redirects and retries across lost
+ * Sends HTTP requests to the {@linkplain SalesClient coordinator}. It follows redirects and retries across lost
  * connections and elections, until a request gets a definite answer or its deadline passes. A retry is identical to the
  * first attempt, so a sale is never recorded twice.
  *

@@ -101,8 +101,8 @@ public final class ExportMerger {
         } else if (!sale.hasContentOf(row)) {
             reportDifference(row, "other-content", "another sale has this id; record this one under a new id");
         } else if (entry.voided() && !sale.voided()) {
-            // The sale is voided (cancelled) in the file but not on the servers. Either the servers have lost that
-            // change, or a manager has restored the sale. Only a manager can decide which state is right.
+            // The sale is voided in the file but not on the servers. Either the servers have lost that change, or a
+            // manager has restored the sale. Only a manager can decide which state is right.
             reportDifference(
                     row,
                     "voided-in-file",

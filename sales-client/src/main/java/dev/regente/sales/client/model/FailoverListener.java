@@ -3,8 +3,8 @@ package dev.regente.sales.client.model;
 import java.time.Duration;
 
 /**
- * A listener that is notified when a request has to wait for a new coordinator (the cluster's leader), so that the user
- * can be told about the delay. It is called on the thread that sends the request.
+ * A listener that is notified when a request has to wait for a new {@linkplain SalesClient coordinator}, so that the
+ * user can be told about the delay. It is called on the thread that sends the request.
  */
 public interface FailoverListener {
     /** A listener that does nothing. */

@@ -6,7 +6,7 @@ import java.util.Locale;
  * A request for a report on recorded sales. A null filter matches all sales.
  *
  * @param kind the report to compute
- * @param cpf the CPF (taxpayer number) of the seller
+ * @param cpf the {@linkplain SalesClient CPF} of the seller
  * @param store the id of the store
  * @param chain the id of the retail chain
  * @param from the first day, in ISO format

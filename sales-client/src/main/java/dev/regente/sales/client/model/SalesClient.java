@@ -254,7 +254,7 @@ public final class SalesClient {
         }
     }
 
-    /** Voids (cancels) a sale; managers only. */
+    /** Voids a sale; managers only. */
     public JsonNode voidSale(String id, String reason) throws SalesException {
         return post("/api/sales/" + urlEncode(id) + "/void", newJsonObject().put("reason", reason));
     }

@@ -31,7 +31,7 @@ public final class SalesException extends Exception {
         /** No node accepted a connection before the deadline. Arguments: the nodes, the deadline. */
         NO_NODE,
         /**
-         * Nodes responded, but none of them is serving as the coordinator (the cluster's leader). Arguments: how many
+         * Nodes responded, but none of them is serving as the {@linkplain SalesClient coordinator}. Arguments: how many
          * responded, how many were asked.
          */
         NO_COORDINATOR,

@@ -5,8 +5,8 @@ package dev.regente.sales.client.model;
  *
  * @param from the first day, in ISO format
  * @param to the last day, included, in ISO format
- * @param seller the CPF (taxpayer number) of the seller
- * @param voided true for only voided (cancelled) sales, false for only the other sales
+ * @param seller the {@linkplain SalesClient CPF} of the seller
+ * @param voided true for only voided sales, false for only the other sales
  * @param limit the maximum number of sales on the page
  * @param after the cursor at which the page begins: the field {@code next} of the server's response for the previous
  *     page, or null for the first page

@@ -30,7 +30,7 @@ public final class TrustedNodes {
         encryptedOnly = nodes.stream().allMatch(node -> node.scheme().equals("https"));
     }
 
-    /** Returns all nodes, beginning with the last known coordinator (the cluster's leader). */
+    /** Returns all nodes, beginning with the last known {@linkplain SalesClient coordinator}. */
     public synchronized List<NodeAddress> listInPreferredOrder() {
         List<NodeAddress> order = new ArrayList<>(known);
         if (coordinator != null) {

@@ -110,8 +110,7 @@ public abstract class SalesExportWriter implements Closeable {
                     // A number needs no formula escaping, even if it begins with a minus sign.
                     written.add(spreadsheet ? text.replace('.', ',') : text);
                 } else if (i == SELLER) {
-                    // Without punctuation, a spreadsheet would read the CPF (Brazilian taxpayer number) as a number and
-                    // drop a leading zero.
+                    // Without punctuation, a spreadsheet would read the CPF as a number and drop a leading zero.
                     written.add(
                             spreadsheet ? text.replaceFirst("(\\d{3})(\\d{3})(\\d{3})(\\d{2})", "$1.$2.$3-$4") : text);
                 } else {

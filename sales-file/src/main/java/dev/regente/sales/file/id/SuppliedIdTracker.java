@@ -8,9 +8,9 @@ import java.util.List;
 /**
  * Tracks the sale ids that a file supplies in its id column, to detect ids that are not unique.
  *
- * <p>Such an id is often a receipt number. Each till (cash register) has its own sequence of numbers, which may restart
- * every day. Two different sales can then share an id, and the servers would mistake the second sale for a retry of the
- * first.
+ * <p>Such an id is often a receipt number. Each {@linkplain dev.regente.sales.file till} has its own sequence of
+ * numbers, which may restart every day. Two different sales can then share an id, and the servers would mistake the
+ * second sale for a retry of the first.
  */
 public final class SuppliedIdTracker {
     /**

@@ -78,9 +78,9 @@ public final class StoreAndSellerCatalog {
     }
 
     /**
-     * Returns the id of the seller whose id or name is {@code written}. A seller's id is the CPF (Brazilian taxpayer
-     * number). Returns {@code Optional.empty()} if there is no such seller, and an empty string if several sellers have
-     * this name. If the catalog lists no sellers, every text is accepted.
+     * Returns the id of the seller whose id or name is {@code written}. A seller's id is the CPF. Returns
+     * {@code Optional.empty()} if there is no such seller, and an empty string if several sellers have this name. If
+     * the catalog lists no sellers, every text is accepted.
      */
     public Optional<String> findSeller(String written) {
         // A program that treated the CPF as a number may have added thousands separators or a final ".0".

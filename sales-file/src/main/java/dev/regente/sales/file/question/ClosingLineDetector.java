@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Detects closing lines: lines that look like sales but hold the total of a day or shift, such as the end-of-day report
- * of a till (cash register). The amount of an ordinary sale may equal such a total by chance. A line whose amount
- * equals the total is therefore suspected only if one of these conditions also holds:
+ * of a {@linkplain dev.regente.sales.file till}. The amount of an ordinary sale may equal such a total by chance. A
+ * line whose amount equals the total is therefore suspected only if one of these conditions also holds:
  *
  * <ul>
  * <li>One of the line's cells contains a word for a closing.

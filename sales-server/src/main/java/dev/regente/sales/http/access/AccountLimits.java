@@ -12,7 +12,8 @@ import java.util.function.IntPredicate;
 
 /**
  * Limits each client's failed logins, concurrent password checks and new accounts. The limits apply on the node where a
- * request first arrives, because the coordinator (the leader) cannot tell which client sent a forwarded request.
+ * request first arrives, because the {@linkplain dev.regente.sales.log.SalesLog coordinator} cannot tell which client
+ * sent a forwarded request.
  */
 public final class AccountLimits {
     /** The limit on one client's wrong passwords: a burst of 30, then 10 per minute. */

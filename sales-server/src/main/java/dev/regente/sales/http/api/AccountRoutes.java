@@ -28,10 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * HTTP routes for accounts, passwords and sessions. An account is identified by its owner's CPF (Brazilian taxpayer
- * number).
- */
+/** HTTP routes for accounts, passwords and sessions. An account is identified by its owner's {@linkplain Cpf CPF}. */
 public final class AccountRoutes {
     private static final int TOKEN_BYTES = 32;
     /**
@@ -60,7 +57,7 @@ public final class AccountRoutes {
     /**
      * Wraps the login route so that the demo users cannot log in with their publicly documented password if this node
      * is reachable from other machines. The check runs on every node that the request passes through, because the
-     * coordinator (the leader) itself may listen on loopback only.
+     * coordinator itself may listen on loopback only.
      */
     public RouteTable.Route rejectSampleLogins(RouteTable.Route route) {
         return services.accounts().sampleLogins()

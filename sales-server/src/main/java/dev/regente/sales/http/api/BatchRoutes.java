@@ -33,7 +33,7 @@ import java.util.function.BiFunction;
 /**
  * The HTTP routes for batches of sales and for imports. A batch is a list of sales that is recorded completely or not
  * at all, and that is safe to send again. An import is the group of batches that came from one uploaded file. An import
- * can be voided (cancelled) and restored as a whole.
+ * can be voided and restored as a whole.
  */
 public record BatchRoutes(RouteContext services, SalesGateway api) {
     private static final int MAX_FAULTS = 100;

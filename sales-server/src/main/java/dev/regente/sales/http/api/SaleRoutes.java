@@ -19,7 +19,7 @@ import java.time.LocalDate;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Routes that record, show and void (cancel) a sale. */
+/** Routes that record, show and void a sale. */
 public record SaleRoutes(RouteContext services, SalesGateway api, ServerMetrics metrics) {
     private static final int MAX_PAYMENT = 40;
     private static final String[] FIELDS = {

@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 
 /**
  * The id of a server-sent event, which tells how far a client has read the stream of sales. The stream reports when a
- * sale is recorded and when a sale is voided (cancelled), so the id has one number for each kind of event. Both numbers
- * are the same on every node. As text, an id looks like {@code 12-34}.
+ * sale is recorded and when a sale is voided, so the id has one number for each kind of event. Both numbers are the
+ * same on every node. As text, an id looks like {@code 12-34}.
  *
  * <p>The voiding of a sale is always sent after the sale itself. So a client that has received a voiding already knows
  * the sale that it refers to.

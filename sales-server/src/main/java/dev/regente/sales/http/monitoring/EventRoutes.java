@@ -27,9 +27,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Serves {@code GET /api/events}, a stream of server-sent events. All clients receive events about the cluster and the
- * election. A client that is logged in as a manager also receives an event whenever a sale is recorded or voided
- * (cancelled). The id of an event is an {@link EventId}, which is the same on every node. So a client can reconnect to
- * any node with {@code Last-Event-ID}, and receives the sales that it missed.
+ * election. A client that is logged in as a manager also receives an event whenever a sale is recorded or voided. The
+ * id of an event is an {@link EventId}, which is the same on every node. So a client can reconnect to any node with
+ * {@code Last-Event-ID}, and receives the sales that it missed.
  *
  * <p>One thread polls for new events every 100 ms while there are clients, and never blocks on a client. A client that
  * reads too slowly is disconnected and may reconnect.

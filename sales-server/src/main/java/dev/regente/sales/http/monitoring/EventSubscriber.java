@@ -24,7 +24,7 @@ public final class EventSubscriber {
      * The hash of the client's session token if the client is a manager; otherwise empty. Only managers receive sales.
      */
     final Optional<Value.Bytes> managerSession;
-    /** The position of the last recorded sale and the last voided (cancelled) sale that were sent to the client. */
+    /** The position of the last recorded sale and the last voided sale that were sent to the client. */
     volatile EventId position;
     /** The number of the last election event sent; see {@link RecentElectionEvents}. */
     volatile long lastElectionEvent;

@@ -160,9 +160,9 @@ public final class NodeRoutes {
 
     /**
      * {@code GET /health/ready}: responds with 200 if this node is ready, and otherwise with 503 and the reason. A node
-     * is ready if it has started and has not failed, and if it either serves as the coordinator (the leader), or knows
-     * the coordinator and counts towards a majority. An observer need not count towards a majority. Once this node is
-     * ready, a rolling update may safely stop the next node.
+     * is ready if it has started and has not failed, and if it either serves as the {@linkplain SalesLog coordinator},
+     * or knows the coordinator and counts towards a majority. An observer need not count towards a majority. Once this
+     * node is ready, a rolling update may safely stop the next node.
      */
     public void serveReadiness(ClientExchange exchange) {
         ClusterStatus status = log.status();

@@ -3,7 +3,8 @@ package dev.regente.sales.http.node;
 /**
  * The rules for creating accounts and logging in.
  *
- * @param checkDigits whether the CPF (Brazilian tax ID) of a new account must have valid check digits
+ * @param checkDigits whether the {@linkplain dev.regente.sales.domain.Cpf CPF} of a new account must have valid check
+ *     digits
  * @param openRegistration whether sellers may create their own accounts; otherwise only managers create them
  * @param sampleLogins whether the users of the demo data may log in with their published password
  */

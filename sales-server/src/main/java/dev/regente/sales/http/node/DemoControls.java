@@ -100,8 +100,8 @@ public final class DemoControls {
     }
 
     /**
-     * A state machine (kernel) that runs on the event loop and deliberately blocks it, which other kernels must never
-     * do.
+     * A {@linkplain Kernel kernel} that runs on the event loop and deliberately blocks it, which other kernels must
+     * never do.
      */
     private final class PauseKernel implements Kernel<Value> {
         @Override

@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides which node answers an HTTP request. The coordinator (the elected leader) answers the requests that it
+ * Decides which node answers an HTTP request. The {@linkplain SalesLog coordinator} answers the requests that it
  * receives. Other nodes redirect the client to the coordinator or forward the request there. If a read request has the
  * parameter {@code stale=true}, a follower answers it from its own data and says how old that data is.
  */

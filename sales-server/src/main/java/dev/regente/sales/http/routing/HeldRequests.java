@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Lets HTTP requests wait while the coordinator (the leader) changes. A waiting request is said to be held. It
+ * Lets HTTP requests wait while the {@linkplain SalesLog coordinator} changes. A waiting request is said to be held. It
  * continues as soon as a new coordinator is available, which is sooner than the client would retry after an error. Held
  * requests occupy no thread, and both their number and their waiting time are limited. Thread-safe.
  */

@@ -28,8 +28,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Forwards an HTTP request to another node, usually the coordinator (the leader), and relays the response. Web pages
- * need this, because they cannot follow a redirect to another origin.
+ * Forwards an HTTP request to another node, usually the {@linkplain SalesLog coordinator}, and relays the response. Web
+ * pages need this, because they cannot follow a redirect to another origin.
  */
 public final class RequestForwarder {
     /** The header that counts how often a request was forwarded. */

@@ -37,8 +37,8 @@ import java.util.function.Function;
  * scenario runs {@code bully} or {@code ring} with a failure detector, it uses the election library's own
  * implementation, which is not in this catalogue.
  *
- * <p>A kernel is a protocol, written as a deterministic state machine. The claims of an algorithm are the properties
- * that it guarantees, each with the assumptions that the property needs.
+ * <p>The claims of an algorithm are the properties that it guarantees, each with the assumptions that the property
+ * needs.
  */
 public final class AlgorithmCatalog {
     private static final Map<String, Set<Assumption>> CRASH_STOP = createOneLeaderClaim(

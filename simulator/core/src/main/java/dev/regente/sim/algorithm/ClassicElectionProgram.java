@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * A simulated program whose nodes run Bully or Ring at the safety level {@code classic}, where no majority confirms the
- * leader. If the scenario asks for a perfect failure detector, each kernel (a protocol state machine) is wrapped in a
+ * leader. If the scenario asks for a perfect failure detector, each {@linkplain Kernel kernel} is wrapped in a
  * {@link OracleDetectorKernel}.
  */
 public final class ClassicElectionProgram implements Program {

@@ -1,5 +1,6 @@
 package dev.regente.sim.algorithm;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
@@ -21,8 +22,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A simulated ring election that uses the election library's kernels (deterministic state machines) for the safety
- * level {@code classic}, at which no majority confirms the leader.
+ * A simulated ring election that uses the election library's {@linkplain Kernel kernels} for the safety level
+ * {@code classic}, at which no majority confirms the leader.
  *
  * <p>If something can fail in the scenario (it has a failure detector, nodes that are down, or faults), each node
  * acknowledges the messages of its predecessor, and nodes skip a silent successor after the timeout. In a scenario

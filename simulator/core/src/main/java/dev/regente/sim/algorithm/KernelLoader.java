@@ -5,9 +5,8 @@ import dev.regente.sim.algorithm.paper.Setting;
 import java.util.function.Function;
 
 /**
- * Loads kernels (election algorithms written as deterministic state machines) that users wrote, by the name of a Java
- * class or of an external program. The implementation is found with {@link java.util.ServiceLoader}; the browser build
- * has no implementation.
+ * Loads {@linkplain Kernel kernels} that users wrote, by the name of a Java class or of an external program. The
+ * implementation is found with {@link java.util.ServiceLoader}; the browser build has no implementation.
  */
 public interface KernelLoader {
 

@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Wraps a Bully or Ring kernel (a protocol state machine) so that it uses an oracle, which is a simulated failure
- * detector that knows which nodes are down.
+ * Wraps a Bully or Ring {@linkplain Kernel kernel} so that it uses an {@linkplain Detector oracle}.
  *
  * <p>The wrapped kernel has the safety level {@code classic} (no majority confirms the leader). By itself, it assumes
  * that a node has crashed as soon as a timeout expires. This wrapper holds back such a timeout until the oracle

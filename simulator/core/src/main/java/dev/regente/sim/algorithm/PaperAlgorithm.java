@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * An election algorithm from the literature, or a user's own, whose kernels (the state machines that the nodes run) are
- * created from a {@link Setting}.
+ * An election algorithm from the literature, or a user's own, whose {@linkplain Kernel kernels} are created from a
+ * {@link Setting}.
  *
  * @param claims the properties that the algorithm guarantees, each with the assumptions that it needs
  * @param ring whether the nodes form a ring; nodes that are down from the start are then left out of it
@@ -45,8 +45,8 @@ public record PaperAlgorithm(
     }
 
     /**
-     * Returns whether the algorithm can use an oracle, a simulated failure detector that reports crashed nodes through
-     * {@code LinkDown} and {@code LinkUp} events. Only Bully and users' kernels can.
+     * Returns whether the algorithm can use an {@linkplain dev.regente.sim.scenario.Detector oracle}, which reports
+     * crashed nodes through {@code LinkDown} and {@code LinkUp} events. Only Bully and users' kernels can.
      */
     @Override
     public boolean supportsOracleDetector() {

@@ -1,5 +1,6 @@
 package dev.regente.sim.algorithm;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.World;
 import dev.regente.sim.run.SystemRun;
@@ -10,9 +11,9 @@ import java.util.Set;
 
 /**
  * An election algorithm that a scenario selects by its name in {@code cluster.algorithm}. Each node runs the algorithm
- * as a kernel (a deterministic state machine) named {@value #PART}. The kernels report the leader by publishing the
- * notifications in {@link dev.regente.election.protocol.ElectionNotice}: {@code Elected} and {@code Revoked} when the
- * node gains and loses leadership, and {@code LeaderChanged} when the node accepts another leader, itself, or none.
+ * as a {@linkplain Kernel kernel} named {@value #PART}. The kernels report the leader by publishing the notifications
+ * in {@link dev.regente.election.protocol.ElectionNotice}: {@code Elected} and {@code Revoked} when the node gains and
+ * loses leadership, and {@code LeaderChanged} when the node accepts another leader, itself, or none.
  */
 public interface SimulatedAlgorithm {
 

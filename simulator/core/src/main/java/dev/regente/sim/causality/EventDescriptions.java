@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Describes simulation events in English, for the explanation of a violation. Fields of messages and of published
- * notifications (notices) are omitted if they are empty, false or zero.
+ * Describes simulation events in English, for the explanation of a violation. Fields of messages and of
+ * {@linkplain Notice notices} are omitted if they are empty, false or zero.
  */
 final class EventDescriptions {
     private static final Pattern EMPTY_FIELD = Pattern.compile("\\b(?!token=)\\w+=(null|false|0|\\[\\])(, |(?=\\]))");

@@ -5,9 +5,9 @@ package dev.regente.sim.core;
  * LinkDown} and {@code LinkUp}. By default these events report the state of the connections, as with TCP. A connection
  * closes when a process stops, but it can also break while the process runs, or stay open after a crash.
  *
- * <p>Alternatively the events come from an oracle, a detector that knows which processes really run, as papers assume
- * (T. D. Chandra and S. Toueg, "Unreliable failure detectors for reliable distributed systems", Journal of the ACM
- * 43(2), 1996).
+ * <p>Alternatively the events come from an {@linkplain dev.regente.sim.scenario.Detector oracle}, as papers assume (T.
+ * D. Chandra and S. Toueg, "Unreliable failure detectors for reliable distributed systems", Journal of the ACM 43(2),
+ * 1996).
  *
  * @param oracle whether the events come from an oracle instead of the connections
  * @param withinNanos the time within which the oracle reports every crash, regardless of the state of the links

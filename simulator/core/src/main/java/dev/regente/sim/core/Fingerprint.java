@@ -1,8 +1,10 @@
 package dev.regente.sim.core;
 
+import dev.regente.election.kernel.Kernel;
+
 /**
  * The hash of a whole simulated run. It covers the time, node, kind and content of every event in order, and what each
- * event sent and published. At intervals it also takes in the state of all kernels (protocol state machines). Equal
+ * event sent and published. At intervals it also takes in the state of all {@linkplain Kernel kernels}. Equal
  * fingerprints mean equal runs, on every JVM.
  *
  * @param high the upper 64 bits of the hash

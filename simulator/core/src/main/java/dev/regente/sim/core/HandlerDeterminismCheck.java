@@ -16,8 +16,7 @@ import java.util.List;
  * effects and the final states. This finds fields that {@code save()} omits or {@code restore()} ignores, and anything
  * else that makes equal kernels behave differently.
  *
- * <p>A kernel is a protocol, written as a deterministic state machine. The host is the interface through which a kernel
- * sends messages, starts timers and writes to disk; these calls are the kernel's effects.
+ * <p>The effects of a {@linkplain Kernel kernel} are its calls of the {@linkplain Host host}.
  */
 final class HandlerDeterminismCheck {
     private static final int MAX_TEXT = 300;

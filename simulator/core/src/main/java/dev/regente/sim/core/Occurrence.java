@@ -2,6 +2,7 @@ package dev.regente.sim.core;
 
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.Locale;
  * checkers, which verify the properties of the run. The simulation reuses one object for all events, so callers must
  * copy what they want to keep.
  *
- * <p>Most events are handled by a kernel, which is a node's protocol, written as a deterministic state machine.
+ * <p>Most events are handled by a {@linkplain Kernel kernel}.
  */
 public final class Occurrence {
 

@@ -55,7 +55,7 @@ final class ProcessLifecycle {
 
     /**
      * Tells the run's checkers about a process that is already running at time zero, and about the notifications that
-     * the process has published. The process's kernels (its state machines) receive no event.
+     * the process has published. The process's kernels receive no event.
      */
     void reportAlreadyRunning(SimNode node, List<Notice> published) {
         for (int i = 0; i < node.parts.size(); i++) {
@@ -132,8 +132,7 @@ final class ProcessLifecycle {
     }
 
     /**
-     * Notifies all kernels (protocol state machines) of the node {@code observer} that its connection to {@code peer}
-     * has opened or closed.
+     * Notifies all kernels of the node {@code observer} that its connection to {@code peer} has opened or closed.
      *
      * @param up true if the connection has opened
      * @param cause the number of the event that caused the change

@@ -7,8 +7,8 @@ import dev.regente.election.kernel.Notice;
 import java.util.List;
 
 /**
- * The software that simulated nodes run. A process consists of one or more <i>parts</i>, each a named kernel (a
- * deterministic state machine). Methods are called on the simulation's thread. They must not use clocks, randomness or
+ * The software that simulated nodes run. A process consists of one or more <i>parts</i>, each a named
+ * {@linkplain Kernel kernel}. Methods are called on the simulation's thread. They must not use clocks, randomness or
  * hidden state, so that runs can be repeated.
  */
 public interface Program {
@@ -30,10 +30,10 @@ public interface Program {
     List<Part<?>> parts(NodeId node);
 
     /**
-     * Lets the parts of one node talk to each other. When the part named {@code part} publishes a notice (a
-     * notification), this method returns the requests that other parts of the same node must receive as a result. The
-     * requests are delivered later as separate events, in order, as through a queue between two threads. They are lost
-     * if the node crashes before then.
+     * Lets the parts of one node talk to each other. When the part named {@code part} publishes a notice, this method
+     * returns the requests that other parts of the same node must receive as a result. The requests are delivered later
+     * as separate events, in order, as through a queue between two threads. They are lost if the node crashes before
+     * then.
      */
     default List<Routed> route(NodeId node, String part, Notice notice) {
         return List.of();

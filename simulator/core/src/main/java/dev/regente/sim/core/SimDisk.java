@@ -1,5 +1,6 @@
 package dev.regente.sim.core;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Value;
 import java.util.ArrayList;
@@ -14,8 +15,8 @@ import java.util.function.Supplier;
  * and writes that still wait for their fsync. A crash keeps all durable records, and a randomly chosen prefix of the
  * unsynced writes.
  *
- * <p>Each store belongs to one of the node's kernels (protocols written as deterministic state machines). The parameter
- * {@code part} is always the name of that kernel.
+ * <p>Each store belongs to one of the node's {@linkplain Kernel kernels}. The parameter {@code part} is always the name
+ * of that kernel.
  */
 public final class SimDisk {
     private final Map<String, Store> stores = new TreeMap<>();

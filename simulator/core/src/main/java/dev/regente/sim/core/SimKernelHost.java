@@ -19,8 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The simulated {@link Host} of one kernel (a deterministic state machine, also called a part) in one process: it
- * carries out the kernel's sends, timers, writes and random choices. It rejects the same misuse as the production host.
+ * The simulated {@link Host} of one {@linkplain Kernel kernel} in one process: it carries out the kernel's sends,
+ * timers, writes and random choices. It rejects the same misuse as the production host.
  */
 final class SimKernelHost<M> implements Host<M> {
     private static final long MAX_DELAY = Long.MAX_VALUE / 4;

@@ -9,9 +9,9 @@ import java.util.function.LongConsumer;
  * The simulated network. It decides what happens to each message, and tracks cut links and open connections. A
  * <i>hint</i> is the delayed notification that tells a node that a connection has opened or closed.
  *
- * <p>Normally a node learns that a peer has stopped when their connection closes. A scenario can use an <i>oracle</i>
- * instead: a simulated failure detector that knows which nodes are down, and sends the hints. Until a configured time,
- * the oracle may also suspect running nodes by mistake.
+ * <p>Normally a node learns that a peer has stopped when their connection closes. A scenario can use an oracle instead,
+ * whose {@link FailureDetector} sends the hints. Until a configured time, the oracle may also suspect running nodes by
+ * mistake.
  *
  * <p>An <i>incarnation</i> number counts the starts of a node, and so identifies one of its processes.
  */

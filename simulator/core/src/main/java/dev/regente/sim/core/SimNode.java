@@ -2,6 +2,7 @@ package dev.regente.sim.core;
 
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import java.util.ArrayList;
@@ -11,8 +12,7 @@ import java.util.function.LongConsumer;
 /**
  * A simulated machine: its clock, its disk, and the process that runs on it, if any.
  *
- * <p>The process consists of one or more kernels (protocols written as deterministic state machines), which are also
- * called its parts.
+ * <p>The process consists of one or more {@linkplain Kernel kernels}, which are also called its parts.
  */
 final class SimNode {
     private static final long MIN_ASK_NANOS = 1_000;
@@ -50,7 +50,7 @@ final class SimNode {
     private int copies;
     private boolean hasNewWrites;
     /**
-     * Whether the node's state has changed since it was last added to the run's fingerprint (a hash of the whole run).
+     * Whether the node's state has changed since it was last added to the run's {@linkplain Fingerprint fingerprint}.
      */
     boolean needsHash;
 

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
  * <p>To use it, configure it, add checkers (which verify properties after each event), schedule faults and requests,
  * and then call {@link #run}.
  *
- * <p>Each node runs one or more named kernels (deterministic state machines), which are also called parts. An exception
- * in a kernel is reported as a violation and stops that node. The methods of this class throw only because of a bug in
- * a checker or in the caller.
+ * <p>Each node runs one or more named {@linkplain Kernel kernels}, which are also called parts. An exception in a
+ * kernel is reported as a violation and stops that node. The methods of this class throw only because of a bug in a
+ * checker or in the caller.
  */
 public final class Simulation implements World {
     final SimulationEngine engine;
@@ -92,8 +92,8 @@ public final class Simulation implements World {
     }
 
     /**
-     * Selects which aspects of each event go into the run's fingerprint, which is a hash of the whole run. For example,
-     * a fingerprint of only the messages can show that a change to the program has left its messages unchanged.
+     * Selects which aspects of each event go into the run's {@link Fingerprint}. For example, a fingerprint of only the
+     * messages can show that a change to the program has left its messages unchanged.
      *
      * @param letters one letter for each aspect to include: {@code t} for the time, {@code n} for the node, {@code k}
      *     for the kind of event, {@code m} for the message, timer or request, {@code d} for the effects, and {@code s}

@@ -1,6 +1,7 @@
 package dev.regente.sim.core;
 
 import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
@@ -13,13 +14,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The event loop of a {@link Simulation}. Start reading at {@link #handleNextEvent}: it takes the next item from the queue, checks
- * that it is still valid, lets a kernel (a node's deterministic state machine) handle the event, and calls the
- * checkers, which verify properties of the run.
+ * The event loop of a {@link Simulation}. Start reading at {@link #handleNextEvent}: it takes the next item from the
+ * queue, checks that it is still valid, lets a {@linkplain Kernel kernel} handle the event, and calls the checkers,
+ * which verify properties of the run.
  *
- * <p>The queue holds {@link QueuedEvent} items. {@link ProcessLifecycle} starts and stops processes, {@link SimNetwork} transports
- * messages, and {@link StateHasher} adds the kernels' states to the run's fingerprint, a hash of everything that
- * happened.
+ * <p>The queue holds {@link QueuedEvent} items. {@link ProcessLifecycle} starts and stops processes, {@link SimNetwork}
+ * transports messages, and {@link StateHasher} adds the kernels' states to the run's {@link Fingerprint}.
  */
 final class SimulationEngine {
     /**

@@ -1,5 +1,6 @@
 package dev.regente.sim.core;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.protocol.Deadlines;
@@ -10,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Adds the states of the kernels (the nodes' state machines) to the run's fingerprint, a hash of the whole run. To save
- * time it does so only at intervals, and only for nodes that have handled events since their state was last hashed.
+ * Adds the states of the {@linkplain Kernel kernels} to the run's {@link Fingerprint}. To save time it does so only at
+ * intervals, and only for nodes that have handled events since their state was last hashed.
  */
 final class StateHasher {
     private static final int DEFAULT_INTERVAL = 1024;

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 
 /**
  * Brings a simulation into a steady state before time zero, for example with an elected leader. During this phase the
- * network has no faults, and nothing is checked or counted. The last notices (notifications such as "elected") that
- * each process published are repeated at time zero, so that checkers know the initial state.
+ * network has no faults, and nothing is checked or counted. The last {@linkplain Notice notices} that each process
+ * published are repeated at time zero, so that checkers know the initial state.
  */
 final class SteadyStateSetup implements Checker {
     private static final long MILLI = 1_000_000;

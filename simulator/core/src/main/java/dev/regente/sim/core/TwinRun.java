@@ -67,8 +67,8 @@ public final class TwinRun {
     }
 
     /**
-     * Formats the simulation's last event as a line of the trace. If a kernel (a node's state machine) handled the
-     * event and its node is still up, the kernel's state after the event is appended.
+     * Formats the simulation's last event as a line of the trace. If a kernel handled the event and its node is still
+     * up, the kernel's state after the event is appended.
      */
     public static String last(Simulation simulation) {
         Occurrence last = simulation.last();

@@ -8,8 +8,7 @@ import java.util.List;
  * A view of the whole state of a simulated run. It shows all nodes at once, which no simulated node can see. It is used
  * by checkers, which verify the properties of the run, and by workloads, which simulate the application.
  *
- * <p>Each node runs one or more kernels (protocols written as deterministic state machines). The parameter {@code part}
- * is the name of such a kernel.
+ * <p>Each node runs one or more {@linkplain Kernel kernels}. The parameter {@code part} is the name of such a kernel.
  */
 public interface World {
 

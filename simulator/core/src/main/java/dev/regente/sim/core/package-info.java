@@ -5,10 +5,9 @@
  * <p>Terms used in this package:
  *
  * <ul>
- *   <li>A <i>kernel</i> is a deterministic state machine that handles events and acts only through its host.
+ *   <li>{@linkplain dev.regente.election.kernel.Kernel Kernel}, {@linkplain dev.regente.election.kernel.Ask ask} and
+ *       {@linkplain dev.regente.election.kernel.Notice notice} mean the same as in the library.
  *   <li>A <i>part</i> is a named kernel on a node; a process may have several.
- *   <li>An <i>ask</i> is a request from the application to a kernel, and a <i>notice</i> is a notification that a
- *       kernel publishes to the application.
  *   <li>An <i>incarnation</i> is one process of a node, from its start to its crash.
  * </ul>
  *

@@ -1,5 +1,6 @@
 package dev.regente.sim.election;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Notice;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.algorithm.paper.Measured;
@@ -21,8 +22,8 @@ import java.util.function.BiConsumer;
 
 /**
  * Sets up and measures one simulated run of an election algorithm from the literature, or of an algorithm that a user
- * has written as a kernel (a deterministic state machine). The election library's own protocol is run by {@link
- * ElectionLibrarySystemRun} instead.
+ * has written as a {@linkplain Kernel kernel}. The election library's own protocol is run by
+ * {@link ElectionLibrarySystemRun} instead.
  *
  * <p>During the run, this class records the purpose of each message type, and the measurements that the kernels
  * publish.

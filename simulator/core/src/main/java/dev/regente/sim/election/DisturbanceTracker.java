@@ -16,8 +16,6 @@ import java.util.TreeSet;
  * lead. The election guarantees a leader only once disturbances have ended and some node is able to lead (guarantee L1
  * in {@code docs/concepts/guarantees.md}). The checkers of such guarantees query this tracker, so it must observe each
  * event before they do.
- *
- * <p>A kernel is a protocol, written as a deterministic state machine.
  */
 final class DisturbanceTracker implements Checker {
     private final Set<NodeId> slow = new TreeSet<>();

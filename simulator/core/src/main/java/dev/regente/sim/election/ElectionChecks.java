@@ -39,8 +39,6 @@ import java.util.TreeSet;
  *   <li>{@code warned-before-loss} (R7): a leader that steps down because it lost its majority has first reported that
  *       its leadership is at risk.
  * </ul>
- *
- * <p>A kernel is a protocol, written as a deterministic state machine.
  */
 public final class ElectionChecks implements Checker {
     private final boolean leased;

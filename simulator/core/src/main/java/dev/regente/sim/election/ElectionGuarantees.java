@@ -16,10 +16,10 @@ public final class ElectionGuarantees {
     private ElectionGuarantees() {}
 
     /**
-     * Returns a copy of the given guarantees for a run that uses an oracle, which is a simulated failure detector that
-     * knows which nodes are down. In the copy, {@code one-leader-at-a-time} needs an accurate oracle, but no longer
-     * needs assumptions about timing. This applies only to the level {@code classic}, at which no majority confirms the
-     * leader.
+     * Returns a copy of the given guarantees for a run that uses an
+     * {@linkplain dev.regente.sim.scenario.Detector oracle}. In the copy, {@code one-leader-at-a-time} needs an
+     * accurate oracle, but no longer needs assumptions about timing. This applies only to the level {@code classic}, at
+     * which no majority confirms the leader.
      */
     static Map<String, Set<Assumption>> adaptToOracle(Map<String, Set<Assumption>> claims) {
         Map<String, Set<Assumption>> known = new TreeMap<>(claims);
@@ -35,9 +35,9 @@ public final class ElectionGuarantees {
     }
 
     /**
-     * Returns a copy of the given guarantees for an election in which a lease store (a database or Kubernetes) confirms
-     * the leader instead of voters. In the copy, the guarantees also assume that no disk is lost, because only the
-     * store remembers the terms. Properties about voters are left out.
+     * Returns a copy of the given guarantees for an election in which a lease store confirms the leader instead of
+     * voters. In the copy, the guarantees also assume that no disk is lost, because only the store remembers the terms.
+     * Properties about voters are left out.
      */
     static Map<String, Set<Assumption>> adaptToLeaseStore(Map<String, Set<Assumption>> claims) {
         Map<String, Set<Assumption>> known = new TreeMap<>();

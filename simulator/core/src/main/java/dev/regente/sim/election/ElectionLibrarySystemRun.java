@@ -4,6 +4,7 @@ import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.kernel.LeaseRule;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
@@ -36,8 +37,8 @@ import java.util.TreeSet;
  * checkers that verify the run, and the workload. With the workload {@code app: commands}, random nodes are asked at
  * the workload's rate to transfer leadership, to step down for a while, or to raise their minimum term.
  *
- * <p>In this class "register" means a lease store: a database that confirms the leader instead of voters. The workload
- * named {@code register} has nothing to do with a lease store.
+ * <p>In this class "register" means a {@linkplain LeaseStore lease store}. The workload named {@code register} has
+ * nothing to do with a lease store.
  */
 final class ElectionLibrarySystemRun implements SystemRun {
     private static final long MILLI = 1_000_000;
@@ -114,8 +115,8 @@ final class ElectionLibrarySystemRun implements SystemRun {
     }
 
     /**
-     * Creates a node's kernel (its protocol state machine) for the safety level {@code classic}, at which no majority
-     * confirms the leader.
+     * Creates a node's {@linkplain Kernel kernel} for the safety level {@code classic}, at which no majority confirms
+     * the leader.
      *
      * @param first whether the node starts for the first time. Only then is the kernel told the scenario's initial
      *     leader, and which nodes begin with an election

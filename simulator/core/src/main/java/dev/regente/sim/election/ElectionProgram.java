@@ -2,6 +2,7 @@ package dev.regente.sim.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
@@ -14,7 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A simulated program in which each node runs the election library's kernel (its protocol state machine).
+ * A simulated program in which each node runs the election library's {@linkplain Kernel kernel}.
  *
  * @param settings the settings of each node
  * @param removed the protocol rules that all nodes disable, to demonstrate why the rules are needed; empty for the real

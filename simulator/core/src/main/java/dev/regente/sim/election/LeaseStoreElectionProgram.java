@@ -1,5 +1,6 @@
 package dev.regente.sim.election;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.lease.kernel.LeaseRule;
@@ -12,7 +13,7 @@ import java.util.function.Function;
 
 /**
  * A simulated program in which one node plays the lease store, and all other nodes are candidates that compete for its
- * lease. Each node runs one kernel, which is a protocol written as a deterministic state machine.
+ * lease. Each node runs one {@linkplain Kernel kernel}.
  *
  * @param settings the settings of each candidate
  * @param register the node that simulates the lease store

@@ -23,8 +23,8 @@ import java.util.function.BiPredicate;
 /**
  * A simulated human operator who changes the cluster's voters when a scenario asks for it with a {@link Fault.Members}.
  * Like the library's command for changing members, the operator repeatedly asks the current leader to take the next
- * step of the change. A new node first joins as an observer (a member without a vote). Voters are added or removed one
- * at a time. If the leader itself must be removed, it first transfers leadership.
+ * step of the change. A new node first joins as an {@linkplain dev.regente.election.Role observer}. Voters are added or
+ * removed one at a time. If the leader itself must be removed, it first transfers leadership.
  */
 public final class MembershipOperator {
     private static final long PAUSE_NANOS = 5_000_000;

@@ -53,7 +53,7 @@ public enum NominationAlgorithm {
     }
 
     /**
-     * Creates the kernel (the protocol's state machine) that one node runs at the safety level {@code classic}.
+     * Creates the {@linkplain Kernel kernel} that one node runs at the safety level {@code classic}.
      *
      * @param initial the node that is the leader when the run starts, or null if there is none
      * @param starters which nodes hold an election when their process starts

@@ -286,8 +286,7 @@ public final class InteractiveRun {
     /**
      * Returns the result of the run, which the first call computes by running the scenario again. Returns null if the
      * run has not ended, or was cut off by the event limit. If the cluster is large and the trace omits the nodes'
-     * states, the result has no fingerprint (the hash of the run); call {@link #finishAndRecord} to compute the
-     * fingerprint.
+     * states, the result has no fingerprint; call {@link #finishAndRecord} to compute the fingerprint.
      */
     public ScenarioRun.Outcome getOrComputeOutcome() {
         if (firstViolation() == null && (!isOver() || simulation().events() >= maxEvents)) {

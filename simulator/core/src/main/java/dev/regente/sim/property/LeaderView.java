@@ -1,5 +1,6 @@
 package dev.regente.sim.property;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionNotice;
@@ -17,8 +18,8 @@ import java.util.TreeSet;
 
 /**
  * Tracks which nodes consider themselves leader, and which leader each node follows. It uses only the notifications,
- * such as {@code Elected}, that each node's election kernel (its protocol state machine) publishes, so it works with
- * every algorithm. It must observe each event before all other checkers.
+ * such as {@code Elected}, that each node's election {@linkplain Kernel kernel} publishes, so it works with every
+ * algorithm. It must observe each event before all other checkers.
  */
 public final class LeaderView implements Checker {
     /** The name of the kernel that runs the election on each node. */

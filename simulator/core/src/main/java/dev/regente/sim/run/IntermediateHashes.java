@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * Hashes that were taken at intervals while a simulated run was recorded. If a replay of the run behaves differently,
- * they show at which event and in which aspect it diverges. A fingerprint is a hash of all events of a run so far.
+ * they show at which event and in which aspect it diverges.
  *
  * @param apart a separate fingerprint for each aspect of the run's events (their times, their nodes and so on), in the
  *     order of {@link Fingerprint#INGREDIENTS}; empty if not recorded

@@ -30,8 +30,8 @@ import java.util.function.Supplier;
  * Runs a scenario in the simulator and returns the outcome. One instance can run the scenario any number of times; each
  * run starts from the beginning.
  *
- * <p>Choices are the random decisions of a run, which are recorded so that it can be replayed. A fingerprint is a hash
- * of all events of a run. The system is the simulated software ({@link SystemUnderTest}).
+ * <p>Choices are the random decisions of a run, which are recorded so that it can be replayed. The system is the
+ * simulated software ({@link SystemUnderTest}).
  */
 public final class ScenarioRun {
     private static final String REGISTER = "register";

@@ -19,8 +19,6 @@ import java.util.function.Supplier;
 /**
  * Runs a scenario one event at a time for the step-through debugger, and keeps each node's state before and after its
  * last event. Not thread-safe.
- *
- * <p>A kernel is a protocol, written as a deterministic state machine.
  */
 public final class ScenarioStepper {
     private final Simulation simulation;

@@ -138,8 +138,8 @@ public interface SystemRun {
     }
 
     /**
-     * Returns whether a scenario may use {@code cluster.detector} to give the nodes an oracle: a simulated failure
-     * detector that knows which nodes are down.
+     * Returns whether a scenario may use {@code cluster.detector} to give the nodes an
+     * {@linkplain dev.regente.sim.scenario.Detector oracle}.
      */
     default boolean takesDetector() {
         return false;

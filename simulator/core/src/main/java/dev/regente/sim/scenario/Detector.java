@@ -6,6 +6,9 @@ import dev.regente.sim.core.FailureDetector;
  * The kind of failure detector that a scenario selects in {@code cluster.detector}, in the classification of Chandra
  * and Toueg.
  *
+ * <p>An <em>oracle</em> is a detector that knows which nodes are down: the simulator tells the nodes about crashes, so
+ * they need not infer them from timeouts and closed connections.
+ *
  * @param accurateFromNanos the time after which an {@code EVENTUALLY_PERFECT} detector never suspects a running
  *     process; 0 for the other kinds
  */
@@ -33,10 +36,7 @@ public record Detector(Kind kind, long accurateFromNanos) {
         return new Detector(Kind.EVENTUALLY_PERFECT, fromNanos);
     }
 
-    /**
-     * Returns whether this detector is an oracle: the simulator tells the nodes about crashes, so they need not infer
-     * them from timeouts and closed connections.
-     */
+    /** Returns whether this detector is an oracle. */
     public boolean oracle() {
         return kind != Kind.TIMEOUT;
     }

@@ -209,8 +209,7 @@ public sealed interface Fault {
 
     /**
      * An operator changes the voters of the running cluster to {@code voters}, one node at a time. At time 0 this fault
-     * sets the initially configured voters instead; the other nodes are observers (members without a vote) until they
-     * become voters.
+     * sets the initially configured voters instead; the other nodes are observers until they become voters.
      */
     record Members(long atNanos, List<NodeId> voters) implements Fault {
         /** Rejects an empty list of voters. */

@@ -97,10 +97,7 @@ public final class TraceEventWriter {
         return sent;
     }
 
-    /**
-     * Adds to {@code event} the notices (notifications for the application) and the explanations of decisions that the
-     * node published.
-     */
+    /** Adds to {@code event} the notices and the explanations of decisions that the node published. */
     public void addNoticesAndExplanations(JsonLine event, List<Notice> notices, List<Explanation> explanations) {
         notices.forEach(notice -> event.add("notices", notice.toString()));
         explanations.forEach(why -> TraceEventFields.addExplanation(event, why));
@@ -140,8 +137,8 @@ public final class TraceEventWriter {
     }
 
     /**
-     * Adds the resulting state of a kernel (a node's state machine) to {@code event}: the whole state if the process
-     * has just started, and otherwise only the changes.
+     * Adds the resulting state of a kernel to {@code event}: the whole state if the process has just started, and
+     * otherwise only the changes.
      */
     public void addState(JsonLine event, NodeId node, String part, boolean began, Value after) {
         Value before = states.put(node + "/" + part, after);

@@ -21,8 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the files of a lab (a programming assignment), either from a directory or from the resources bundled with this
- * program. In the methods, {@code kernel} is the simple name of the class that students write.
+ * Reads the files of a {@linkplain Lab lab}, either from a directory or from the resources bundled with this program.
+ * In the methods, {@code kernel} is the simple name of the class that students write.
  *
  * @param name the name of the lab
  * @param directory the directory that contains the lab, or null for a bundled lab

@@ -1,5 +1,6 @@
 package dev.regente.labs.grading;
 
+import dev.regente.labs.definition.Lab;
 import dev.regente.labs.judge.LabTestRunner;
 import dev.regente.labs.submission.Submission;
 import dev.regente.labs.text.LocalizedTexts;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The result of grading one student's submission for a lab (a programming assignment).
+ * The result of grading one student's submission for a {@linkplain Lab lab}.
  *
  * @param verdicts the result of each test that finished; empty if no test could run
  * @param problem the reason why some tests could not run, such as compiler errors, or null if all tests ran

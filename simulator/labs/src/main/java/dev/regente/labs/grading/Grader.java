@@ -37,7 +37,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Grades students' submissions for a lab (a programming assignment) by compiling them and running the lab's tests. Each
+ * Grades students' submissions for a {@linkplain Lab lab} by compiling them and running the lab's tests. Each
  * submission runs in its own process. This class is thread-safe.
  */
 public final class Grader implements AutoCloseable {

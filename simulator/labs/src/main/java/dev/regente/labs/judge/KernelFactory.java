@@ -7,8 +7,8 @@ import dev.regente.sim.algorithm.paper.Setting;
 import java.util.List;
 
 /**
- * Creates instances of a student's kernel, the state machine that implements a lab's algorithm. A new instance is
- * created each time a node starts, either in this JVM or in a separate process.
+ * Creates instances of a student's {@linkplain Kernel kernel}. A new instance is created each time a node starts,
+ * either in this JVM or in a separate process.
  */
 @FunctionalInterface
 public interface KernelFactory {

@@ -1,5 +1,6 @@
 package dev.regente.labs.judge;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.labs.check.FollowedLeaderCheck;
 import dev.regente.labs.check.SimulatedSalesClients;
@@ -36,8 +37,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Runs the tests of a lab on a student's kernel (the state machine that implements an algorithm). Results do not depend
- * on the machine's speed, because all limits are in virtual time or in numbers of events.
+ * Runs the tests of a lab on a student's {@linkplain Kernel kernel}. Results do not depend on the machine's speed,
+ * because all limits are in virtual time or in numbers of events.
  */
 public record LabTestRunner(Lab lab, KernelFactory kernels) {
     private static final int HIGHEST_ID = 99;

@@ -38,8 +38,8 @@ import java.util.stream.IntStream;
  * of states. The search starts after the first node has been elected. Links are FIFO, so that the search order does not
  * depend on message hashes, which differ between languages and processes. An instance can be run only once.
  *
- * <p>Each node runs a kernel: the student's algorithm, written as a deterministic state machine. A node records a sale
- * (a log entry) by reporting it as committed.
+ * <p>Each node runs the student's {@linkplain Kernel kernel}. A node records a sale (a log entry) by reporting it as
+ * committed.
  */
 final class ReplicatedLogExplorer {
     private static final int MAX_ELECTION_STEPS = 200;

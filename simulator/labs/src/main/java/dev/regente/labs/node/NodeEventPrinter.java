@@ -37,7 +37,7 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
         this.texts = texts;
     }
 
-    /** Prints a notice: an event that the algorithm has published, such as a change of leader. */
+    /** Prints a notice, such as a change of leader. */
     @Override
     public void onNotice(Notice notice, long nanos) {
         if (notice instanceof ElectionNotice.Elected elected) {

@@ -18,10 +18,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Adapts a student's kernel (the state machine that implements a lab's algorithm) to a real node that communicates over
- * TCP. Most labs assume, as in the simulator, that the network is up from the start and loses no messages, so the
- * student's kernel is started only after the running peers have connected. The student's kernel may persist records in
- * several named stores; this class writes them all to one journal.
+ * Adapts a student's {@linkplain Kernel kernel} to a real node that communicates over TCP. Most labs assume, as in the
+ * simulator, that the network is up from the start and loses no messages, so the student's kernel is started only after
+ * the running peers have connected. The student's kernel may persist records in several named stores; this class writes
+ * them all to one journal.
  */
 public final class RealNodeKernelAdapter implements Kernel<Object> {
     /**

@@ -24,9 +24,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The main class of the child JVM that runs a student's kernels and reports their effects (sent messages, timers,
- * writes and notices) to the grader. A kernel is the student's algorithm, written as a deterministic state machine. A
- * notice is an event that a kernel publishes on its own node, such as "elected".
+ * The main class of the child JVM that runs a student's {@linkplain Kernel kernels} and reports their effects (sent
+ * messages, timers, writes and notices) to the grader.
  *
  * <p>For most tests, this JVM simulates the whole run and streams the effects, which the grader replays and checks.
  * That saves a round trip per event. For a test that is hidden from the students, or one that searches all orders of

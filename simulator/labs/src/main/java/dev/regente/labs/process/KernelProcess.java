@@ -23,12 +23,9 @@ import java.util.function.Supplier;
 
 /**
  * The grader's side of the child JVM ({@link ChildJvm}) that runs a student's Java class. It starts that JVM for the
- * first run, and again whenever the JVM has exited. The kernels that this class creates are proxies: each reads the
- * effects (sent messages, timers, writes and notices) that the student's kernel has reported, and applies them to the
- * grader's simulation. {@link KernelMain} is the child's side, and describes the protocol.
- *
- * <p>A kernel is the student's algorithm, written as a deterministic state machine. A notice is an event that a kernel
- * publishes on its own node, such as "elected".
+ * first run, and again whenever the JVM has exited. The {@linkplain Kernel kernels} that this class creates are
+ * proxies: each reads the effects that the student's kernel has reported, and applies them to the grader's simulation.
+ * {@link KernelMain} is the child's side, and describes the protocol.
  */
 public final class KernelProcess implements KernelFactory, AutoCloseable {
     /**

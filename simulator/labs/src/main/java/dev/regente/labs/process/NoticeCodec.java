@@ -8,8 +8,8 @@ import dev.regente.sim.algorithm.paper.Sale;
 import java.util.Objects;
 
 /**
- * Encodes and decodes the notices that the JVM running a student's algorithm sends to the grader. A notice is an event
- * that the algorithm publishes, such as "elected". Only the kinds of notice that lab tests evaluate are sent.
+ * Encodes and decodes the {@linkplain Notice notices} that the JVM running a student's algorithm sends to the grader.
+ * Only the kinds of notice that lab tests evaluate are sent.
  */
 final class NoticeCodec {
     private NoticeCodec() {}

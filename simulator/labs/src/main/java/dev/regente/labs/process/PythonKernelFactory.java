@@ -26,9 +26,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Creates the kernels of a student's Python solution. A kernel is the student's algorithm, written as a deterministic
- * state machine. The kernels run in a separate Python process that has only the standard library. The simulation stays
- * in this JVM, so the process sees the events of a test but not its scenario.
+ * Creates the {@linkplain Kernel kernels} of a student's Python solution. The kernels run in a separate Python process
+ * that has only the standard library. The simulation stays in this JVM, so the process sees the events of a test but
+ * not its scenario.
  */
 public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
     private final KernelLaunchSpec launch;

@@ -9,9 +9,8 @@ import dev.regente.sim.algorithm.paper.CountedMessage;
 import java.util.Objects;
 
 /**
- * The {@link Host} that a student's kernel uses while it runs in a child JVM of the grader. A kernel is the student's
- * algorithm, written as a deterministic state machine, and the host is the interface through which it sends messages,
- * starts timers and stores data. This host reports each such call to the grader.
+ * The {@link Host} that a student's kernel uses while it runs in a child JVM of the grader. It reports each call to the
+ * grader.
  *
  * <p>Either of the two JVMs may run the simulation. If the child JVM does, this host also forwards each call to {@code
  * localHost}, which provides the return value. Otherwise the grader sends the return value.

@@ -117,8 +117,8 @@ public record CompiledSubmission(String className, Map<String, byte[]> classes, 
     }
 
     /**
-     * Loads the student's classes, and returns a factory that creates the student's kernels (instances of the
-     * algorithm) in this JVM.
+     * Loads the student's classes, and returns a factory that creates the student's {@linkplain Kernel kernels} in this
+     * JVM.
      */
     public KernelFactory createLocalFactory() {
         return createLocalFactory(loadClasses());

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Wraps a student's kernel (the state machine that implements a lab's algorithm) to capture what it prints, and to
- * rethrow its exceptions as {@link StudentException}.
+ * Wraps a student's {@linkplain Kernel kernel} to capture what it prints, and to rethrow its exceptions as
+ * {@link StudentException}.
  *
  * @param interner makes equal node ids and strings in the kernel's input the same object, in case the student compares
  *     them with {@code ==}

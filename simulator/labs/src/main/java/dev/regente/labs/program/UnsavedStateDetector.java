@@ -16,8 +16,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
 /**
  * Wraps a kernel factory to detect fields that the student's kernel loses in {@code save()} and {@code restore()}. It
  * only produces a warning, and never fails a test.
- *
- * <p>A kernel is the student's algorithm, written as a deterministic state machine.
  */
 public final class UnsavedStateDetector implements KernelFactory {
     /**

@@ -1,5 +1,6 @@
 package dev.regente.labs.project;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.labs.definition.Lab;
 import dev.regente.labs.definition.LabFiles;
 import dev.regente.labs.judge.KernelFactory;
@@ -17,8 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A student's Java or Python project, as created by {@code lab new}, with its kernel loaded and ready to run. The
- * kernel is the class with the student's algorithm, and the lab is the assignment.
+ * A student's Java or Python project, as created by {@code lab new}, with its {@linkplain Kernel kernel} loaded and
+ * ready to run.
  *
  * @param codec the codec that encodes the kernel's messages for a real network
  * @param warnings remarks for the student that do not affect the points

@@ -62,7 +62,7 @@ public final class BrowserEngine {
                     + ".replace(/^-|-$/g, '') || 'run') + '.run';")
     private static native String toFileName(String name);
 
-    /** Runs the scenario to its end and returns the fingerprint (a hash of all events) as JSON. */
+    /** Runs the scenario to its end and returns the fingerprint as JSON. */
     private static String computeFingerprint(String yaml) {
         return new JsonLine()
                 .with(

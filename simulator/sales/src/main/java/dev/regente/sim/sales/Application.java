@@ -16,8 +16,6 @@ import java.util.Optional;
 /**
  * The simulated application on top of a replica of the sales log. It applies each committed entry once, in order, and
  * persists its state after each one.
- *
- * <p>An {@link Ask} is a local request to the application, and a {@link Notice} is a local event from it.
  */
 abstract class Application implements Kernel<Void> {
     static final String PART = "app";

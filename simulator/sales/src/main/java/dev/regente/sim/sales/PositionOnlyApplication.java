@@ -22,9 +22,9 @@ final class PositionOnlyApplication extends Application {
     record TakeOver(Position position) implements Ask {}
 
     /**
-     * Converts a notice (a local event) of the replica to a request for the application, or a notice of the application
-     * to a request for the replica. If the replica needs a snapshot from another node, the current state of that node's
-     * application serves as the snapshot.
+     * Converts a {@linkplain Notice notice} of the replica to a request for the application, or a notice of the
+     * application to a request for the replica. If the replica needs a snapshot from another node, the current state of
+     * that node's application serves as the snapshot.
      *
      * @param replica the name under which the simulator knows the node's replica
      */

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A weighted random mix of requests and faults for the replicas of the sales log, which {@link WorstCaseElectionSimulation}
- * executes. That simulation has no real election. Instead, the workload makes a node the leader (coordinator) by
- * granting it a token, which is the number of the leader's term.
+ * A weighted random mix of requests and faults for the replicas of the sales log, which
+ * {@link WorstCaseElectionSimulation} executes. That simulation has no real election. Instead, the workload makes a
+ * node the coordinator by granting it a token, which is the number of the leader's term.
  *
  * @param weights the relative frequency of each action; actions without a weight never happen
  * @param maxIntervalMicros the longest time between two actions

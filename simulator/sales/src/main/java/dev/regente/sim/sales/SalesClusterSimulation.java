@@ -68,8 +68,8 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
     abstract Application createApplication();
 
     /**
-     * Converts a notice (a local event) that the replica or the application has published to requests for the other of
-     * these two components.
+     * Converts a {@linkplain Notice notice} that the replica or the application has published to requests for the other
+     * of these two components.
      */
     abstract List<Routed> routeApplicationNotice(Notice notice);
 

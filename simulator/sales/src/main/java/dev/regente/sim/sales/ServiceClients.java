@@ -28,10 +28,10 @@ import java.util.function.Predicate;
 
 /**
  * Simulates clients of the sales service, and checks at the end of the run that the history of their requests and
- * answers is linearizable. The clients record, void (cancel) and read a few shared sales, so that their requests
- * conflict. They also read the total of all sales. Each client has one request in flight. Messages are delayed, and
- * responses may be lost; a client that does not know an outcome usually retries with the same sale id. After the faults
- * have ended, an extra client, the auditor, reads every sale again.
+ * answers is linearizable. The clients record, void and read a few shared sales, so that their requests conflict. They
+ * also read the total of all sales. Each client has one request in flight. Messages are delayed, and responses may be
+ * lost; a client that does not know an outcome usually retries with the same sale id. After the faults have ended, an
+ * extra client, the auditor, reads every sale again.
  */
 final class ServiceClients implements Checker {
     private static final long MICRO = 1_000;

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 
 /**
  * The sales data of one simulated node. Commands are applied by the production state machine, {@link SalesMachine}. The
- * simulation uses one seller, one store, and one manager who voids (cancels) sales.
+ * simulation uses one seller, one store, and one manager who voids sales.
  */
 class SimulatedSales {
     private static final Cpf SELLER = new Cpf("12345678901");

@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim artifact}: packages a sweep (many runs of one scenario, with different settings and seeds) so that others
- * can reproduce it, or compares a repeated sweep with such a package.
+ * {@code sim artifact}: packages a {@linkplain dev.regente.sim.sweep sweep} so that others can reproduce it, or
+ * compares a repeated sweep with such a package.
  */
 @Command(
         name = "artifact",

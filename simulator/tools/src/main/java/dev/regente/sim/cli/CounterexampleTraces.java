@@ -14,7 +14,7 @@ final class CounterexampleTraces {
 
     /**
      * Returns the model that the model checker explores for {@code target}, after checking that the model executes
-     * kernels (the nodes' state machines). Only such a model produces the events of a trace.
+     * kernels. Only such a model produces the events of a trace.
      *
      * @throws IllegalArgumentException if the target has a hand-written model that executes no kernels
      */

@@ -1,5 +1,6 @@
 package dev.regente.sim.cli;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.jvm.KernelStackFrames;
 import java.io.PrintWriter;
 import java.util.Arrays;
@@ -7,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A shutdown hook that prints a message if the JVM exits while a command is running. Without it, a kernel (a simulated
- * node's state machine) that calls {@code System.exit(0)} would look like a passing run: no output, and exit status 0.
- * If the user interrupts an endless run, the message names the source line that the kernel was executing.
+ * A shutdown hook that prints a message if the JVM exits while a command is running. Without it, a
+ * {@linkplain Kernel kernel} that calls {@code System.exit(0)} would look like a passing run: no output, and exit
+ * status 0. If the user interrupts an endless run, the message names the source line that the kernel was executing.
  */
 final class EarlyExitHook {
     private final PrintWriter err;
@@ -43,7 +44,7 @@ final class EarlyExitHook {
                     + ", so the simulation has no result; a kernel must not end the program");
             err.flush();
             // The caller of System.exit has already set the exit status, and only halt can override it. Halting may
-            // lose the last results of a sweep (a batch of runs), but the sweep repeats those runs when it is resumed.
+            // lose the last results of a sweep, but the sweep repeats those runs when it is resumed.
             Runtime.getRuntime().halt(SimSubcommand.FAILED);
         }
         traces.stream()

@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim fingerprints}: prints a hash (fingerprint) of each scenario's run, to detect changes in behaviour between
- * versions.
+ * {@code sim fingerprints}: prints the {@linkplain Fingerprint fingerprint} of each scenario's run, to detect changes
+ * in behaviour between versions.
  */
 @Command(
         name = "fingerprints",

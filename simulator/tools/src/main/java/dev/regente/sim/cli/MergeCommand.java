@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim merge}: merges the results of a sweep (many runs of one scenario) into one JSON Lines file and one CSV
- * file. A sweep can be split into parts, called shards, each of which writes its own file.
+ * {@code sim merge}: merges the results of a {@linkplain dev.regente.sim.sweep sweep} into one JSON Lines file and one
+ * CSV file. A sweep can be split into parts, called shards, each of which writes its own file.
  */
 @Command(
         name = "merge",

@@ -3,7 +3,7 @@ package dev.regente.sim.cli;
 import dev.regente.sim.sweep.SweepRunner;
 import java.util.Locale;
 
-/** Formats the progress of a sweep (many runs of one scenario), with the estimated time left. */
+/** Formats the progress of a {@linkplain dev.regente.sim.sweep sweep}, with the estimated time left. */
 final class ProgressBar {
     private static final int WIDTH = 30;
 

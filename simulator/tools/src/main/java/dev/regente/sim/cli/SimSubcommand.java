@@ -161,10 +161,7 @@ abstract class SimSubcommand implements Callable<Integer> {
         }
     }
 
-    /**
-     * Warns if a scenario uses a user-written kernel (a node's state machine) whose byte code may make runs
-     * non-deterministic.
-     */
+    /** Warns if a scenario uses a user-written kernel whose byte code may make runs non-deterministic. */
     final void warnIfNonDeterministic(Scenario... scenarios) {
         printWarnings(Stream.of(scenarios)
                 .flatMap(each -> UserKernelChecks.findUserKernelClass(each).stream())
@@ -175,8 +172,8 @@ abstract class SimSubcommand implements Callable<Integer> {
 
     /**
      * Returns a shell command that the user can paste to run {@code sim NAME FILE}, where {@code name} is a subcommand
-     * such as {@code replay}. The command includes the user's class path if the scenario uses a kernel (a node's state
-     * machine) that the user wrote.
+     * such as {@code replay}. The command includes the user's class path if the scenario uses a kernel that the user
+     * wrote.
      */
     static String formatShellCommand(Scenario scenario, String name, Path file) {
         return formatShellCommand(AlgorithmCatalog.usesKernelClass(scenario.cluster()), name, file);

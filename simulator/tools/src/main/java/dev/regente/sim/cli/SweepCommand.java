@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim sweep}: runs a scenario once for each combination of parameter values and each seed in a range. Such a
- * series of runs is called a sweep. An interrupted sweep resumes when the command is repeated.
+ * {@code sim sweep}: runs a {@linkplain dev.regente.sim.sweep sweep} of a scenario over parameter values and a range of
+ * seeds. An interrupted sweep resumes when the command is repeated.
  */
 @Command(
         name = "sweep",

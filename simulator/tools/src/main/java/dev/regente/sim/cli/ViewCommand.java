@@ -14,8 +14,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code sim view}. It reads the trace (the log of events) of a simulated run, or merges the traces that
- * the nodes of a real cluster have written. It writes the result as an HTML page, as a single trace file, or as both.
+ * The command {@code sim view}. It reads the trace of a simulated run, or merges the traces that the nodes of a real
+ * cluster have written. It writes the result as an HTML page, as a single trace file, or as both.
  */
 @Command(name = "view", description = "Shows a trace, or the merged traces of several nodes.")
 final class ViewCommand extends SimSubcommand {

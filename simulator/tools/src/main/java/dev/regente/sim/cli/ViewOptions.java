@@ -16,8 +16,8 @@ import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /**
- * The options {@code --html} and {@code --trace}, which write a run as an HTML page or as a trace (a log of its
- * events). Shared by all commands that run a scenario.
+ * The options {@code --html} and {@code --trace}, which write a run as an HTML page or as a trace. Shared by all
+ * commands that run a scenario.
  */
 final class ViewOptions {
     private static final String PRINTED = "-";

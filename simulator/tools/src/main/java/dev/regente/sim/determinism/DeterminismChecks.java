@@ -40,8 +40,8 @@ public record DeterminismChecks(Scenario scenario) {
 
     /**
      * Runs the scenario, and checks for a sample of the events that a node reacts in the same way when it gets the same
-     * event in the same state. Each sampled event is handled a second time by a new kernel (a node's state machine),
-     * which is restored from the state that was saved before the event.
+     * event in the same state. Each sampled event is handled a second time by a new kernel, which is restored from the
+     * state that was saved before the event.
      *
      * @param ppm the share of events to handle twice, in parts per million
      */

@@ -1,12 +1,13 @@
 package dev.regente.sim.determinism;
 
+import dev.regente.election.kernel.Kernel;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The JDK APIs that a kernel (a simulated node's state machine) must not use because they make runs non-deterministic,
- * each with advice on what to use instead.
+ * The JDK APIs that a {@linkplain Kernel kernel} must not use because they make runs non-deterministic, each with
+ * advice on what to use instead.
  */
 final class ForbiddenApis {
     private static final String TIME = "use host.now(), or a timer";

@@ -1,5 +1,6 @@
 package dev.regente.sim.determinism;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.scenario.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,10 +24,10 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Scans the byte code of a kernel (a simulated node's state machine), and of the classes that it uses, for sources of
- * non-determinism: clocks, random numbers, threads, identity hashes, I/O, state shared between nodes, and the iteration
- * order of hash collections. Classes of the JDK and of the kernel API are skipped. A finding is only a hint, because
- * the scan does not execute the code and cannot tell whether it really affects a run.
+ * Scans the byte code of a {@linkplain Kernel kernel}, and of the classes that it uses, for sources of non-determinism:
+ * clocks, random numbers, threads, identity hashes, I/O, state shared between nodes, and the iteration order of hash
+ * collections. Classes of the JDK and of the kernel API are skipped. A finding is only a hint, because the scan does
+ * not execute the code and cannot tell whether it really affects a run.
  */
 public final class KernelLint {
     static final String STATIC_STATE = "is static and can change: all nodes of a run share it, and so do runs";

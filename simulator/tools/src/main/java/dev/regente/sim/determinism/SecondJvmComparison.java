@@ -82,8 +82,8 @@ public record SecondJvmComparison(Path javaHome) {
     }
 
     /**
-     * Executes the next event and returns a line with the event, the resulting state and the fingerprint (a hash of all
-     * events so far). At the end of the run, the line has the violations instead.
+     * Executes the next event and returns a line with the event, the resulting state and the fingerprint. At the end of
+     * the run, the line has the violations instead.
      */
     private static String stepAndDescribe(Simulation simulation, Scenario scenario) {
         String what;

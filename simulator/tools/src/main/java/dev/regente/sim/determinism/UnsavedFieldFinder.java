@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Finds the fields of a kernel (a node's state machine) that its {@code save} leaves out or its {@code restore}
- * ignores. This class restores a new kernel from the saved state and compares the two kernels field by field. Static
- * and {@code transient} fields are not compared, nor are references to the {@link Host} and the {@link Setting}.
+ * Finds the fields of a {@linkplain Kernel kernel} that its {@code save} leaves out or its {@code restore} ignores.
+ * This class restores a new kernel from the saved state and compares the two kernels field by field. Static and
+ * {@code transient} fields are not compared, nor are references to the {@link Host} and the {@link Setting}.
  */
 public final class UnsavedFieldFinder {
     /** The objects that are being compared, tracked to stop the recursion at reference cycles. */

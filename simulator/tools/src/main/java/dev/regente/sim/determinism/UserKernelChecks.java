@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Checks user-written kernels (the state machines of simulated nodes), which a scenario names by class, for
- * non-determinism and for incompletely saved state.
+ * Checks user-written {@linkplain Kernel kernels}, which a scenario names by class, for non-determinism and for
+ * incompletely saved state.
  */
 public final class UserKernelChecks {
     private UserKernelChecks() {}

@@ -11,8 +11,8 @@ import java.lang.reflect.Modifier;
 import java.util.function.Function;
 
 /**
- * Finds user-written kernels (the state machines of simulated nodes) by name. A kernel is either a Java class on the
- * class path, or an external program that was given with the option {@code --kernel}.
+ * Finds user-written {@linkplain Kernel kernels} by name. A kernel is either a Java class on the class path, or an
+ * external program that was given with the option {@code --kernel}.
  */
 public final class ClassPathKernels implements KernelLoader {
 

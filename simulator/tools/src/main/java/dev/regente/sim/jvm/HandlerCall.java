@@ -1,14 +1,15 @@
 package dev.regente.sim.jvm;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.core.HandlerObserver;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Tracks the event that one thread is currently passing to a kernel (a simulated node's state machine). A watchdog
- * thread reads this information to detect an event handler that never returns. Each thread has its own instance.
- * Tracking is cheap: it costs the handling thread two plain writes per event.
+ * Tracks the event that one thread is currently passing to a {@linkplain Kernel kernel}. A watchdog thread reads this
+ * information to detect an event handler that never returns. Each thread has its own instance. Tracking is cheap: it
+ * costs the handling thread two plain writes per event.
  */
 public final class HandlerCall implements HandlerObserver {
     /**

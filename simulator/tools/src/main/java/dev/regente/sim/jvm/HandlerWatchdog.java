@@ -1,5 +1,6 @@
 package dev.regente.sim.jvm;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.scenario.Units;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,9 +14,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * A watchdog that limits how long a kernel (a simulated node's state machine) may take to handle one event, so that an
- * endless loop does not block the caller for ever. The limit never changes the result of a run; it can only abort the
- * run.
+ * A watchdog that limits how long a {@linkplain Kernel kernel} may take to handle one event, so that an endless loop
+ * does not block the caller for ever. The limit never changes the result of a run; it can only abort the run.
  *
  * <p>Java cannot stop a thread, so after a timeout the kernel's thread keeps running. It is a daemon thread, so that it
  * does not prevent the JVM from exiting.

@@ -1,13 +1,11 @@
 package dev.regente.sim.jvm;
 
+import dev.regente.election.kernel.Kernel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Finds the source line of a user-written kernel (a simulated node's state machine) in a stack trace, for error
- * messages.
- */
+/** Finds the source line of a user-written {@linkplain Kernel kernel} in a stack trace, for error messages. */
 public final class KernelStackFrames {
     private static final List<String> ENGINES = List.of("dev.regente.sim.core.", "dev.regente.sim.explore.");
     private static final List<String> NON_USER_PACKAGES = List.of("java.", "javax.", "jdk.", "sun.", "dev.regente.");

@@ -2,6 +2,7 @@ package dev.regente.sim.process;
 
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
@@ -12,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Applies the effects that an external kernel (a node's state machine running in another process) requests, such as
- * sending a message or starting a timer, by calling the simulator's {@link Host}.
+ * Applies the effects that an external {@linkplain Kernel kernel} requests, such as sending a message or starting a
+ * timer, by calling the simulator's {@link Host}.
  */
 final class EffectApplier {
     private static final int MAX_NAME = 200;

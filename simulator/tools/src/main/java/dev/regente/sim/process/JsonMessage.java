@@ -1,10 +1,11 @@
 package dev.regente.sim.process;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.CountedMessage;
 
 /**
- * A message sent by a kernel (a node's state machine) that runs in an external process.
+ * A message sent by a {@linkplain Kernel kernel} that runs in an external process.
  *
  * @param content any JSON value. If it is an object with a {@code $type} field, the traffic statistics use that field
  *     as the message's type

@@ -1,8 +1,10 @@
 package dev.regente.sim.process;
 
+import dev.regente.election.kernel.Kernel;
+
 /**
- * A failure of an external program that implements a kernel (a simulated node's state machine). Either the program
- * reported an error, or it violated the JSON protocol of the simulator. The exception has a message but no stack trace.
+ * A failure of an external program that implements a {@linkplain Kernel kernel}. Either the program reported an error,
+ * or it violated the JSON protocol of the simulator. The exception has a message but no stack trace.
  */
 public final class KernelFailure extends RuntimeException {
     private static final int MAX_TEXT = 600;

@@ -1,9 +1,10 @@
 package dev.regente.sim.process;
 
+import dev.regente.election.kernel.Kernel;
 import java.io.IOException;
 
 /**
- * Describes how to start an external program that implements a kernel (a simulated node's state machine).
+ * Describes how to start an external program that implements a {@linkplain Kernel kernel}.
  *
  * @param name the name of the program, for messages
  * @param starter starts a process with pipes for standard input and output

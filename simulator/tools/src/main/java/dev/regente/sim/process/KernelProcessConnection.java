@@ -1,5 +1,6 @@
 package dev.regente.sim.process;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
 import java.io.IOException;
 import java.lang.ref.Cleaner;
@@ -12,9 +13,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /**
- * The connection to one process of an external program that implements a kernel (a simulated node's state machine). The
- * simulator sends requests as lines of JSON. A reply lists effects, which are the actions that the kernel asks for,
- * such as sending a message.
+ * The connection to one process of an external program that implements a {@linkplain Kernel kernel}. The simulator
+ * sends requests as lines of JSON. A reply lists effects, which are the actions that the kernel asks for, such as
+ * sending a message.
  *
  * <p>The process may have a twin: a second process of the same program, which is used to detect non-determinism. Each
  * request then goes to both processes, and their replies are compared.

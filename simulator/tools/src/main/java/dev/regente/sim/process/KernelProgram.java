@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * A kernel (a simulated node's state machine) implemented as an external program, for example in Python, together with
- * the pool of processes that run it. A process is started when a thread first needs it, hosts all nodes of many runs,
- * and is replaced if it exits. Thread-safe.
+ * A {@linkplain Kernel kernel} implemented as an external program, for example in Python, together with the pool of
+ * processes that run it. A process is started when a thread first needs it, hosts all nodes of many runs, and is
+ * replaced if it exits. Thread-safe.
  */
 public final class KernelProgram implements AutoCloseable {
     private static final int MAX_WARNINGS = 20;

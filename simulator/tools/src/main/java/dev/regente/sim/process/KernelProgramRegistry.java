@@ -1,5 +1,6 @@
 package dev.regente.sim.process;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.Sha256;
 import java.io.IOException;
@@ -19,10 +20,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Holds the external kernel programs that the user has given with the option {@code --kernel}. A kernel program
- * implements a simulated node's state machine in any language, and a scenario selects it with {@code algorithm:
- * process:NAME}. Only the command line can define which command a name stands for. Scenarios and recorded runs contain
- * just the name, because they may come from untrusted sources and must not be able to run arbitrary commands.
+ * Holds the external kernel programs that the user has given with the option {@code --kernel}. Such a program
+ * implements a {@linkplain Kernel kernel} in any language, and a scenario selects it with
+ * {@code algorithm: process:NAME}. Only the command line can define which command a name stands for. Scenarios and
+ * recorded runs contain just the name, because they may come from untrusted sources and must not be able to run
+ * arbitrary commands.
  *
  * <p>From {@link #open} until {@link #close}, the static methods of this class find the programs when they are called
  * on the opening thread or on one of its child threads.

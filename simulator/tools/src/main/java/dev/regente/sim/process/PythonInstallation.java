@@ -1,5 +1,6 @@
 package dev.regente.sim.process;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
 import dev.regente.sim.files.Resources;
 import dev.regente.sim.scenario.ScenarioException;
@@ -14,8 +15,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * A Python installation, used to run kernels (the state machines of simulated nodes) that are written with the {@code
- * regente.py} module.
+ * A Python installation, used to run {@linkplain Kernel kernels} that are written with the {@code regente.py} module.
  *
  * @param executable the path of the interpreter itself, not of a launcher such as {@code py} or a pyenv shim
  * @param prefix the directory that contains the installation's standard library

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A proxy for a kernel (a node's state machine) that runs in an external process. To save round trips, the remote
- * kernel is created and restored lazily, just before it handles an event, and its saved state is cached until the next
- * event.
+ * A proxy for a {@linkplain Kernel kernel} that runs in an external process. To save round trips, the remote kernel is
+ * created and restored lazily, just before it handles an event, and its saved state is cached until the next event.
  */
 final class RemoteKernel implements Kernel<JsonMessage> {
     private final KernelProgram program;

@@ -1,13 +1,15 @@
 package dev.regente.sim.process;
 
 import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.Setting;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Encodes a node's settings and events as JSON requests for a kernel (state machine) that runs in an external process.
+ * Encodes a node's settings and events as JSON requests for a {@linkplain Kernel kernel} that runs in an external
+ * process.
  */
 final class RequestEncoder {
     private RequestEncoder() {}

@@ -68,7 +68,7 @@ public final class GeneratedRun {
 
     /**
      * Returns a file name for saving a run. It consists of the scenario's name, the violated property and the start of
-     * the run's fingerprint (a hash of its events), so different runs get different names.
+     * the run's fingerprint, so different runs get different names.
      */
     public static String fileName(ScenarioRun.Outcome outcome) {
         String property = outcome.held()

@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 
 /**
- * Maps the values of one parameter that is varied in a sweep (a series of simulation runs) to positions on a chart
+ * Maps the values of one parameter that is varied in a {@linkplain dev.regente.sim.sweep sweep} to positions on a chart
  * axis. Values with a common unit become numbers in that unit. Other values are treated as categories and numbered from
  * 1.
  *

@@ -22,10 +22,9 @@ import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Computes statistics over the results of a sweep (many runs of one scenario, with different settings and seeds). Each
- * varied parameter of the sweep is called an axis, and each combination of parameter values a point. The input has one
- * JSON object (a row) per run, whose field {@code point} holds that run's parameter values. Statistics are computed
- * separately for each point.
+ * Computes statistics over the results of a {@linkplain dev.regente.sim.sweep sweep}.
+ * {@link dev.regente.sim.sweep.SweepPlan} defines its axes and points. The input has one JSON object (a row) per run,
+ * whose field {@code point} holds that run's parameter values. Statistics are computed separately for each point.
  */
 public final class SweepSummary {
     private static final ObjectMapper JSON = new ObjectMapper();

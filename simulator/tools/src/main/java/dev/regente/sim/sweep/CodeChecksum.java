@@ -21,16 +21,16 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * Computes a checksum of the compiled code that a scenario's runs depend on, so that a sweep (many runs of one
- * scenario) does not mix results from different builds.
+ * Computes a checksum of the compiled code that a scenario's runs depend on, so that a
+ * {@linkplain dev.regente.sim.sweep sweep} does not mix results from different builds.
  */
 final class CodeChecksum {
     private CodeChecksum() {}
 
     /**
      * Computes a checksum of all classes in the jars or directories that contain the election library, the simulator's
-     * engine, the system under test and its kernels (the nodes' state machines). User-written kernels are left out,
-     * because {@link SweepPlan#digest} already covers them.
+     * engine, the system under test and its {@linkplain Kernel kernels}. User-written kernels are left out, because
+     * {@link SweepPlan#digest} already covers them.
      */
     static String compute(Scenario scenario) {
         ScenarioRun run = new ScenarioRun(scenario);

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Avoids repeating runs by copying results from earlier sweeps (series of runs of one scenario) in the same directory.
- * An earlier sweep qualifies if it ran on the same build and differs only in its range of seeds.
+ * Avoids repeating runs by copying results from earlier {@linkplain dev.regente.sim.sweep sweeps} in the same
+ * directory. An earlier sweep qualifies if it ran on the same build and differs only in its range of seeds.
  */
 final class EarlierResultCopier {
     private static final ObjectMapper JSON = new ObjectMapper();

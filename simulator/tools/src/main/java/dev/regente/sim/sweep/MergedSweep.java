@@ -17,10 +17,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Merges the result files of a sweep (many runs of one scenario) that was split into parts (shards). Each file has one
- * row per run, and the output is sorted by run number. The output is byte-identical for any number of shards, whether
- * or not they were interrupted. Missing runs, duplicate runs and shards of different sweeps are rejected. Only the
- * positions of the rows are kept in memory.
+ * Merges the result files of a {@linkplain dev.regente.sim.sweep sweep} that was split into parts (shards). Each file
+ * has one row per run, and the output is sorted by run number. The output is byte-identical for any number of shards,
+ * whether or not they were interrupted. Missing runs, duplicate runs and shards of different sweeps are rejected. Only
+ * the positions of the rows are kept in memory.
  */
 public final class MergedSweep {
     private static final int NAMED_RANGES = 10;

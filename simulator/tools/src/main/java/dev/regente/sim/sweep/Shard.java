@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One of several equal parts into which the runs of a sweep (many runs of one scenario) are split, so that they can run
- * on different machines. Run {@code i} belongs to the shard whose number is {@code i % of}.
+ * One of several equal parts into which the runs of a {@linkplain dev.regente.sim.sweep sweep} are split, so that they
+ * can run on different machines. Run {@code i} belongs to the shard whose number is {@code i % of}.
  *
  * @param number the zero-based number of this shard
  * @param of the number of shards

@@ -25,10 +25,10 @@ import java.util.Objects;
 import java.util.zip.CRC32;
 
 /**
- * The results file of one shard, which is one part of a sweep (many runs of one scenario). It has a header line, then
- * one row per run in order of completion. Each line ends with a tab and its checksum. The file is append-only, so a
- * killed process leaves complete rows and at most one partial row, which the next process truncates before it resumes.
- * Thread-safe.
+ * The results file of one shard, which is one part of a {@linkplain dev.regente.sim.sweep sweep}. It has a header line,
+ * then one row per run in order of completion. Each line ends with a tab and its checksum. The file is append-only, so
+ * a killed process leaves complete rows and at most one partial row, which the next process truncates before it
+ * resumes. Thread-safe.
  */
 final class ShardFile implements AutoCloseable {
     private static final String FORMAT = "regente-sweep 1";

@@ -22,8 +22,8 @@ import java.util.TreeSet;
 
 /**
  * Writes and compares artifacts. An artifact is a folder with everything that other researchers need to check and
- * reproduce a sweep (many runs of one scenario, with different settings and seeds), as scientific conferences require
- * with a paper. Two sweeps with equal results give identical files, except for {@code environment.txt}.
+ * reproduce a {@linkplain dev.regente.sim.sweep sweep}, as scientific conferences require with a paper. Two sweeps with
+ * equal results give identical files, except for {@code environment.txt}.
  */
 public final class SweepArtifact {
     private static final String SCENARIO = "scenario.yaml";

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Converts the results of a sweep (many runs of one scenario) to a CSV table for statistics programs. The table has one
- * line per run, including failed runs. Nested values become columns with dotted names, and missing values are empty. A
- * message type that a run did not send is counted as 0, so that the mean of a column covers all runs. A setting whose
- * values have a unit, such as {@code 5ms}, gets a second column with the plain numbers; that column's name ends in the
- * unit, such as {@code Millis}.
+ * Converts the results of a {@linkplain dev.regente.sim.sweep sweep} to a CSV table for statistics programs. The table
+ * has one line per run, including failed runs. Nested values become columns with dotted names, and missing values are
+ * empty. A message type that a run did not send is counted as 0, so that the mean of a column covers all runs. A
+ * setting whose values have a unit, such as {@code 5ms}, gets a second column with the plain numbers; that column's
+ * name ends in the unit, such as {@code Millis}.
  *
  * <p>Pass all rows to {@link #registerColumns} first, because the columns vary: each run's JSON row has counts only for
  * the message types that the run sent.

@@ -91,8 +91,8 @@ public final class SweepPlan {
      * Checks that every point yields a valid scenario, and collects warnings. A point can be invalid, for example, if a
      * fault names a node that a smaller cluster does not have.
      *
-     * @return the digests of user-written kernels (node state machines). They become part of the sweep's digest, so
-     *     that a sweep is not resumed after a kernel has changed
+     * @return the digests of user-written kernels. They become part of the sweep's digest, so that a sweep is not
+     *     resumed after a kernel has changed
      */
     private Map<String, String> validatePointsAndDigestKernels() {
         Map<String, String> kernels = new TreeMap<>();
@@ -216,8 +216,8 @@ public final class SweepPlan {
     }
 
     /**
-     * Returns warnings about settings that have no effect, unfair comparisons, and user-written kernels (node state
-     * machines) that may be non-deterministic.
+     * Returns warnings about settings that have no effect, unfair comparisons, and user-written kernels that may be
+     * non-deterministic.
      */
     public List<String> warnings() {
         return List.copyOf(warnings);

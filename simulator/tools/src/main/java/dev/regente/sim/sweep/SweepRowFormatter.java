@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Formats the result of one run of a sweep (many runs of one scenario) as a line of JSON. The line holds the run's
- * parameter values and its {@link RunReport}, in which each list is replaced by its length.
+ * Formats the result of one run of a {@linkplain dev.regente.sim.sweep sweep} as a line of JSON. The line holds the
+ * run's parameter values and its {@link RunReport}, in which each list is replaced by its length.
  */
 final class SweepRowFormatter {
     // Format doubles with Jackson's own code. The JDK's formatting differs between Java versions, and the output must

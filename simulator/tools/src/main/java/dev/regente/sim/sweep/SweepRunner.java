@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Executes the runs of one shard in parallel. A shard is one part of a sweep (many runs of one scenario). Runs share no
- * state.
+ * Executes the runs of one shard in parallel. A shard is one part of a {@linkplain dev.regente.sim.sweep sweep}. Runs
+ * share no state.
  *
  * @param file the result file, to which one row per run is appended
  * @param failures the directory for failing runs

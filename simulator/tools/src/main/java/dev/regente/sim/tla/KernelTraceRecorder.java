@@ -1,14 +1,15 @@
 package dev.regente.sim.tla;
 
 import dev.regente.election.kernel.Event.TimerFired;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import java.util.List;
 
 /**
- * Records every event of a kernel (a node's state machine) in a simulated run, without interpreting it, so that the run
- * can be checked against a user's TLA+ model. A TLA+ module written by the user then maps these events to the steps of
- * that model.
+ * Records every event of a {@linkplain Kernel kernel} in a simulated run, without interpreting it, so that the run can
+ * be checked against a user's TLA+ model. A TLA+ module written by the user then maps these events to the steps of that
+ * model.
  */
 final class KernelTraceRecorder extends TlaTraceRecorder {
     @Override

@@ -3,6 +3,7 @@ package dev.regente.sim.tla;
 import dev.regente.election.kernel.Event.Started;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
@@ -19,8 +20,8 @@ import java.util.TreeMap;
  * Register.tla}, so that the run can be checked against that model. {@code RegisterTrace.tla} defines what each step
  * name means. One tick of the model's clock is one microsecond.
  *
- * <p>The lease store (the "register" in the model) is a database with one row, which names the leader. Candidates are
- * the nodes that compete to write that row.
+ * <p>The model calls the {@linkplain LeaseStore lease store} a register. It has one row, which names the leader, and
+ * which the candidates compete to write.
  */
 final class LeaseStoreTraceRecorder extends TlaTraceRecorder {
     static final long TICK_NANOS = 1_000;

@@ -14,8 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Converts a time range of a trace (the event log of a run) to the input format of a visualization tool: ShiViz,
- * Mermaid or PlantUML.
+ * Converts a time range of a trace to the input format of a visualization tool: ShiViz, Mermaid or PlantUML.
  *
  * @param fromNanos the start of the time range
  * @param toNanos the end of the time range

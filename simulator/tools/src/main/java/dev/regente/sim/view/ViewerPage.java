@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Builds an HTML page that displays a trace (the event log of a run). Write the trace to {@link #traceWriter}, and then
- * call {@link #write}.
+ * Builds an HTML page that displays a trace. Write the trace to {@link #traceWriter}, and then call {@link #write}.
  *
  * <p>The page contains its style, its scripts and the trace, so it needs no network and can be mailed. The trace is
  * compressed and base64-encoded, so it contains no HTML special characters and cannot inject markup.

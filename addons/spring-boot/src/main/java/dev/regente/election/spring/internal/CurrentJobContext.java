@@ -1,13 +1,13 @@
 package dev.regente.election.spring.internal;
 
+import dev.regente.election.schedule.Schedule;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the slot (the time at which the run was due) and the fencing token of the leader-only method that runs on the
- * current thread.
+ * Holds the {@linkplain Schedule slot} and the fencing token of the leader-only method that runs on the current thread.
  */
 public final class CurrentJobContext {
     private static final ThreadLocal<Instant> SLOT = new ThreadLocal<>();

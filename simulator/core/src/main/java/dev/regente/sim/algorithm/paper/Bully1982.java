@@ -270,7 +270,6 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
         }
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         status = state.constant("status", status);

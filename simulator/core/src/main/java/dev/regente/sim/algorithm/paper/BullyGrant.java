@@ -110,7 +110,6 @@ public final class BullyGrant extends AlgorithmKernel<BullyGrant.Message> {
         }
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         asking = state.flag("asking", asking);

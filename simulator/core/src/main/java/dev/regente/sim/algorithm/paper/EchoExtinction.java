@@ -121,7 +121,6 @@ public final class EchoExtinction extends AlgorithmKernel<EchoExtinction.Message
         return joined;
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         wave = state.integer("wave", wave);

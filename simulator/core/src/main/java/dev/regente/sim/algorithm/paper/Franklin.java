@@ -81,7 +81,6 @@ public final class Franklin extends RingKernel {
         return phases;
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         super.fields(state);

@@ -78,7 +78,6 @@ public final class HirschbergSinclair extends RingKernel {
         return phase;
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         super.fields(state);

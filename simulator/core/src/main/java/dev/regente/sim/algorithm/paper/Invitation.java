@@ -352,7 +352,6 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         }
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         status = state.constant("status", status);

@@ -73,7 +73,6 @@ public final class ItaiRodeh extends RingKernel {
         return round;
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         super.fields(state);

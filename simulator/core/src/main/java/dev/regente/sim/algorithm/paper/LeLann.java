@@ -44,7 +44,6 @@ public final class LeLann extends RingKernel {
         }
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         super.fields(state);

@@ -223,7 +223,6 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
         return term;
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         term = state.number("term", term);

@@ -64,7 +64,6 @@ abstract class RingKernel extends AlgorithmKernel<RingMessage> {
         }
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         announcing = state.flag("announcing", announcing);

@@ -145,7 +145,6 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
         return round;
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         List<Integer> numbers = saveOrRestoreNumbers(

@@ -62,7 +62,6 @@ abstract class TemporaryIdRing extends RingKernel {
         return phases;
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         super.fields(state);

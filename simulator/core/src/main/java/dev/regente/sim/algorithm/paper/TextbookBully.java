@@ -179,9 +179,7 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
         }
     }
 
-    /**
-     * Called when an oracle (a simulated failure detector) suspects the peer. Without an oracle, it is never called.
-     */
+    /** Called when an oracle suspects the peer. Without an oracle, it is never called. */
     @Override
     public void linkDown(NodeId peer, Host<Message> current) {
         if (peer.equals(leader())) {
@@ -206,7 +204,6 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
         }
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         phase = state.constant("phase", phase);

@@ -43,7 +43,6 @@ abstract class TwoIdRing extends TemporaryIdRing {
         }
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected final void fields(StateFields state) {
         super.fields(state);

@@ -209,7 +209,6 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
         }
     }
 
-    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         view = state.number("view", view);

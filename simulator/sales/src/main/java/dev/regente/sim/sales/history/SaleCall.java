@@ -29,7 +29,7 @@ public record SaleCall(
     public enum Request {
         /** Record this sale. */
         RECORD,
-        /** Void (cancel) this sale. */
+        /** Void this sale. */
         VOID,
         /** Read this sale. */
         LOOK,

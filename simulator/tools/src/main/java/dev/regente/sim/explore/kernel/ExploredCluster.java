@@ -6,8 +6,8 @@ import dev.regente.election.kernel.NodeId;
 import java.util.List;
 
 /**
- * Describes a cluster to the model checker: its nodes, the kernel (state machine) on each node, and the properties to
- * check. Implementations must be stateless, because several threads call them concurrently.
+ * Describes a cluster to the model checker: its nodes, the {@linkplain Kernel kernel} on each node, and the properties
+ * to check. Implementations must be stateless, because several threads call them concurrently.
  */
 public interface ExploredCluster {
     /** Returns all nodes, in the order of configuration. There may be at most 16. */

@@ -18,9 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Defines the state space that the model checker explores for a cluster of kernels (the nodes' state machines): the
- * initial state, the actions that are possible in each state, and the outcomes of these actions. The state space is
- * limited by {@code Bounds}, such as a maximum number of crashes.
+ * Defines the state space that the model checker explores for a cluster of {@linkplain Kernel kernels}: the initial
+ * state, the actions that are possible in each state, and the outcomes of these actions. The state space is limited by
+ * {@code Bounds}, such as a maximum number of crashes.
  */
 // The limits are stored in an array that is indexed by the ordinal of the bound.
 @SuppressWarnings("EnumOrdinal")

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs a kernel (a node's state machine) for the model checker. Given the state of one node and an action, it computes
- * the states that the node can have afterwards. This class is not thread-safe.
+ * Runs a {@linkplain Kernel kernel} for the model checker. Given the state of one node and an action, it computes the
+ * states that the node can have afterwards. This class is not thread-safe.
  */
 final class KernelRunner {
     private final ExploredCluster cluster;

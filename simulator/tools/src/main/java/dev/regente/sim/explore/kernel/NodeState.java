@@ -1,5 +1,6 @@
 package dev.regente.sim.explore.kernel;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,12 +20,11 @@ import java.util.function.Predicate;
  * @param wipes the number of disks lost on this node so far
  * @param copies how often the disk of this node was restored from an older copy
  * @param clock the local time in nanoseconds
- * @param kernel the saved state of the node's kernel (its state machine); null if the node is down
+ * @param kernel the saved state of the node's {@linkplain Kernel kernel}; null if the node is down
  * @param timers the names of the running timers, sorted
  * @param durable the records on the disk, oldest first, keyed by the name of their store
  * @param pending the writes that are not durable yet, oldest first
- * @param tickets the number of writes that the current process has issued; each write is identified by its number,
- *     called a ticket
+ * @param tickets the number of writes that the current process has issued; each write has a ticket
  * @param links a bit mask of the peers to which this node believes it is connected
  */
 public record NodeState(

@@ -2,6 +2,7 @@ package dev.regente.sim.explore.kernel;
 
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
@@ -10,9 +11,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The {@link Host} that kernels (the nodes' state machines) use during model checking. It records a kernel's effects,
- * such as messages and writes, instead of performing them. It also enumerates all combinations of the kernel's random
- * choices, so that an event can be handled once for each combination.
+ * The {@link Host} that {@linkplain Kernel kernels} use during model checking. It records a kernel's effects, such as
+ * messages and writes, instead of performing them. It also enumerates all combinations of the kernel's random choices,
+ * so that an event can be handled once for each combination.
  */
 final class RecordingHost implements Host<Object> {
     private static final int MAX_CHOICES = 256;

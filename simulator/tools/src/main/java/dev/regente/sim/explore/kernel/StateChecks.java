@@ -34,7 +34,7 @@ public interface StateChecks {
      * Extracts the information about one node that {@link #checkState} needs. The model checker calls this once for each
      * state of a node.
      *
-     * @param kernel the node's kernel (its state machine) in the state {@code node}, or null if the node is down
+     * @param kernel the node's {@linkplain Kernel kernel} in the state {@code node}, or null if the node is down
      */
     default Object extractFact(NodeState node, Kernel<?> kernel) {
         return null;

@@ -2,6 +2,7 @@ package dev.regente.sim.explore.kernel;
 
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.sim.explore.Bound;
@@ -10,7 +11,7 @@ import java.util.List;
 
 /**
  * The result of one action of the model checker on one node: the node's state before and after, and the effects of its
- * kernel (the node's state machine).
+ * {@linkplain Kernel kernel}.
  *
  * @param event the event that the kernel handled; null if there was none
  * @param sent the messages sent, in order

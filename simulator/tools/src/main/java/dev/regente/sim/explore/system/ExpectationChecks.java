@@ -22,10 +22,9 @@ import java.util.function.Predicate;
 /**
  * Checks a scenario's expectations in the model checker, in addition to the election's safety properties.
  *
- * <p>As in a simulated run, expectations are evaluated on notices: the facts that nodes report to their application,
- * such as "elected". What the notices have shown so far is kept in a history, called the memory, which is part of each
- * explored state. A larger memory means more states, so this class is used only if the scenario has an expectation that
- * needs it.
+ * <p>As in a simulated run, expectations are evaluated on {@linkplain Notice notices}. What the notices have shown so
+ * far is kept in a history, called the memory, which is part of each explored state. A larger memory means more states,
+ * so this class is used only if the scenario has an expectation that needs it.
  */
 final class ExpectationChecks implements StateChecks {
 

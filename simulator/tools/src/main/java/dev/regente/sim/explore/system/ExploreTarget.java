@@ -27,7 +27,7 @@ import java.util.function.UnaryOperator;
  *
  * @param name the name as the user gave it
  * @param scenario the lines of the scenario if it came from a file, otherwise empty
- * @param ownKernel true if the nodes run a user-written kernel (state machine) class
+ * @param ownKernel true if the nodes run a user-written kernel class
  * @param bounds the limits of the state space that the user gave, completed with the system's defaults
  * @param coverage which expectations of the scenario the model checks, and which settings it ignores
  */

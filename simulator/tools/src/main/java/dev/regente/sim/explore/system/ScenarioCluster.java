@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Adapts a scenario to the model checker, by creating the scenario's kernels (the nodes' state machines), property
- * checks and application requests.
+ * Adapts a scenario to the model checker, by creating the scenario's {@linkplain Kernel kernels}, property checks and
+ * application requests.
  */
 final class ScenarioCluster implements ExploredCluster {
     private final Scenario scenario;
@@ -177,8 +177,7 @@ final class ScenarioCluster implements ExploredCluster {
 
     /**
      * Returns the member lists that a leader may be asked to switch to. There is one list for each membership change in
-     * the scenario that would alter the current voters. All nodes that are not voters in a list are observers (members
-     * without a vote).
+     * the scenario that would alter the current voters. All nodes that are not voters in a list are observers.
      */
     private List<List<Configuration.Member>> findNextMemberships(NodeState state) {
         if (((Value.Rec) state.kernel()).rec("tenure").num("token") == 0) {

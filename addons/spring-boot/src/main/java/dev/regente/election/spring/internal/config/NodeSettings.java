@@ -70,7 +70,7 @@ public record NodeSettings(Environment environment) {
         return read("regente.stop-timeout", Duration.class).orElse(DurationStyle.detectAndParse(DEFAULT_STOP_TIMEOUT));
     }
 
-    /** Returns the directory in which scheduled runs (slots) are recorded, or null if it is not set. */
+    /** Returns the directory in which slots are recorded, or null if it is not set. */
     @Nullable
     public Path slotsDirectory() {
         return resolvePath("regente.slots", read("regente.slots", Path.class).orElse(null));

@@ -5,6 +5,7 @@ import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.lease.Candidate;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.schedule.JdbcSlots;
+import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
 import dev.regente.election.spring.ElectionProperties;
@@ -20,7 +21,7 @@ import javax.sql.DataSource;
 import org.springframework.core.env.Environment;
 
 /**
- * Creates the lease store, the store for scheduled runs (<em>slots</em>) and the fencing guards on the application's
+ * Creates the lease store, the store for {@linkplain Schedule slots} and the fencing guards on the application's
  * database, as properties such as {@code regente.schema} configure them. The slot store and the guards also work when
  * the starter does not create the election.
  */
@@ -72,7 +73,7 @@ public record DatabaseStoreFactory(NodeSettings settings, ApplicationDatabase da
         return address == null || address.isBlank() ? leaseStore : leaseStore.reachableAt(address);
     }
 
-    /** Creates the store for scheduled runs (slots). Its statements run outside the application's transactions. */
+    /** Creates the store for slots. Its statements run outside the application's transactions. */
     public JdbcSlots createSlotStore() {
         DedicatedConnections connections = database.getOrCreateConnections("jobs", 3, (dedicated, random) -> {
             JdbcSlots slots = createSlotStore(dedicated.dataSource());

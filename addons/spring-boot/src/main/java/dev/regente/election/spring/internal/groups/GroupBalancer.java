@@ -22,16 +22,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads job groups (sets of scheduled jobs that have their own election) over the application's instances. The
- * <em>load</em> of an instance is the number of groups that it leads, counting the leadership of the application's own
- * election as one group.
+ * Spreads {@linkplain JobGroup job groups} over the application's instances. The <em>load</em> of an instance is the
+ * number of groups that it leads, counting the leadership of the application's own election as one group.
  *
- * <p>The instances negotiate through one row for each group in the slot store (the store for scheduled runs). The
- * group's candidates read that row once per lease duration. The leader <em>offers</em> the group by writing its own
- * load there. A candidate whose load is lower by two or more replaces the offer with a <em>claim</em>. All other
- * instances then withdraw their candidacy, and the leader steps down as soon as none of the group's jobs is running.
- * Each such move makes the loads more equal, so groups eventually stop moving. The guarantee of a single leader does
- * not depend on balancing.
+ * <p>The instances negotiate through one row for each group in the slot store. The group's candidates read that row
+ * once per lease duration. The leader <em>offers</em> the group by writing its own load there. A candidate whose load
+ * is lower by two or more replaces the offer with a <em>claim</em>. All other instances then withdraw their candidacy,
+ * and the leader steps down as soon as none of the group's jobs is running. Each such move makes the loads more equal,
+ * so groups eventually stop moving. The guarantee of a single leader does not depend on balancing.
  */
 final class GroupBalancer {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
@@ -94,8 +92,8 @@ final class GroupBalancer {
     }
 
     /**
-     * The content of a group's row: an offer or a claim. It is encoded in the columns of a scheduled run (a slot),
-     * because the published table format cannot change.
+     * The content of a group's row: an offer or a claim. It is encoded in the columns of a slot, because the published
+     * table format cannot change.
      *
      * @param load the load of the instance that wrote the row
      * @param claimant in a claim, a random number by which the claiming instance recognises its own claim

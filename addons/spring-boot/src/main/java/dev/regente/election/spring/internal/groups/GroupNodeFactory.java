@@ -21,10 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * Builds the node that takes part in the elections of job groups. A job group is a set of scheduled methods that has
- * its own leader. These elections form a separate cluster, because the application's own node supports only a single
- * election. The node opens no port to other instances. Job groups therefore need no firewall change, and also work if
- * some instances have no groups.
+ * Builds the node that takes part in the elections of {@linkplain JobGroup job groups}. These elections form a separate
+ * cluster, because the application's own node supports only a single election. The node opens no port to other
+ * instances. Job groups therefore need no firewall change, and also work if some instances have no groups.
  */
 public record GroupNodeFactory(
         LeaderElection election,

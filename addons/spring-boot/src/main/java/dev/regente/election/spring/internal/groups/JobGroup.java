@@ -13,8 +13,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link LeaderOnly} methods and components (lifecycle beans and listeners) that share one election. Before this
- * node gives up that leadership gracefully, the group stops new work from starting and waits for running work to end.
+ * A job group: the {@link LeaderOnly} methods and components (lifecycle beans and listeners) that share one election.
+ * Before this node gives up that leadership gracefully, the group stops new work from starting and waits for running
+ * work to end.
  */
 public final class JobGroup {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();

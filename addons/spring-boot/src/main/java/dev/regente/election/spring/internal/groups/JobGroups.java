@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the job groups of this instance. A job group is a named set of scheduled methods with its own election. The
- * instance is a candidate for every group in which it schedules a job. Thread-safe.
+ * Manages the {@linkplain JobGroup job groups} of this instance. The instance is a candidate for every group in which
+ * it schedules a job. Thread-safe.
  */
 public final class JobGroups {
     /**

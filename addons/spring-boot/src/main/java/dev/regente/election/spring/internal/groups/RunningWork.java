@@ -10,9 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the {@link LeaderOnly} work that is running in one job group, which is the work that shares one election.
- * Before a graceful shutdown or leadership transfer, it lets the caller pause new work and wait for running work to
- * end. Thread-safe.
+ * Tracks the {@link LeaderOnly} work that is running in one {@link JobGroup}. Before a graceful shutdown or leadership
+ * transfer, it lets the caller pause new work and wait for running work to end. Thread-safe.
  */
 public final class RunningWork {
     private static final long RECHECK_NANOS = 500_000_000;

@@ -4,6 +4,7 @@ import static dev.regente.election.spring.internal.config.SettingException.exact
 
 import dev.regente.election.schedule.JdbcSlots;
 import dev.regente.election.schedule.OpenSlot;
+import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.spring.LeaderOnly;
 import dev.regente.election.spring.internal.database.ApplicationDatabase;
@@ -38,7 +39,7 @@ import org.springframework.util.StringUtils;
 
 /**
  * Runs a {@link LeaderOnly#exactlyOnce} method in a transaction of the application's transaction manager. The same
- * transaction marks the scheduled run (slot) as done.
+ * transaction marks the {@linkplain Schedule slot} as done.
  */
 final class ExactlyOnceTransactionRunner implements ScheduledJob.CommittingWork {
     /**

@@ -50,8 +50,8 @@ public final class JobFactory {
     /**
      * Creates the factory.
      *
-     * @param usesDatabase whether the election uses a lease store (a database or Kubernetes). The application then
-     *     depends on that store anyway, so methods without fixed times keep their locks there
+     * @param usesDatabase whether the election uses a lease store. The application then depends on that store anyway,
+     *     so methods without fixed times keep their locks there
      */
     public JobFactory(
             Supplier<@Nullable SlotStore> stores,

@@ -6,6 +6,7 @@ import dev.regente.election.Leadership;
 import dev.regente.election.RevokeReason;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.schedule.JobListener;
+import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.spring.CurrentSlot;
 import dev.regente.election.spring.LeaderOnly;
@@ -42,7 +43,7 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
  * starting, and waits for running ones before the election stops.
  *
  * <p>A method that is scheduled at fixed times has a <em>job</em>: a {@link ScheduledJob}, which runs it once for each
- * due time (<em>slot</em>). Each method belongs to a {@link JobGroup}, whose election decides where it runs.
+ * {@linkplain Schedule slot}. Each method belongs to a {@link JobGroup}, whose election decides where it runs.
  */
 public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);

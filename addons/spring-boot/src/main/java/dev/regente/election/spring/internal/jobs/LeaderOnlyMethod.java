@@ -1,5 +1,6 @@
 package dev.regente.election.spring.internal.jobs;
 
+import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.spring.CurrentSlot;
 import dev.regente.election.spring.CurrentToken;
@@ -34,8 +35,8 @@ import org.springframework.util.ReflectionUtils;
  * tracks whether the current call comes from Spring's scheduler, the method's job or the application.
  *
  * <p>A method that is scheduled at fixed times has a <em>job</em>: a {@link ScheduledJob}, which runs it once for each
- * due time (<em>slot</em>). Any other method may have an {@link ExclusiveCallRunner} instead, whose lock keeps runs on
- * two nodes from overlapping.
+ * {@linkplain Schedule slot}. Any other method may have an {@link ExclusiveCallRunner} instead, whose lock keeps runs
+ * on two nodes from overlapping.
  */
 public final class LeaderOnlyMethod {
     /** The method that {@link #retrySchedulerCall} calls on this thread. */

@@ -8,9 +8,9 @@ import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 
 /**
- * Decides whether this instance is fit to be a leader. The application must be ready for traffic, and all its {@link
- * EligibilityCheck} beans must agree. The decision applies to the application's own election, and to those of job
- * groups (scheduled methods with their own election).
+ * Decides whether this instance is fit to be a leader. The application must be ready for traffic, and all its
+ * {@link EligibilityCheck} beans must agree. The decision applies to the application's own election, and to those of
+ * {@linkplain dev.regente.election.spring.LeaderOnly#group job groups}.
  */
 public final class ApplicationEligibility {
     private final ApplicationAvailability availability;
