@@ -61,7 +61,7 @@ public final class Main {
                     COURSES,
                     "bench",
                     "dev.regente.bench.BenchCommand",
-                    "benchmarks: failover time, CPU and" + " memory use"),
+                    "benchmarks: failover time, CPU and memory use"),
             new Command(
                     EXAMPLES, "atm", "dev.regente.examples.atm.AtmCommand", "a cash machine: an example of fencing"),
             new Command(

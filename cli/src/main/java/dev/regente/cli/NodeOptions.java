@@ -80,8 +80,7 @@ final class NodeOptions {
 
     @Option(
             names = "--volatile",
-            description =
-                    "Keep votes in memory only. After restarts, the same fencing token may then be issued" + " twice.")
+            description = "Keep votes in memory only. After restarts, the same fencing token may then be issued twice.")
     private boolean volatileData;
 
     @Option(

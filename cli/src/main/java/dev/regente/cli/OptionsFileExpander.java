@@ -96,7 +96,7 @@ final class OptionsFileExpander {
                 next = literal.end();
             } else if (OPEN_QUOTE.matcher(plain.group()).matches()) {
                 throw new IllegalArgumentException(
-                        place + ": a value begins with a quote and does not end with one;" + " add the closing quote");
+                        place + ": a value begins with a quote and does not end with one; add the closing quote");
             } else if (plain.group().contains("#")) {
                 // Reject an unquoted value that contains #. Earlier releases cut such a value off at the #, so silently
                 // using the whole value could make an upgraded node use a different, empty data directory.

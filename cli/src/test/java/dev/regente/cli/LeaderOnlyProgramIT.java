@@ -146,7 +146,7 @@ class LeaderOnlyProgramIT {
         assertThat(log)
                 .contains(
                         "the lease is about to expire: stopping sh",
-                        "sh did not end in time after SIGTERM, so" + " it was killed with SIGKILL");
+                        "sh did not end in time after SIGTERM, so it was killed with SIGKILL");
     }
 
     /** Each helper is an orphan from its start. The main process exits when the helper runs. */

@@ -23,7 +23,7 @@ public final class Spread {
     public static int priority(String name, int node, Collection<Integer> nodes) {
         if (!nodes.contains(node)) {
             throw new IllegalArgumentException(
-                    "node " + node + " is not among the given nodes " + nodes + ": include" + " it in the list");
+                    "node " + node + " is not among the given nodes " + nodes + ": include it in the list");
         }
         long own = computeScore(name, node);
         int rank = 0;

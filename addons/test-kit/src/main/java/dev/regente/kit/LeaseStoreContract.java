@@ -153,7 +153,7 @@ public abstract class LeaseStoreContract {
             assertEquals(
                     1,
                     Collections.frequency(won, true),
-                    "exactly one of the concurrent compareAndSet calls must" + " succeed");
+                    "exactly one of the concurrent compareAndSet calls must succeed");
             assertEquals(won.indexOf(true) + 1, openSession().read(ELECTION).holder());
         }
     }
@@ -246,7 +246,7 @@ public abstract class LeaseStoreContract {
         assertEquals(
                 1,
                 Collections.frequency(joined, true),
-                "exactly one of the concurrent join() calls for candidate" + " number 1 must succeed");
+                "exactly one of the concurrent join() calls for candidate number 1 must succeed");
         assertEquals(CONTENDERS + 1, openSession().candidates().size());
     }
 

@@ -305,7 +305,7 @@ final class ChaosTestRunner {
                 .forEach((fault, times) -> printFaultRow(report, fault, times, calls));
         if (!changed.isEmpty()) {
             report.beginTable(
-                    "membership change | duration (ms) | longest service interruption (ms) |" + " concurrent fault");
+                    "membership change | duration (ms) | longest service interruption (ms) | concurrent fault");
             for (CompletedChange each : changed) {
                 report.addRow(
                         "%s | %.0f | %.0f | %s",

@@ -56,7 +56,7 @@ public final class MisbehavingClientsBench extends AbstractBenchmark {
             LoadGenerator.runAndMeasure(16, createRetryingSellers(cluster), 0, 5);
             report.begin(
                     "Latency while slow, idle or busy clients are connected",
-                    "Three servers; all clients connect" + " to the coordinator.");
+                    "Three servers; all clients connect to the coordinator.");
             report.beginTable("other clients | health check, median ms | longest | sale, median ms | longest"
                     + " | sales per second | resident MiB | threads");
             measure(report, cluster, "none", List.of(), 0);

@@ -53,7 +53,7 @@ final class AutoDemo {
                             : "a node exited while the cluster was starting");
         }
         progress.accept("all " + nodes.nodeIds().size() + " nodes are up; node " + principal
-                + ", the principal (preferred" + " coordinator), coordinates");
+                + ", the principal (preferred coordinator), coordinates");
 
         SalesClient manager = SampleUsers.logInManager(nodes, watch);
         ReplicaReader copies = new ReplicaReader(manager, nodes);

@@ -98,7 +98,7 @@ class SalesCheckResultTest {
         assertThat(verdict.doubled()).isEqualTo(1);
         assertThat(verdict.faults())
                 .containsExactly("doubled: node 2 counts 5 sales totalling 58000 cents for seller " + ANA
-                        + ", but should count" + " 4 sales totalling 57000 cents");
+                        + ", but should count 4 sales totalling 57000 cents");
     }
 
     @Test

@@ -107,7 +107,7 @@ public final class SupervisedThread {
     private void logHandlerFailure(Throwable e) {
         try {
             LOG.error(
-                    "the thread {} hit another error while it was recovering from a failure, and tries" + " again",
+                    "the thread {} hit another error while it was recovering from a failure, and tries again",
                     thread.getName(),
                     e);
         } catch (Throwable again) {

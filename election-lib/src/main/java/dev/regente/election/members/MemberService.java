@@ -186,8 +186,7 @@ public final class MemberService {
         }
         if (kernel.configuration() == null) {
             return requestChange(
-                    host.members(),
-                    "waiting for the nodes to store the current list of members before" + " the change");
+                    host.members(), "waiting for the nodes to store the current list of members before the change");
         }
         Set<NodeId> behind = kernel.findVotersAwaitedForChange();
         if (!behind.isEmpty()) {
@@ -292,8 +291,8 @@ public final class MemberService {
         }
         Optional<MemberAnswer> inUse = refuseIfAddressInUse(move.address());
         if (inUse.isPresent() || present == null) {
-            return inUse.orElse(new Refused(
-                    move.id() + " is not a member: add it with 'regente node add' instead of" + " moving it"));
+            return inUse.orElse(
+                    new Refused(move.id() + " is not a member: add it with 'regente node add' instead of moving it"));
         }
         Member moved = new Member(move.id(), present.role(), present.priority(), move.address(), present.identity());
         return requestChange(replaceMember(moved), "the other nodes are storing the new address of " + move.id());

@@ -171,7 +171,7 @@ public final class ElectionHttp implements AutoCloseable {
             case "/explain" -> new Answer(200, JSON, formatJson(all, one, ElectionStatusFormatter::formatExplainJson));
             case "/metrics" -> new Answer(200, PROMETHEUS, formatMetrics(all));
             default ->
-                new Answer(404, TEXT, "unknown path; use one of /live /ready /leader /token /explain" + " /metrics\n");
+                new Answer(404, TEXT, "unknown path; use one of /live /ready /leader /token /explain /metrics\n");
         };
     }
 

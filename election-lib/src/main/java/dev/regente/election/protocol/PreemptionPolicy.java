@@ -30,8 +30,8 @@ public record PreemptionPolicy(Kind kind, long holdDownNanos) {
     public PreemptionPolicy {
         if (kind == Kind.AFTER_STABLE && holdDownNanos <= 0) {
             throw new IllegalArgumentException(
-                    "the wait before a preferred node takes over (afterStable) must be positive," + " not "
-                            + holdDownNanos + " ns");
+                    "the wait before a preferred node takes over (afterStable) must be positive, not " + holdDownNanos
+                            + " ns");
         }
         if (holdDownNanos > MAX_DAYS * DAY_NANOS) {
             throw new IllegalArgumentException(

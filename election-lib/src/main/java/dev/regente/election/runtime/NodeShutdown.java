@@ -159,7 +159,7 @@ final class NodeShutdown {
                     hasWarnedOfDisk = true;
                     LOG.warn(
                             "{}: a disk write has not finished within {} ms. The data directory stays locked until "
-                                    + "the write" + " finishes or this process exits",
+                                    + "the write finishes or this process exits",
                             logName,
                             ThreadUtils.LIMIT_MILLIS);
                 }

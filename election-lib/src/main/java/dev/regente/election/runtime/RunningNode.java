@@ -158,8 +158,8 @@ final class RunningNode implements Mesh.Listener {
         return (KernelHost<M>) hosts.stream()
                 .filter(host -> host.setup().equals(kernel))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "the kernel '" + kernel.name() + "' is not running on" + " this node"));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("the kernel '" + kernel.name() + "' is not running on this node"));
     }
 
     private void reportDiskProblem(String reason) {

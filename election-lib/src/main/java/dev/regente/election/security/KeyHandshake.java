@@ -181,7 +181,7 @@ public final class KeyHandshake {
         key = keys.find(id);
         if (key == null) {
             throw new HandshakeRefusedException(
-                    "the other node chose a shared key that this node did not offer in the" + " handshake");
+                    "the other node chose a shared key that this node did not offer in the handshake");
         }
         Hkdf derived = deriveKeys(opening, encodeKeyChoice(id, theirNonce));
         expectedProof = derived.expand("proof of the acceptor");

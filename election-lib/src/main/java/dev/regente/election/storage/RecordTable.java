@@ -104,7 +104,7 @@ public final class RecordTable implements Store {
      */
     public Store openRow(String name) throws StorageException {
         if (name.isEmpty() || name.length() > MAX_NAME_CHARS) {
-            throw new IllegalArgumentException("the name of an election in the shared record file must have 1" + " to "
+            throw new IllegalArgumentException("the name of an election in the shared record file must have 1 to "
                     + MAX_NAME_CHARS + " characters, not " + name.length());
         }
         if (rows.size() >= MAX_ROWS && !rows.containsKey(name)) {

@@ -133,8 +133,7 @@ final class CredentialReloader {
         for (Link link : List.copyOf(mesh.links())) {
             if (!link.authentication().isValidWith(fresh)) {
                 mesh.closeLink(
-                        link,
-                        "the peer's key or certificate is no longer accepted after this node reloaded its" + " own");
+                        link, "the peer's key or certificate is no longer accepted after this node reloaded its own");
             }
         }
     }

@@ -33,8 +33,7 @@ final class HandshakeHandler {
         if (!link.isOutgoing() && !isDuplicate && peers.isRedundantIncomingConnection(hello)) {
             // Both nodes connected to each other at the same time, and one connection is enough.
             mesh.closeLink(
-                    link,
-                    "this connection is redundant, because this node is already connecting to the same" + " peer");
+                    link, "this connection is redundant, because this node is already connecting to the same peer");
             return;
         }
         boolean mayBeUnknown = peers.allowsUnlistedPeers() || GreetingPolicy.hasChangedMembers(hello);

@@ -226,7 +226,7 @@ final class Link implements EventLoop.ChannelHandler {
     void onAuthenticated() {
         if (authentication.isOutdated()) {
             mesh.closeLink(
-                    this, "the peer's key or certificate is no longer accepted after this node reloaded its" + " own");
+                    this, "the peer's key or certificate is no longer accepted after this node reloaded its own");
             return;
         }
         state = State.GREETING;

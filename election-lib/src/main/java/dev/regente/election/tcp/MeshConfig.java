@@ -72,7 +72,7 @@ public record MeshConfig(
         channels = List.copyOf(channels);
         if (peers.containsKey(self)) {
             throw new IllegalArgumentException(
-                    "node " + self + " is listed among its own peers: list only the other" + " nodes");
+                    "node " + self + " is listed among its own peers: list only the other nodes");
         }
         if (channels.size() > Hello.MAX_CHANNELS) {
             throw new IllegalArgumentException(

@@ -129,8 +129,7 @@ final class PeerDialler {
                     && peer.attempt.state() == Link.State.CONNECTING
                     && !peer.listTargets().contains(peer.target)) {
                 mesh.closeLink(
-                        peer.attempt,
-                        "the name " + address.address.host() + " now resolves to a different IP" + " address");
+                        peer.attempt, "the name " + address.address.host() + " now resolves to a different IP address");
             }
             dial(peer);
         } else if (peer.listTargets().isEmpty()) {

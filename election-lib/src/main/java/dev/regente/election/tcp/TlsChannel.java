@@ -158,7 +158,7 @@ final class TlsChannel implements ByteChannel {
             SSLEngineResult result = engine.unwrap(netIn, plain);
             if (result.getStatus() == SSLEngineResult.Status.BUFFER_OVERFLOW) {
                 throw new SSLException(
-                        "received a TLS record that is larger than the limit" + " of " + plain.capacity() + " bytes");
+                        "received a TLS record that is larger than the limit of " + plain.capacity() + " bytes");
             }
             return result;
         } finally {
@@ -193,7 +193,7 @@ final class TlsChannel implements ByteChannel {
         }
         if (result.getStatus() == SSLEngineResult.Status.BUFFER_OVERFLOW) {
             throw new SSLException(
-                    "an outgoing TLS record does not fit into the send buffer" + " of " + netOut.capacity() + " bytes");
+                    "an outgoing TLS record does not fit into the send buffer of " + netOut.capacity() + " bytes");
         }
         return result.bytesProduced();
     }

@@ -80,8 +80,7 @@ public final class BundleReader {
             }
             case BundleWriter.ROUND, BundleWriter.ROUND_AGAIN -> readRound(in, kind == BundleWriter.ROUND, listener);
             default ->
-                throw new MalformedMessage(
-                        "a batch of election messages with an item of the unknown" + " kind " + kind);
+                throw new MalformedMessage("a batch of election messages with an item of the unknown kind " + kind);
         };
     }
 

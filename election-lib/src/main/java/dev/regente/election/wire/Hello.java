@@ -75,7 +75,7 @@ public record Hello(
         NodeId to = in.readNode();
         if (from == null || to == null) {
             throw new MalformedMessage(
-                    "a greeting (handshake message) without the node id of its sender or its" + " receiver");
+                    "a greeting (handshake message) without the node id of its sender or its receiver");
         }
         long identity = in.readFixed64();
         long session = in.readFixed64();

@@ -56,7 +56,7 @@ public final class MessageParts {
         }
         if (joined.size() + part.length - HEADER >= FrameFormat.MAX_FRAME) {
             throw new MalformedMessage(
-                    "a multi-part message that is too large: " + FrameFormat.MAX_FRAME + " bytes or" + " more");
+                    "a multi-part message that is too large: " + FrameFormat.MAX_FRAME + " bytes or more");
         }
         joined.write(part, HEADER, part.length - HEADER);
         if (part[1] == 0) {

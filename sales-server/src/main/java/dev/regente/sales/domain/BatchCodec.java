@@ -100,7 +100,7 @@ final class BatchCodec {
         long number = toNumber(index);
         if (number < 0 || number >= list.size()) {
             throw new IllegalArgumentException("malformed batch: a sale refers to seller or store number " + number
-                    + ", which is not in" + " the batch");
+                    + ", which is not in the batch");
         }
         return list.get((int) number);
     }

@@ -218,7 +218,7 @@ final class Coordinator {
         }
         return phase == Phase.SERVING && !handOff.isInProgress()
                 ? replication.findMembershipChangeBlocker(next)
-                : "the coordinator is still taking over or is transferring leadership; try again in a" + " moment";
+                : "the coordinator is still taking over or is transferring leadership; try again in a moment";
     }
 
     void onMembersChanged() {

@@ -66,7 +66,7 @@ record BackupMembership(String peers, Set<Integer> removed) {
                 || !lines.get(0).startsWith("peers ")
                 || !lines.get(1).matches("removed( [0-9]{1,9})*")) {
             throw new IllegalArgumentException("the backup's member list in the file '" + FILE
-                    + "' in the data directory is damaged. Empty that file, and set the members with" + " --peers");
+                    + "' in the data directory is damaged. Empty that file, and set the members with --peers");
         }
         return new BackupMembership(
                 lines.get(0).substring("peers ".length()),

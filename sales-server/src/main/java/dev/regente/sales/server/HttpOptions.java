@@ -144,7 +144,7 @@ final class HttpOptions {
         rejectIf(
                 advertised.getHost() == null || !(plain || "https".equalsIgnoreCase(advertised.getScheme())),
                 "--advertise " + advertised + " is not a URL like " + scheme()
-                        + "://sales1.example:8101. The host may contain only letters, digits, dots and" + " hyphens");
+                        + "://sales1.example:8101. The host may contain only letters, digits, dots and hyphens");
         rejectIf(
                 plain && encrypted,
                 "--advertise " + advertised + " starts with http://, but this node serves HTTPS. Use https://");

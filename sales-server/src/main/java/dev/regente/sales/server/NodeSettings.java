@@ -78,7 +78,7 @@ public final class NodeSettings {
             names = "--store",
             paramLabel = "URL",
             description = {
-                "Store the sales in a PostgreSQL database that all nodes share, instead of a" + " replicated log:",
+                "Store the sales in a PostgreSQL database that all nodes share, instead of a replicated log:",
                 "jdbc:postgresql://HOST/DATABASE?user=USER."
             })
     String store;
@@ -237,7 +237,7 @@ public final class NodeSettings {
         boolean encrypted = http.findTlsFiles().isPresent();
         rejectIf(
                 demoControls && !http.isLocalOnly(),
-                "--demo-controls lets anybody stop nodes, so --http and --advertise must be loopback" + " addresses");
+                "--demo-controls lets anybody stop nodes, so --http and --advertise must be loopback addresses");
         rejectIf(
                 demoData && !(http.isLocalOnly() && http.proxies.isEmpty()),
                 "--demo-data creates a manager whose password is public, so --http and --advertise"

@@ -31,13 +31,13 @@ final class ImportAnswerOptions {
     @Option(
             names = "--return",
             paramLabel = "COLUMN=VALUE",
-            description = "Import lines that have VALUE in COLUMN as" + " returns.")
+            description = "Import lines that have VALUE in COLUMN as returns.")
     private List<String> returns = new ArrayList<>();
 
     @Option(
             names = "--skip",
             paramLabel = "COLUMN=VALUE",
-            description = "Do not import lines that have VALUE in" + " COLUMN.")
+            description = "Do not import lines that have VALUE in COLUMN.")
     private List<String> skipped = new ArrayList<>();
 
     @Option(

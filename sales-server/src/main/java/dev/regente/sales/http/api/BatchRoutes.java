@@ -139,7 +139,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
                 throw Problem.of(
                         400,
                         "missing-field",
-                        "the field seller is missing: a manager must give the seller's" + " CPF for each sale");
+                        "the field seller is missing: a manager must give the seller's CPF for each sale");
             }
             return caller.cpf();
         });

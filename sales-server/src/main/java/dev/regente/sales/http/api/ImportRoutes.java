@@ -112,7 +112,7 @@ public final class ImportRoutes {
         // Refuse at once instead of queueing, so that waiting files do not fill the heap.
         if (!parserPermit.tryAcquire()) {
             throw Problem.retryLater(
-                    429, "busy", 2, "this server is reading another file for an import; try again in" + " a moment");
+                    429, "busy", 2, "this server is reading another file for an import; try again in a moment");
         }
         return uploader.thenCompose(known -> previewFile(exchange, options, known))
                 .whenComplete((any, failure) -> parserPermit.release());
@@ -206,7 +206,7 @@ public final class ImportRoutes {
             throw Problem.of(
                     400,
                     "bad-parameter",
-                    "the encoding or the time zone is unknown; use names such as UTF-8" + " and America/Sao_Paulo");
+                    "the encoding or the time zone is unknown; use names such as UTF-8 and America/Sao_Paulo");
         }
     }
 

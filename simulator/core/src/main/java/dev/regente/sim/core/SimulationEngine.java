@@ -137,7 +137,7 @@ final class SimulationEngine {
             reportViolation(
                     "event-limit",
                     null,
-                    "the run was stopped after " + events + " events, because it seems" + " to loop forever: " + cause);
+                    "the run was stopped after " + events + " events, because it seems to loop forever: " + cause);
         }
         return true;
     }

@@ -226,7 +226,7 @@ public final class InteractiveRun {
         }
         if (action.isOfEvent() && simulation().waitingList().stream().noneMatch(each -> each.id() == what)) {
             throw new IllegalArgumentException(
-                    "this event is no longer waiting to be executed; choose one of the" + " pending events");
+                    "this event is no longer waiting to be executed; choose one of the pending events");
         }
         if ((action == Move.Action.JOIN || action == Move.Action.LEAVE) && !supportsMembershipChanges()) {
             throw new IllegalArgumentException(runs.whyMembersStay());

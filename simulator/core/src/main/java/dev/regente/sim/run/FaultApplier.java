@@ -119,7 +119,7 @@ final class FaultApplier {
             nodes.forEach(id -> simulation.pause(id, lasting));
         } else if (fault instanceof Fault.Suspend) {
             assumptions.markBroken(
-                    Assumption.CLOCK_BOUND, "a node's machine was suspended, and its clock stood still" + " meanwhile");
+                    Assumption.CLOCK_BOUND, "a node's machine was suspended, and its clock stood still meanwhile");
             nodes.forEach(id -> simulation.suspend(id, lasting));
         } else if (fault instanceof Fault.JumpClock jump) {
             assumptions.markBroken(Assumption.CLOCK_BOUND, "a clock jumped");

@@ -91,7 +91,7 @@ final class LostDiskTracker {
         } else if (losses.keySet().containsAll(voters)
                 && voters.stream().anyMatch(node -> losses.get(node) != Loss.FIRST_COPY)) {
             assumptions.markBroken(
-                    Assumption.MAJORITY_OF_DISKS, "every voter had its disk wiped or restored from an" + " older copy");
+                    Assumption.MAJORITY_OF_DISKS, "every voter had its disk wiped or restored from an older copy");
         }
     }
 }

@@ -356,7 +356,7 @@ public record RunFile(
             String name = Fingerprint.INGREDIENTS.charAt(i) + "=";
             if (i >= words.length || !words[i].startsWith(name)) {
                 throw lines.createError("the recorded run is damaged: expected the fingerprint \"" + name
-                        + "...\" in the line that" + " starts with \"ingredients\"");
+                        + "...\" in the line that starts with \"ingredients\"");
             }
             apart.add(Fingerprint.parse(words[i].substring(name.length())));
         }
@@ -407,7 +407,7 @@ public record RunFile(
             }
         }
         throw new IllegalArgumentException(
-                "the recorded run is damaged: a stored random choice is longer than the" + " maximum of ten bytes");
+                "the recorded run is damaged: a stored random choice is longer than the maximum of ten bytes");
     }
 
     /** @deprecated use {@link #currentJavaVersion} */

@@ -145,7 +145,7 @@ final class ValueFormats {
         long half = median == null ? 5_000_000 : median;
         if (p99 != null && p99 < half) {
             throw new IllegalArgumentException(
-                    "p99 (the 99th percentile) of a lognormal distribution must not be" + " less than its median");
+                    "p99 (the 99th percentile) of a lognormal distribution must not be less than its median");
         }
         return new Latency.Lognormal(half, p99 == null ? 8 * half : p99);
     }

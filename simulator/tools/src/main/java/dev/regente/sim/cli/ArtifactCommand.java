@@ -24,7 +24,7 @@ final class ArtifactCommand extends SimSubcommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "DIR|FILE",
-            description = "The result files (.shard) of one sweep, or" + " directories that contain them.")
+            description = "The result files (.shard) of one sweep, or directories that contain them.")
     private List<Path> inputs;
 
     @Option(names = "--out", paramLabel = "DIR", description = "Write the package to this new folder.")

@@ -119,7 +119,7 @@ final class CompareCommand extends SimSubcommand {
                         + ", out of " + (to - from + 1) + " runs each"
                         + (line.pairs() == 0
                                 ? ""
-                                : ": the means are biased, because they leave out the runs without" + " a value"))
+                                : ": the means are biased, because they leave out the runs without a value"))
                 .toList());
         writeIfRequested(csv, comparison.toSummaryTable()::toCsv, out);
         writeIfRequested(jsonLines, comparison.toRawTable()::toJsonLines, out);

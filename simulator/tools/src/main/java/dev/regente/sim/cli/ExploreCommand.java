@@ -70,7 +70,7 @@ final class ExploreCommand extends SimSubcommand {
     @Option(
             names = "--without",
             paramLabel = "RULE",
-            description = "Disable a protocol rule, to see what goes wrong" + " without it; may be repeated.")
+            description = "Disable a protocol rule, to see what goes wrong without it; may be repeated.")
     private List<String> without = new ArrayList<>();
 
     @Option(

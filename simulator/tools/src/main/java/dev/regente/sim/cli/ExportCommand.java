@@ -35,13 +35,13 @@ final class ExportCommand extends SimSubcommand {
     @Option(
             names = "--from",
             paramLabel = "TIME",
-            description = "Export only events from this time on, like 3s" + " (default: the beginning).")
+            description = "Export only events from this time on, like 3s (default: the beginning).")
     private String from = "0";
 
     @Option(
             names = "--to",
             paramLabel = "TIME",
-            description = "Export only events up to this time, like 5s (default:" + " the end).")
+            description = "Export only events up to this time, like 5s (default: the end).")
     private String to;
 
     @Option(names = "--nodes", paramLabel = "N,...", split = ",", description = "Only these nodes (default: all).")

@@ -29,7 +29,7 @@ final class MergeCommand extends SimSubcommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "DIR|FILE",
-            description = "The result files (.shard) of one sweep, or" + " directories that contain them.")
+            description = "The result files (.shard) of one sweep, or directories that contain them.")
     private List<Path> inputs;
 
     @Option(

@@ -156,7 +156,7 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
             Stream.concat(goals.always().stream(), goals.sometimes().stream())
                     .filter(each -> each.name().contains("stale-write"))
                     .forEach(each -> lines.add("nothing to check for " + each
-                            + ": no node writes data unless the scenario has" + " workload: { app: register }"));
+                            + ": no node writes data unless the scenario has workload: { app: register }"));
         }
         return lines;
     }

@@ -35,7 +35,7 @@ final class ViewCommand extends SimSubcommand {
     int runCommand() throws IOException {
         if (html == null && trace == null) {
             throw new IllegalArgumentException(
-                    "name an output: --html FILE for a web page, or --trace FILE for a" + " single merged trace");
+                    "name an output: --html FILE for a web page, or --trace FILE for a single merged trace");
         }
         List<List<TraceFile>> all = new ArrayList<>();
         for (Path file : files) {

@@ -54,7 +54,7 @@ final class WhyCommand extends SimSubcommand {
     @Option(
             names = "--svg",
             paramLabel = "FILE",
-            description = "Write an SVG chart of the failure probability over" + " the course of the run.")
+            description = "Write an SVG chart of the failure probability over the course of the run.")
     private Path svg;
 
     @Override

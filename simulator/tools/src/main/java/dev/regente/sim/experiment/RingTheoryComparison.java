@@ -57,7 +57,7 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
      */
     void addComparisons(int enumerated, int largest) {
         table.startSection(
-                "Rings: every order of the ids for up to " + enumerated + " nodes, all nodes start the" + " election");
+                "Rings: every order of the ids for up to " + enumerated + " nodes, all nodes start the election");
         for (int n = 3; n <= enumerated; n++) {
             compareAllOrders(n);
         }
@@ -154,7 +154,7 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
                         != messages.applyAsDouble(ring);
         table.forAlgorithm(algorithm, n)
                 .addExactValue(
-                        "number of id orders whose message count differs from the" + " formula " + formula, 0, (double)
+                        "number of id orders whose message count differs from the formula " + formula, 0, (double)
                                 rings.stream().filter(differs).count());
     }
 
@@ -303,7 +303,7 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         double worst = runWithSingleStarter(CHANG_ROBERTS, n, 1).readNumber("electedAtMillis");
         table.forAlgorithm(CHANG_ROBERTS, n)
                 .addExactValue(
-                        "one node starts (worst case): time until a leader is" + " elected, 2n-1 message delays",
+                        "one node starts (worst case): time until a leader is elected, 2n-1 message delays",
                         2 * n - 1,
                         worst);
         int levels = 32 - Integer.numberOfLeadingZeros(n - 1);
@@ -313,7 +313,7 @@ record RingTheoryComparison(TheoryComparisonTable table, long seed, int runs) {
         double list = runWithSingleStarter(LIST, n, 1).readNumber("agreedAtMillis");
         table.forAlgorithm(LIST, n)
                 .addExactValue(
-                        "one node starts: time until every node knows the leader, 2n-1" + " message delays",
+                        "one node starts: time until every node knows the leader, 2n-1 message delays",
                         2 * n - 1,
                         list);
     }

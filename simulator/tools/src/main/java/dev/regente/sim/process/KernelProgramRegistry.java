@@ -59,7 +59,7 @@ public final class KernelProgramRegistry implements AutoCloseable {
             boolean python = program.endsWith(".py") && (!named.matches() || isFile(program) || !program.contains(" "));
             if (!python && (!named.matches() || program.isEmpty())) {
                 throw new ScenarioException(
-                        "--kernel must be a Python file, or NAME=COMMAND such as \"bully=node bully.js\"," + " not \""
+                        "--kernel must be a Python file, or NAME=COMMAND such as \"bully=node bully.js\", not \""
                                 + option + "\"");
             }
             KernelLaunchSpec launch = python ? createPythonLaunch(Path.of(program)) : createCommandLaunch(program);

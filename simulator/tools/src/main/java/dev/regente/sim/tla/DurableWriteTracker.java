@@ -53,7 +53,7 @@ final class DurableWriteTracker {
                 : pending.stream().map(Occurrence.Written::record).toList().indexOf(found);
         if (at < 0) {
             throw new TlaTraceRecorder.UnsupportedByModelException(
-                    "a disk lost a record that was already synced," + " which the TLA+ model cannot represent");
+                    "a disk lost a record that was already synced, which the TLA+ model cannot represent");
         }
         return at + 1;
     }

@@ -110,7 +110,7 @@ final class ElectionTraceRecorder extends TlaTraceRecorder {
     private void addRecordStep(NodeId id, TermRecord record, List<List<Object>> sent, List<List<Object>> steps) {
         if (record.disk().replacing() || record.disk().returned()) {
             throw new UnsupportedByModelException(
-                    "the node runs on a replaced or restored disk, which the TLA+ model" + " cannot represent");
+                    "the node runs on a replaced or restored disk, which the TLA+ model cannot represent");
         }
         TrackedNode node = getOrCreateNode(id);
         ModelNodeState before = node.state;

@@ -112,7 +112,7 @@ final class LeaseStoreTraceRecorder extends TlaTraceRecorder {
         Candidate node = candidates.get(o.node());
         if (offset != node.clockOffset) {
             throw new UnsupportedByModelException(
-                    "the node's clock drifted, jumped or stopped, which the TLA+ model" + " cannot represent");
+                    "the node's clock drifted, jumped or stopped, which the TLA+ model cannot represent");
         }
         Value.Rec saved = (Value.Rec) world.kernel(o.node(), o.part()).save();
         Value.Rec roles = saved.rec("roles");

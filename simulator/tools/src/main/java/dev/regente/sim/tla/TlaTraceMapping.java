@@ -194,7 +194,7 @@ public record TlaTraceMapping(
         }
         rejectIf(
                 scenario.clocks().driftPpb() != 0,
-                "the model Register.tla cannot represent clock drift; use --set" + " clocks.drift=0");
+                "the model Register.tla cannot represent clock drift; use --set clocks.drift=0");
         // Times are rounded down to ticks, so the model's lease gets one extra tick. At the level "leased" this is not
         // needed, because the leader stops acting a little before its lease expires.
         long lease = cluster.leaseNanos() / LeaseStoreTraceRecorder.TICK_NANOS + (leased ? 0 : 1);

@@ -122,7 +122,7 @@ public final class LiveServer implements AutoCloseable {
                     exchange,
                     403,
                     "text/plain",
-                    "the header " + HEADER + " is missing or wrong; open the address" + " that sim serve printed\n");
+                    "the header " + HEADER + " is missing or wrong; open the address that sim serve printed\n");
             return;
         }
         byte[] body = exchange.getRequestBody().readNBytes(MAX_BYTES + 1);

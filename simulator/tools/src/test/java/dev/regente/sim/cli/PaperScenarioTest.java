@@ -330,7 +330,7 @@ class PaperScenarioTest extends CommandTest {
             assertThat(err.toString().contains("only A notices the closed connections"))
                     .isEqualTo(!silent);
             assertThat(err.toString())
-                    .contains("2 runs of A and 0 of B have a value for falseSuspicions, out of 2" + " runs each\n");
+                    .contains("2 runs of A and 0 of B have a value for falseSuspicions, out of 2 runs each\n");
         }
     }
 

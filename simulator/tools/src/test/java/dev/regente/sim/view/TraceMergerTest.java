@@ -102,7 +102,7 @@ class TraceMergerTest {
     @Test
     void restartedNodeIsDownInBetween() throws IOException {
         TraceFile trace = merge(
-                head(1, "a", 1_000) + event(0, 0, 1, STARTED) + "{\"event\":1,\"at\":5" + "\n" + head(1, "b", 9_000)
+                head(1, "a", 1_000) + event(0, 0, 1, STARTED) + "{\"event\":1,\"at\":5\n" + head(1, "b", 9_000)
                         + event(0, 0, 1, STARTED),
                 head(2, "c", 1_000) + event(0, 0, 2, STARTED) + event(1, 9_000, 2, sentMessage("m", 1)));
         assertThat(summary(trace))
