@@ -1,6 +1,7 @@
 package dev.regente.kit;
 
 import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.Notice;
 
 /** A situation that actually occurred in a simulation run. A planned fault that had no effect does not count. */
 public enum Observation {
