@@ -329,6 +329,7 @@ public final class SalesDatabase implements SalesDataReader {
             AtomicFiles.replace(copy, file);
             open();
             logins = new ConcurrentHashMap<>();
+            AtomicFiles.makeDurable(file.toAbsolutePath().getParent());
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -93,7 +93,10 @@ final class RestoreCommand extends DataFileCommand {
             members.writeRestoredFile(data);
             Position end = DatabaseCopier.assignToNode(part, "n" + id);
             PrivateFiles.copyOwnerFromParent(part);
+            // A database without the file of the members would start as a node of the old cluster.
+            AtomicFiles.makePathDurable(data);
             AtomicFiles.replace(part, data.resolve("sales.db"));
+            AtomicFiles.makeDurable(data);
             return printResult("Restored node " + id + " up to log entry " + end.index()
                     + (members.peers().isEmpty()
                             ? ""
@@ -114,6 +117,7 @@ final class RestoreCommand extends DataFileCommand {
     private String removePartialRestore(Path part, boolean existed) {
         try {
             Files.deleteIfExists(part);
+            Files.deleteIfExists(data.resolve("sales.db"));
             Files.deleteIfExists(data.resolve(BackupMembership.FILE));
             if (!existed) {
                 Files.deleteIfExists(data);

@@ -1,0 +1,74 @@
+package dev.regente.sales.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sales.database.DatabaseCopier;
+import dev.regente.sales.database.SalesDatabase;
+import dev.regente.sales.domain.CommandCodec;
+import dev.regente.sales.domain.DemoData;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/**
+ * The name of a copied database survives a power failure. SQLite cannot use the library's test disk, so the JDK's flight
+ * recorder reports the calls of fsync.
+ */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "directories are not synced there")
+class DurableCopiesIT {
+    @TempDir
+    Path dir;
+
+    private Path backup;
+
+    @BeforeEach
+    void writeBackup() throws IOException {
+        dir = dir.toRealPath();
+        backup = dir.resolve("backup.db");
+        try (SalesDatabase database = SalesDatabase.open(backup, "n1")) {
+            database.apply(List.of(new SalesDatabase.CommittedEntry(
+                    1, CommandCodec.encode(DemoData.createLoadCommandWithFixedDates("hash")))));
+        }
+    }
+
+    private List<Path> recordSyncs(Runnable work) throws IOException {
+        Path events = dir.resolve("events.jfr");
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            work.run();
+            recording.stop();
+            recording.dump(events);
+        }
+        return RecordingFile.readAllEvents(events).stream()
+                .map(event -> Path.of(String.valueOf(event.getString("path"))))
+                .toList();
+    }
+
+    @Test
+    void restoreSyncsItsNewDirectoriesAndThenTheNameOfTheDatabase() throws IOException {
+        Path data = dir.resolve("shop/n2");
+        List<Path> synced = recordSyncs(() -> assertThat(new CommandLine(new ServerCommand())
+                        .execute("restore", "--from", backup.toString(), "--data", data.toString(), "--id", "2"))
+                .isZero());
+        assertThat(synced).containsSubsequence(data, data.getParent(), dir, data);
+    }
+
+    @Test
+    void snapshotCountsAsInstalledOnlyOnceItsNameIsSynced() throws IOException {
+        DatabaseCopier.assignToNode(backup, "n2");
+        try (SalesDatabase database = SalesDatabase.open(dir.resolve("sales.db"), "n2")) {
+            assertThat(recordSyncs(
+                            () -> assertThat(database.installSnapshot(backup)).isTrue()))
+                    .contains(dir);
+        }
+    }
+}
