@@ -1,0 +1,303 @@
+package dev.regente.election.confirmation;
+
+import static dev.regente.election.confirmation.ScriptedKernel.MILLI;
+import static dev.regente.election.confirmation.ScriptedKernel.N1;
+import static dev.regente.election.confirmation.ScriptedKernel.N2;
+import static dev.regente.election.confirmation.ScriptedKernel.N3;
+import static dev.regente.election.confirmation.ScriptedKernel.admitted;
+import static dev.regente.election.confirmation.ScriptedKernel.receivers;
+import static dev.regente.election.confirmation.ScriptedKernel.voters;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.confirmation.NonVoting.Cause;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.protocol.ElectionMessage.Body;
+import dev.regente.election.protocol.ElectionMessage.Greeting;
+import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
+import dev.regente.election.protocol.ElectionMessage.NewMembers;
+import dev.regente.election.protocol.ElectionMessage.PreCheck;
+import dev.regente.election.protocol.ElectionMessage.ReplaceAccepted;
+import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
+import dev.regente.election.protocol.ElectionMessage.ReplaceRequest;
+import dev.regente.election.protocol.ElectionMessage.Vote;
+import dev.regente.election.protocol.ElectionMessage.VoteGranted;
+import dev.regente.election.protocol.ElectionNotice.DiskReturned;
+import dev.regente.election.protocol.ElectionNotice.LeadUntil;
+import dev.regente.election.protocol.ElectionNotice.Reason;
+import dev.regente.election.protocol.ElectionNotice.ReplaceEnded;
+import dev.regente.election.protocol.ElectionNotice.Revoked;
+import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.RecordedEffects.Sent;
+import dev.regente.election.protocol.SafetyLevel;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When a new, replaced or copied disk may vote (rule R13), on that node and on its peers. */
+class AdmissionTest {
+    private static final int LEAP = TermRecord.Disk.LEAP;
+    private static final TermRecord EMPTY = TermRecord.createEmpty(N3, 3);
+
+    private final ScriptedKernel node = new ScriptedKernel();
+
+    private List<Sent> greet(int from, long knownDisk, boolean isNew) {
+        return node.receive(from, new Greeting(null, 0, 0, knownDisk, isNew, false));
+    }
+
+    private List<Sent> accept(int from, long promisedTerm, long leaseMillis) {
+        return node.receive(from, new ReplaceAccepted(3, node.boot(), promisedTerm, leaseMillis * MILLI));
+    }
+
+    private void assertWaits(Cause cause, NodeId... nodes) {
+        assertThat(node.kernel.isAdmitted()).isFalse();
+        assertThat(node.kernel.findObstacle().cause()).isEqualTo(cause);
+        assertThat(node.kernel.findObstacle().nodes()).containsExactly(nodes);
+        assertThat(node.kernel.findVotersAwaitedForAdmission())
+                .isEqualTo(cause == Cause.UNKNOWN ? List.of() : List.of(nodes));
+    }
+
+    private static ElectionAsk participate(int voters, String whyHeld, boolean mayFound) {
+        return new ElectionAsk.Participate(Roster.of(voters).members(), whyHeld, mayFound);
+    }
+
+    @Test
+    void newDiskAsksUntilAllVotersKnowNoOther() {
+        node.start(EMPTY);
+        greet(1, 3, false);
+        greet(2, 0, false);
+        assertWaits(Cause.NEW, N2);
+        assertThat(node.votes(1)).isFalse();
+        for (int i = 0; i < 2; i++) {
+            assertThat(node.fire(Admission.RETRY))
+                    .containsExactly(new Sent(2, new Greeting(null, 0, 0, 2, true, true)));
+        }
+        assertThat(greet(2, 3, false)).contains(new Sent(1, new Greeting(null, 0, 0, 1, false, false)));
+        assertThat(node.effects.timers()).doesNotContainKeys(Admission.RETRY, Follower.START_GRACE);
+        assertThat(node.kernel.findObstacle()).isNull();
+        assertThat(node.votes(1)).isTrue();
+    }
+
+    @Test
+    void newMajorityFoundsAClusterOnlyWhenItMay() {
+        node.start(EMPTY, participate(3, "", false));
+        assertThat(greet(1, 3, true)).containsExactly(new Sent(1, new Greeting(null, 0, 0, 1, false, false)));
+        assertWaits(Cause.NEW, N2);
+        assertThat(receivers(node.ask(participate(3, "held", true)), Greeting.class))
+                .containsExactly(1, 2);
+        assertThat(node.kernel.findObstacle()).isEqualTo(NonVoting.of(Cause.HELD, "held"));
+        assertThat(node.ask(participate(3, "", true)))
+                .as("node 1 must count this node as new too")
+                .contains(new Sent(1, new Greeting(null, 0, 0, 1, true, false)));
+        assertThat(node.votes(1)).isTrue();
+    }
+
+    @Test
+    void answersAboutOtherVotersAreForgotten() {
+        node.start(EMPTY);
+        greet(1, 3, false);
+        greet(2, 33, false);
+        assertWaits(Cause.UNKNOWN, N2);
+        node.ask(participate(4, "", true));
+        assertWaits(Cause.NEW, N1, N2, NodeId.of(4));
+    }
+
+    @Test
+    void replacementVotesAboveAllTermsAndAfterTheLongestLease() {
+        node.start(EMPTY);
+        assertThat(receivers(node.ask(new ElectionAsk.Replace(false)), ReplaceRequest.class))
+                .containsExactly(1, 2);
+        assertThat(receivers(node.start(node.kernel.termRecord()), ReplaceRequest.class))
+                .containsExactly(1, 2);
+        accept(1, 7, 2_000);
+        node.receive(2, new ReplaceAccepted(3, 1, 0, 0));
+        node.receive(2, new ReplaceAccepted(33, 2, 0, 0));
+        assertWaits(Cause.REPLACES, N2);
+        assertThat(node.fire(Admission.RETRY)).containsExactly(new Sent(2, new ReplaceRequest()));
+        accept(2, 4, 500);
+        assertThat(node.notices).contains(new ReplaceEnded(true, "takes the place of the lost disk"));
+        node.effects.pass(1_999);
+        assertThat(node.votes(8)).isFalse();
+        node.effects.pass(1);
+        assertThat(node.votes(7)).isFalse();
+        assertThat(node.votes(8)).isTrue();
+    }
+
+    @Test
+    void secondLostDiskOfThreeNeedsForce() {
+        node.start(EMPTY, new ElectionAsk.Replace(false));
+        accept(1, 7, 500);
+        assertThat(node.receive(2, new ReplaceRequest()))
+                .containsExactlyInAnyOrder(
+                        new Sent(2, new ReplaceRequest()), new Sent(2, new ReplaceRefused(1, "is new itself")));
+        assertWaits(Cause.REPLACES_WITH_OTHERS_LOST, N2);
+        node.ask(new ElectionAsk.Replace(true));
+        assertThat(node.kernel.isAdmitted()).isTrue();
+        assertThat(node.kernel.findAcceptedDiskIdentity(N2)).isEqualTo(2);
+    }
+
+    @Test
+    void secondLostDiskOfFiveNeedsNoForce() {
+        node.settings = ElectionSettings.of(N3, Roster.of(5), SafetyLevel.LEASED);
+        node.start(EMPTY, new ElectionAsk.Replace(false));
+        accept(1, 7, 500);
+        accept(4, 7, 500);
+        accept(5, 7, 500);
+        assertWaits(Cause.REPLACES, N2);
+        node.receive(2, new ReplaceRequest());
+        assertThat(node.kernel.isAdmitted()).isTrue();
+    }
+
+    @Test
+    void workingDiskIsNotReplaced() {
+        node.start(admitted());
+        assertThat(node.ask(new ElectionAsk.Replace(true))).isEmpty();
+        assertThat(node.notices).singleElement().matches(notice -> !((ReplaceEnded) notice).done());
+    }
+
+    @Test
+    void replacementThatIsListedAsAnObserverBeginsWhenItLearnsOfItsVote() {
+        Roster roster = Roster.of(3).with(new Roster.Member(N3, Roster.Role.OBSERVER, 0));
+        node.settings = ElectionSettings.of(N3, roster, SafetyLevel.LEASED);
+        node.start(TermRecord.createEmpty(N3, 33), new ElectionAsk.Replace(false));
+        assertThat(node.kernel.findObstacle().cause()).isEqualTo(Cause.REPLACES_AS_OBSERVER);
+        List<Sent> sent = node.receive(1, new NewMembers(new Configuration(1, 1, voters("1 2 3")), 3));
+        assertThat(receivers(sent, ReplaceRequest.class)).containsExactly(1, 2);
+    }
+
+    @Test
+    void peerAcceptsAReplacementOnlyAfterTheOldDiskHasFallenSilent() {
+        node.start(admitted().withAck(4, N2, 0));
+        greet(1, 3, false);
+        assertThat(node.receive(1, 11, 1, new Greeting(null, 0, 0, 0, true, true)))
+                .containsExactly(new Sent(1, new Greeting(null, 0, 4, 1, false, false)));
+        node.effects.pass(499);
+        assertThat(node.receive(1, 11, 1, new ReplaceRequest()))
+                .containsExactly(new Sent(1, new ReplaceRefused(1, "the old disk still speaks")));
+        node.effects.pass(1);
+        assertThat(node.receive(1, 11, 1, new ReplaceRequest()))
+                .containsExactly(new Sent(1, new ReplaceAccepted(11, 1, 4, 500 * MILLI)));
+        assertThat(node.votes(5)).as("for the old disk").isFalse();
+    }
+
+    @Test
+    void copyAsksAllVotersAndTakesThePresentDiskOfEach() {
+        node.start(admitted());
+        assertThat(receivers(node.start(node.kernel.termRecord(), 7), ReplaceRequest.class))
+                .containsExactly(1, 2);
+        assertThat(node.boot()).isGreaterThan(LEAP);
+        assertThat(node.receive(1, new ReplaceRequest()))
+                .as("a copy may lack its newest votes")
+                .containsExactly(new Sent(1, new ReplaceAccepted(1, 1, LEAP, 500 * MILLI)));
+        accept(1, 9, 500);
+        assertWaits(Cause.RESTORED, N2);
+        node.receive(2, 22, 1, new ReplaceAccepted(3, node.boot(), 9, 0));
+        assertThat(node.notices).contains(new ReplaceEnded(true, "knows again what it has promised"));
+        assertThat(node.kernel.termRecord().promisedTerm()).isEqualTo(9);
+        node.start(node.kernel.termRecord(), 7);
+        assertThat(node.kernel.isAdmitted()).as("the same copy").isTrue();
+    }
+
+    @Test
+    void copyOfTheOnlyVoterSkipsAllTermsThatItMayHaveUsed() {
+        node.start(admitted().with(new Configuration(1, 1, voters("3"))).withAck(4, N3, 0), 7);
+        assertThat(node.kernel.isAdmitted()).isTrue();
+        assertThat(node.kernel.termRecord().promisedTerm()).isGreaterThanOrEqualTo(4 + LEAP);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void leaderGivesUpItsVoteWhenAPeerKnowsOfACopy(boolean copyRuns) {
+        node.start(admitted());
+        node.lead();
+        node.receive(2, new ReplaceRefused(2, ReplaceRefused.RETURNED));
+        assertThat(node.isLeader()).as("told to another process").isTrue();
+        List<Sent> sent = copyRuns
+                ? node.ask(new ElectionAsk.CloneIsRunning(N2))
+                : node.receive(2, new ReplaceRefused(1, ReplaceRefused.RETURNED));
+        assertThat(node.notices).contains(new Revoked(1, Reason.SUPERSEDED));
+        assertThat(receivers(sent, ReplaceRequest.class)).containsExactly(1, 2);
+        assertThat(node.effects.timers()).containsKey(Admission.RETRY);
+        assertWaits(Cause.RESTORED, N1, N2);
+    }
+
+    @Test
+    void voterThatHasForgottenItsVoteDoesNotCountUntilItAsksAgain() {
+        node.start(admitted());
+        node.lead();
+        assertThat(node.receive(1, 1, 2, new Greeting(null, 0, 0, 3, false, false)))
+                .contains(new Sent(1, new ReplaceRefused(2, ReplaceRefused.RETURNED)));
+        assertThat(node.kernel.isAcknowledgedBy(N1, node.effects.now())).isFalse();
+        node.fire(Leader.HEARTBEAT);
+        node.receive(1, 1, 2, new HeartbeatAck(1, 1, node.effects.now(), true));
+        assertThat(node.notices).isEmpty();
+        node.receive(1, 1, LEAP, new ReplaceRequest());
+        assertThat(node.notices).containsExactly(new DiskReturned(N1));
+        node.receive(1, 1, LEAP, new ReplaceRequest());
+        assertThat(node.notices).isEmpty();
+        node.receive(1, 1, LEAP, new HeartbeatAck(1, 1, node.effects.now(), true));
+        assertThat(node.notices).singleElement().isInstanceOf(LeadUntil.class);
+    }
+
+    @Test
+    void greetingOfAnEarlierBootIsToldThatItsDiskMayBeACopy() {
+        node.start(admitted());
+        node.receive(1, 1, 5, new Greeting(null, 0, 0, 3, false, false));
+        assertThat(node.receive(1, 1, 4, new Greeting(null, 0, 0, 3, false, false)))
+                .containsExactly(new Sent(1, new ReplaceRefused(4, ReplaceRefused.RETURNED)));
+        assertThat(node.receive(1, 1, 4, new Vote(1, null))).isEmpty();
+    }
+
+    private List<Sent> connectAndSend(long session, int boot, Body body) {
+        node.ask(new ElectionAsk.Session(N1, session));
+        return node.receive(1, 1, boot, body);
+    }
+
+    @Test
+    void processWhoseBootAnotherOneHasUsedIsIgnoredUntilItRaisesIt() {
+        node.start(admitted());
+        connectAndSend(100, 5, new PreCheck(1, null));
+        assertThat(connectAndSend(200, 5, new Vote(1, null)))
+                .containsExactly(new Sent(1, ReplaceRefused.forSupersededProcess(5, 5)));
+        assertThat(node.receive(1, 1, 5, new ReplaceRefused(9, "any"))).isEmpty();
+        assertThat(node.kernel.ignores(N1)).isTrue();
+        assertThat(node.receive(1, 1, 6, new Vote(1, null))).containsExactly(new Sent(1, new VoteGranted(6, 1)));
+        assertThat(node.kernel.ignores(N1)).isFalse();
+        assertThat(node.ask(new ElectionAsk.Session(N1, 100)))
+                .containsExactly(new Sent(1, ReplaceRefused.forSupersededProcess(5, 6)));
+    }
+
+    @Test
+    void originalStaysSupersededByItsCopyOverARestartOfThisNode() {
+        node.start(admitted());
+        connectAndSend(200, LEAP + 3, new ReplaceRequest());
+        assertThat(receivers(node.receive(1, 1, LEAP + 3, new ReplaceRequest()), ReplaceRefused.class))
+                .isEmpty();
+        node.start(node.kernel.termRecord());
+        int reserved = LEAP + 3 + LEAP / 2;
+        assertThat(connectAndSend(100, 9, new Vote(1, null)))
+                .containsExactly(new Sent(1, ReplaceRefused.forSupersededProcess(9, reserved)));
+        assertThat(receivers(connectAndSend(200, LEAP + 3, new Vote(1, null)), VoteGranted.class))
+                .containsExactly(1);
+        assertThat(connectAndSend(300, reserved, new ReplaceRequest()))
+                .as("a second copy")
+                .contains(new Sent(1, ReplaceRefused.forSupersededProcess(reserved, reserved)));
+    }
+
+    @Test
+    void supersededProcessDropsItsQueuedVoteAndTakesAHigherBoot() {
+        node.start(admitted(), new ElectionAsk.Session(N2, 100));
+        node.holdsWrites = true;
+        assertThat(node.votes(1)).isFalse();
+        node.holdsWrites = false;
+        assertThat(node.receive(2, ReplaceRefused.forSupersededProcess(1, 3 * LEAP)))
+                .containsExactly(new Sent(1, new ReplaceRequest()), new Sent(2, new ReplaceRequest()));
+        assertThat(node.boot()).isEqualTo(3 * LEAP + 1);
+        accept(1, 1, 500);
+        node.receive(2, ReplaceRefused.forSupersededProcess(node.boot(), 4 * LEAP));
+        assertWaits(Cause.RESTORED, N1, N2);
+    }
+}

@@ -1,0 +1,251 @@
+package dev.regente.election.confirmation;
+
+import static dev.regente.election.confirmation.ScriptedKernel.MILLI;
+import static dev.regente.election.confirmation.ScriptedKernel.N1;
+import static dev.regente.election.confirmation.ScriptedKernel.N2;
+import static dev.regente.election.confirmation.ScriptedKernel.N3;
+import static dev.regente.election.confirmation.ScriptedKernel.admitted;
+import static dev.regente.election.confirmation.ScriptedKernel.receivers;
+import static dev.regente.election.confirmation.ScriptedKernel.voters;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.ElectionMessage.Greeting;
+import dev.regente.election.protocol.ElectionMessage.HandOff;
+import dev.regente.election.protocol.ElectionMessage.Heartbeat;
+import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
+import dev.regente.election.protocol.ElectionMessage.HeartbeatNack;
+import dev.regente.election.protocol.ElectionMessage.Heir;
+import dev.regente.election.protocol.ElectionMessage.NewMembers;
+import dev.regente.election.protocol.ElectionMessage.PreCheck;
+import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.Release;
+import dev.regente.election.protocol.ElectionMessage.Resigned;
+import dev.regente.election.protocol.ElectionMessage.Vote;
+import dev.regente.election.protocol.ElectionMessage.VoteGranted;
+import dev.regente.election.protocol.ElectionMessage.VoteRefused;
+import dev.regente.election.protocol.ElectionNotice.LeaderChanged;
+import dev.regente.election.protocol.ElectionNotice.Suspected;
+import dev.regente.election.protocol.ElectionNotice.Trusted;
+import dev.regente.election.protocol.RecordedEffects.Sent;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Campaigns that meet refusals, barriers and rivals. After each setback a timer runs that leads to the next attempt. */
+class CampaignTest {
+    private final ScriptedKernel node = new ScriptedKernel();
+
+    @BeforeEach
+    void start() {
+        node.start(admitted());
+    }
+
+    private long preVoteAgain(List<Sent> preVotes) {
+        node.receive(1, new PreCheckAnswer(1, ((PreCheck) preVotes.get(0).body()).round(), true, null, 0, 0, 0));
+        return node.kernel.termRecord().promisedTerm();
+    }
+
+    @Test
+    void requestIsRepeatedOnlyToVotersThatMayStillAgree() {
+        node.campaign(1);
+        assertThat(receivers(node.fire(Candidate.VOTE_AGAIN), Vote.class)).containsExactly(1, 2);
+        node.receive(2, new VoteRefused(1, 1, 6, null, 0));
+        assertThat(receivers(node.fire(Candidate.VOTE_AGAIN), Vote.class)).containsExactly(1);
+        node.receive(1, new VoteRefused(1, 1, 1, null, 0));
+        assertThat(node.effects.timers()).containsExactly(entry(RoleChanges.RETRY, 125L));
+        assertThat(preVoteAgain(node.fire(RoleChanges.RETRY))).isEqualTo(7);
+    }
+
+    @Test
+    void disconnectedVoterIsNotWaitedFor() {
+        node.campaign(1);
+        node.on(new Event.LinkDown<>(N2));
+        node.receive(1, new VoteRefused(1, 1, 1, null, 0));
+        assertThat(node.effects.timers()).containsOnlyKeys(RoleChanges.RETRY);
+    }
+
+    @Test
+    void barredVoterIsAskedWhenItsBarrierEndsButNotForEver() {
+        node.campaign(1);
+        node.receive(1, new VoteRefused(1, 1, 0, N2, 130 * MILLI));
+        assertThat(node.effects.timers()).containsEntry(Candidate.DEADLINE, 630L);
+        assertThat(receivers(node.fire(Candidate.VOTE_AGAIN), Vote.class)).containsExactly(2);
+        assertThat(node.effects.timers()).containsEntry(Candidate.VOTE_AGAIN, 30L);
+        assertThat(receivers(node.fire(Candidate.VOTE_AGAIN), Vote.class)).contains(1);
+        node.receive(1, new VoteRefused(1, 1, 0, N2, 60_000 * MILLI));
+        assertThat(node.effects.timers().get(Candidate.DEADLINE)).isBetween(500L, 1_500L);
+        node.fire(Candidate.DEADLINE);
+        assertThat(node.effects.timers()).containsOnlyKeys(RoleChanges.RETRY);
+    }
+
+    @Test
+    void winnerWithoutAcknowledgementsStopsItsHeartbeatsAndTriesAgain() {
+        node.receive(1, new VoteGranted(1, node.campaign(1)));
+        node.receive(1, new HeartbeatNack(1, 1, 0, 30 * MILLI));
+        assertThat(node.effects.timers()).containsOnly(entry(Leader.HEARTBEAT, 30L), entry(Candidate.DEADLINE, 1_000L));
+        node.fire(Candidate.DEADLINE);
+        assertThat(node.effects.timers()).containsOnlyKeys(RoleChanges.RETRY);
+        node.acknowledge(1, 1);
+        assertThat(node.isLeader()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void termThatAMajorityHasLeftIsGivenUp(boolean isActive) {
+        node.receive(1, new VoteGranted(1, node.campaign(1)));
+        if (isActive) {
+            node.acknowledge(1, 1);
+        }
+        node.receive(1, new HeartbeatNack(1, 1, 2, 0));
+        assertThat(node.effects.timers()).containsKey(Leader.HEARTBEAT);
+        node.receive(2, new HeartbeatNack(1, 1, 1, 0));
+        assertThat(node.isLeader()).isFalse();
+        assertThat(node.effects.timers()).containsOnlyKeys(isActive ? Follower.LEADER_SILENT : RoleChanges.RETRY);
+    }
+
+    @Test
+    void candidateThatVotesForARivalBacksOff() {
+        node.campaign(1);
+        assertThat(node.votes(2)).isTrue();
+        assertThat(node.effects.timers()).containsOnlyKeys(RoleChanges.RETRY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void heartbeatOfAnotherWinnerEndsTheCampaign(boolean isActive) {
+        node.campaign(1);
+        node.receive(2, new Heartbeat(2, 0, isActive, null));
+        assertThat(node.effects.timers())
+                .containsKey(Follower.LEADER_SILENT)
+                .doesNotContainKeys(Candidate.DEADLINE, Candidate.VOTE_AGAIN);
+        assertThat(receivers(node.fire(Follower.LEADER_SILENT), PreCheck.class)).containsExactly(1, 2);
+    }
+
+    @Test
+    void refusedPreVoteGetsAYesWhenTheLeaderIsLost() {
+        node.heartbeat(1, 1);
+        assertThat(node.receive(2, new PreCheck(5, null)))
+                .containsExactly(new Sent(2, new PreCheckAnswer(1, 5, false, N1, 1, 500 * MILLI, 1)));
+        assertThat(node.fire(Follower.LEADER_SILENT))
+                .contains(new Sent(2, new PreCheckAnswer(1, 5, true, null, 0, 0, 1)));
+        assertThat(node.notices)
+                .containsExactly(new Suspected(N1, "silent"), new LeaderChanged(null, 0, false, "silent"));
+        node.heartbeat(1, 1);
+        assertThat(node.notices).containsExactly(new Trusted(N1), new LeaderChanged(N1, 1, false, "heard"));
+    }
+
+    @Test
+    void newConnectionGetsAGreetingAndBringsTheNextAttemptForward() {
+        node.campaign(1);
+        node.fire(Candidate.DEADLINE);
+        assertThat(node.on(new Event.LinkUp<>(N2)))
+                .containsExactly(new Sent(2, new Greeting(null, 0, 1, 2, false, false)));
+        assertThat(node.effects.timers()).containsEntry(RoleChanges.RETRY, 0L);
+    }
+
+    @Test
+    void leaderGreetsWithAHeartbeat() {
+        node.lead();
+        assertThat(node.on(new Event.LinkUp<>(N2)))
+                .containsExactly(
+                        new Sent(2, new Greeting(N3, 1, 1, 2, false, false)),
+                        new Sent(2, new Heartbeat(1, node.effects.now(), true, null)));
+    }
+
+    @Test
+    void successorCampaignsAtOnceButOnlyForItsOwnLeader() {
+        node.heartbeat(1, 4);
+        assertThat(node.receive(2, new HandOff(4, 9))).isEmpty();
+        assertThat(node.receive(1, new HandOff(3, 9))).isEmpty();
+        assertThat(node.receive(1, new HandOff(4, 9))).contains(new Sent(2, new Vote(9, new Release(N1, 4))));
+        assertThat(node.kernel.leader()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false"})
+    void voterSupportsTheNamedSuccessorIfItKnowsThatProcess(int boot, boolean votes) {
+        node.receive(2, new Greeting(N1, 4, 4, 3, false, false));
+        node.heartbeat(1, 4);
+        List<Sent> sent = node.receive(1, new Resigned(4, new Heir(N2, boot, 5)));
+        assertThat(sent.contains(new Sent(2, new VoteGranted(boot, 5)))).isEqualTo(votes);
+        assertThat(receivers(sent, PreCheck.class).isEmpty()).isEqualTo(votes);
+        assertThat(node.kernel.leader()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 125", "true, 1500"})
+    void candidateThatHasSeenALateAnswerGivesARivalTimeToWin(boolean isAnswerLate, long pauseMillis) {
+        node.campaign(1);
+        node.fire(Candidate.DEADLINE);
+        if (isAnswerLate) {
+            node.receive(2, new VoteGranted(1, 1));
+        }
+        assertThat(node.votes(preVoteAgain(node.fire(RoleChanges.RETRY)) + 1)).isTrue();
+        assertThat(node.effects.timers()).containsExactly(entry(RoleChanges.RETRY, pauseMillis));
+    }
+
+    @Test
+    void lastingLeadershipBringsBackTheShortDeadlines() {
+        node.campaign(1);
+        node.fire(Candidate.DEADLINE);
+        node.receive(2, new VoteGranted(1, 1));
+        preVoteAgain(node.fire(RoleChanges.RETRY));
+        assertThat(node.effects.timers()).containsEntry(Candidate.DEADLINE, 1_500L);
+        node.heartbeat(2, 3);
+        node.fire(RoleChanges.STABLE);
+        preVoteAgain(node.fire(Follower.LEADER_SILENT));
+        assertThat(node.effects.timers()).containsEntry(Candidate.DEADLINE, 500L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void supportOfANewPeerCountsOnceItsDiskIsStored(boolean isVote) {
+        TermRecord empty = TermRecord.createEmpty(N3, 3);
+        node.start(empty.with(empty.disk().asAdmitted()));
+        node.campaign(1);
+        if (!isVote) {
+            node.receive(1, new VoteGranted(1, 1));
+        }
+        node.holdsWrites = true;
+        assertThat(isVote ? node.receive(2, new VoteGranted(1, 1)) : node.acknowledge(2, 1))
+                .isEmpty();
+        assertThat(receivers(node.on(new Event.Durable<>(node.effects.lastTicket())), Heartbeat.class))
+                .containsExactly(1, 2);
+        assertThat(node.isLeader()).isEqualTo(!isVote);
+    }
+
+    @Test
+    void onlyVoterLeadsAsSoonAsItsVoteIsDurable() {
+        node.start(admitted().with(new Configuration(1, 1, voters("3"))));
+        assertThat(node.isLeader()).isTrue();
+    }
+
+    @Test
+    void newMembersRestartTheCampaign() {
+        long term = node.campaign(1);
+        assertThat(receivers(
+                        node.receive(1, new NewMembers(new Configuration(1, 1, voters("1 3")), 3)), PreCheck.class))
+                .containsExactly(1);
+        assertThat(node.receive(1, new VoteGranted(1, term))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void answersWaitForAllEarlierWritesAndAreDroppedIfOneFails(boolean fails) {
+        node.holdsWrites = true;
+        assertThat(node.votes(1)).isFalse();
+        assertThat(node.heartbeat(1, 1)).isEmpty();
+        if (fails) {
+            node.on(new Event.PersistFailed<>(node.effects.lastTicket(), "no space"));
+        }
+        List<Sent> answers = List.of(
+                new Sent(1, new VoteGranted(1, 1)), new Sent(1, new HeartbeatAck(1, 1, node.effects.now(), true)));
+        assertThat(node.on(new Event.Durable<>(node.effects.lastTicket()))).isEqualTo(fails ? List.of() : answers);
+    }
+}

@@ -1,0 +1,132 @@
+package dev.regente.election.confirmation;
+
+import static dev.regente.election.confirmation.ScriptedKernel.MILLI;
+import static dev.regente.election.confirmation.ScriptedKernel.N1;
+import static dev.regente.election.confirmation.ScriptedKernel.N3;
+import static dev.regente.election.confirmation.ScriptedKernel.admitted;
+import static dev.regente.election.confirmation.ScriptedKernel.receivers;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.protocol.ElectionMessage.HandOff;
+import dev.regente.election.protocol.ElectionMessage.HandOffDeclined;
+import dev.regente.election.protocol.ElectionMessage.HandOffRequest;
+import dev.regente.election.protocol.ElectionMessage.PreCheck;
+import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.LocalNode;
+import dev.regente.election.protocol.PreemptionPolicy;
+import dev.regente.election.protocol.RecordedEffects.Sent;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A preferred leader asks for the leadership after a hold-down of 4 s, and the leader makes a flapping one wait longer. */
+class TakeoverTest {
+    private final ScriptedKernel node = new ScriptedKernel();
+
+    @BeforeEach
+    void start() {
+        node.settings =
+                node.settings.withPreemption(new PreemptionPolicy(PreemptionPolicy.Kind.AFTER_STABLE, 4_000 * MILLI));
+        node.start(admitted());
+    }
+
+    private List<Sent> answer(int from, List<Sent> probes) {
+        long round = ((PreCheck) probes.get(probes.size() - 1).body()).round();
+        return node.receive(from, new PreCheckAnswer(1, round, false, N1, 1, 0, 1));
+    }
+
+    @Test
+    void requestFollowsTheHoldDownAndAnAnswerOfTheLeaderToTheLastProbe() {
+        node.heartbeat(1, 1);
+        List<Sent> early = node.fire(PreferredLeaderTakeover.PROBE);
+        assertThat(answer(1, early)).isEmpty();
+        List<Sent> last = node.fire(PreferredLeaderTakeover.HOLD_DOWN);
+        assertThat(answer(1, early)).isEmpty();
+        assertThat(answer(2, last)).isEmpty();
+        assertThat(answer(1, last)).containsExactly(new Sent(1, new HandOffRequest(1)));
+        assertThat(node.effects.timers()).containsEntry(PreferredLeaderTakeover.HOLD_DOWN, 2_000L);
+        node.effects.pass(100);
+        node.receive(1, new HandOffDeclined(1, 1, "busy"));
+        assertThat(node.effects.timers()).containsEntry(PreferredLeaderTakeover.HOLD_DOWN, 2_000L);
+    }
+
+    @Test
+    void unansweredProbeRestartsTheHoldDownAndALostLeaderEndsIt() {
+        node.heartbeat(1, 1);
+        List<Sent> probes = node.fire(PreferredLeaderTakeover.PROBE);
+        assertThat(node.effects.timers()).containsEntry(PreferredLeaderTakeover.HOLD_DOWN, 4_000L);
+        answer(1, probes);
+        node.fire(PreferredLeaderTakeover.PROBE);
+        assertThat(node.effects.timers()).containsEntry(PreferredLeaderTakeover.HOLD_DOWN, 3_500L);
+        node.on(new Event.LinkDown<>(N1));
+        assertThat(node.effects.timers())
+                .doesNotContainKeys(PreferredLeaderTakeover.HOLD_DOWN, PreferredLeaderTakeover.PROBE);
+    }
+
+    @Test
+    void ineligibleNodeDoesNotAsk() {
+        node.heartbeat(1, 1);
+        node.ask(new ElectionAsk.Eligible(false, "busy"));
+        assertThat(node.fire(PreferredLeaderTakeover.HOLD_DOWN)).isEmpty();
+        node.ask(new ElectionAsk.Eligible(true, ""));
+        assertThat(receivers(node.fire(PreferredLeaderTakeover.HOLD_DOWN), PreCheck.class))
+                .containsExactly(1, 2);
+    }
+
+    @Test
+    void leaderTransfersToANodeThatHasFollowedWithoutAGap() {
+        node.lead();
+        node.acknowledge(2, 1);
+        for (int beat = 1; beat <= 42; beat++) {
+            node.fire(Leader.HEARTBEAT);
+            node.acknowledge(1, 1);
+            if (beat >= 6) {
+                node.acknowledge(2, 1);
+            }
+            if (beat == 41) {
+                assertThat(node.receive(2, new HandOffRequest(1)))
+                        .containsExactly(new Sent(2, new HandOffDeclined(1, 1, "held-down for 100 ms more")));
+            }
+        }
+        assertThat(node.receive(2, new HandOffRequest(1))).contains(new Sent(2, new HandOff(1, 2)));
+    }
+
+    /** Node 1 leads for each of the given times. The leader asks for nine tenths of the wait. */
+    @ParameterizedTest
+    @CsvSource({
+        "2000, 0, 3600",
+        "1999, 0, 7200",
+        "0 0, 0, 14400",
+        "0 0 0 0 0, 0, 57600",
+        "0 0 2000, 0, 7200",
+        "0 0, 255999, 14400",
+        "0 0, 256000, 7200",
+        "0 0, 383999, 7200",
+        "0 0, 384000, 3600"
+    })
+    void shortLeadershipsDoubleTheWaitAndCalmHalvesIt(String ledMillis, long calmMillis, long waitMillis) {
+        LocalNode local = new LocalNode(node.settings, Set.of(), false);
+        FlapDamping damping = new FlapDamping(local);
+        BiConsumer<Long, NodeId> leadsAfter = (millis, leader) -> {
+            node.effects.pass(millis);
+            local.beginEvent(node.effects);
+            damping.recordLeader(leader);
+        };
+        for (String millis : ledMillis.split(" ", -1)) {
+            leadsAfter.accept(0L, N1);
+            leadsAfter.accept(Long.valueOf(millis), N1);
+            leadsAfter.accept(0L, N3);
+        }
+        leadsAfter.accept(calmMillis, N3);
+        assertThat(damping.remainingWaitNanos(N1, 0, 0)).isEqualTo(waitMillis * MILLI);
+        assertThat(damping.remainingWaitNanos(N1, waitMillis * MILLI, 1_500 * MILLI))
+                .isEqualTo(500 * MILLI);
+    }
+}
