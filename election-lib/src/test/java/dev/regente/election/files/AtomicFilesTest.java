@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.jimfs.Jimfs;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -68,5 +71,27 @@ class AtomicFilesTest {
         AtomicFiles.createDirectories(link);
         AtomicFiles.createDirectories(link.resolve("deep/er"));
         assertThat(directory.resolve("real/deep/er")).isDirectory();
+    }
+
+    @Test
+    void fileInTheWayOfADirectoryIsNamed() throws IOException {
+        Path file = Files.createFile(directory.resolve("file"));
+        assertThatThrownBy(() -> AtomicFiles.createDirectories(file.resolve("deep/er")))
+                .hasMessage(file + " is not a directory");
+    }
+
+    @Test
+    void fileButNotTheTargetOfALinkGoesToTheOwnerOfItsDirectory() throws IOException {
+        try (FileSystem system = Jimfs.newFileSystem(com.google.common.jimfs.Configuration.unix().toBuilder()
+                .setAttributeViews("posix")
+                .build())) {
+            UserPrincipal node = system.getUserPrincipalLookupService().lookupPrincipalByName("node");
+            Path home = Files.setOwner(Files.createDirectory(system.getPath("home")), node);
+            Path secret = Files.createFile(system.getPath("secret"));
+            AtomicFiles.giveToOwnerOfDirectory(Files.createFile(home.resolve("key")));
+            AtomicFiles.giveToOwnerOfDirectory(Files.createSymbolicLink(home.resolve("link"), secret.toAbsolutePath()));
+            assertThat(Files.getOwner(home.resolve("key"))).isEqualTo(node);
+            assertThat(Files.getOwner(secret)).isNotEqualTo(node);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.regente.election.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code OtherMachinesIT} loads SQLite with a real {@code noexec} mount. */
@@ -43,5 +46,40 @@ class NativeLibraryTest {
         assertThat(unpacked).hasSize(1);
         assertThat(directory.toFile().listFiles()).containsExactlyInAnyOrder(recent.toFile(), foreign.toFile());
         assertThat(System.getProperty(PROPERTY)).isEqualTo(directory.toString());
+    }
+
+    @Test
+    void dataDirectoryServesIfTheChosenOneDoesNot() throws IOException {
+        System.setProperty(PROPERTY, directory.resolve("missing").toString());
+        Path data = Files.createDirectory(directory.resolve("data"));
+        List<Path> places = new ArrayList<>();
+        new NativeLibrary(
+                        PROPERTY,
+                        () -> places.add(Path.of(System.getProperty(PROPERTY)).getParent()))
+                .load(data);
+        assertThat(places).containsExactly(data);
+    }
+
+    @Test
+    void failureOfTheDriverIsReportedAndLeavesNoProperty() {
+        NativeLibrary library = new NativeLibrary(PROPERTY, () -> {
+            throw new IllegalStateException("another processor");
+        });
+        assertThatThrownBy(() -> library.load(directory))
+                .isInstanceOf(IOException.class)
+                .hasMessageEndingWith("another processor");
+        assertThat(System.getProperty(PROPERTY)).isNull();
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need rights there")
+    void linkInThePlaceOfAnAbandonedDirectoryIsNotFollowed() throws IOException {
+        Path victim = Files.createFile(
+                Files.createDirectory(directory.resolve("home")).resolve("file"));
+        Files.setLastModifiedTime(victim.getParent(), FileTime.fromMillis(1_000_000_000_000L));
+        Files.createSymbolicLink(directory.resolve("regente-native-1"), victim.getParent());
+        System.setProperty(PROPERTY, directory.toString());
+        new NativeLibrary(PROPERTY, () -> true).load(directory);
+        assertThat(victim).exists();
     }
 }

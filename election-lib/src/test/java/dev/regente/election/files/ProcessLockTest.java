@@ -22,4 +22,17 @@ class ProcessLockTest {
             assertThat(ProcessLock.tryLock(second)).isTrue();
         }
     }
+
+    @Test
+    void fileOpensOnceOtherCodeOfThisProcessHasUnlockedIt(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("lock");
+        try (FileChannel first = ProcessLock.tryOpen(file, ProcessLock.Range.ALL, CREATE, WRITE)) {
+            assertThat(first.isOpen()).isTrue();
+            assertThat(ProcessLock.tryOpen(file, ProcessLock.Range.BEYOND_DATA, WRITE))
+                    .isNull();
+        }
+        try (FileChannel second = ProcessLock.tryOpen(file, ProcessLock.Range.BEYOND_DATA, WRITE)) {
+            assertThat(second.isOpen()).isTrue();
+        }
+    }
 }

@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A node over real sockets that runs a {@link Toy}. Tests set its fields before they start it. */
 final class ToyNode implements AutoCloseable {
@@ -39,6 +40,10 @@ final class ToyNode implements AutoCloseable {
     Map<NodeId, Address> addresses;
     Map<String, String> facts = Map.of("lease", "500ms");
     Map<String, Store> stores = Map.of();
+    String profile = "hello";
+    NodeLoop.SharedChannelSettings sharing;
+    LeaseStoreLink leaseStore = LeaseStoreLink.NONE;
+    Consumer<NodeLoop> beforeStart = loop -> {};
     boolean insecure;
     CredentialSource credentials;
     /** A short period between checks, and timeouts that disconnect no slow peer. */
@@ -86,7 +91,7 @@ final class ToyNode implements AutoCloseable {
                 identity,
                 session,
                 facts,
-                "hello",
+                profile,
                 List.of(),
                 insecure,
                 Optional.ofNullable(credentials),
@@ -100,8 +105,9 @@ final class ToyNode implements AutoCloseable {
         });
         List<KernelSetup<?>> kernels = new ArrayList<>(List.of(toy));
         kernels.addAll(moreKernels);
-        node = new NodeLoop(config, kernels, null, LeaseStoreLink.NONE, new Owner(), callbacks);
+        node = new NodeLoop(config, kernels, sharing, leaseStore, new Owner(), callbacks);
         host = node.findHost(toy);
+        beforeStart.accept(node);
         try {
             node.listen();
         } catch (MeshException e) {
@@ -165,6 +171,18 @@ final class ToyNode implements AutoCloseable {
                 },
                 null,
                 null);
+    }
+
+    /** Returns the result of a task on the event loop. */
+    <T> T read(Supplier<T> task) {
+        return node.submit(task).join().orElseThrow();
+    }
+
+    void run(Runnable task) {
+        read(() -> {
+            task.run();
+            return true;
+        });
     }
 
     void ask(Ask ask) {

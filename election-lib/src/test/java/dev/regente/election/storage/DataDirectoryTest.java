@@ -1,18 +1,28 @@
 package dev.regente.election.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.election.files.FileBytes;
+import dev.regente.election.files.ProcessLock;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DataDirectoryTest {
     @TempDir
@@ -170,5 +180,80 @@ class DataDirectoryTest {
         assertThatThrownBy(() -> DataDirectory.open(file, "orders", NodeId.of(1)))
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining(file.toString());
+    }
+
+    @Test
+    void directoryThatIsInUseMayOpenLaterButOneOfAnotherNodeNever() throws Exception {
+        useOnce();
+        assertThatThrownBy(() -> DataDirectory.open(path(), "orders", NodeId.of(2)))
+                .isInstanceOfSatisfying(
+                        StorageException.class, e -> assertThat(e.isInUse()).isFalse());
+        try (FileChannel other = FileChannel.open(path().resolve("lock"), StandardOpenOption.WRITE)) {
+            assertThat(ProcessLock.tryLock(other)).isTrue();
+            assertThatThrownBy(this::open)
+                    .hasMessageContaining("in use by another process")
+                    .isInstanceOfSatisfying(
+                            StorageException.class, e -> assertThat(e.isInUse()).isTrue());
+        }
+        open().close();
+    }
+
+    @Test
+    void directoryKnowsWhichStoresExistAndWereWritten() throws StorageException {
+        useOnce();
+        try (DataDirectory directory = open()) {
+            directory.openRecordStore("empty").close();
+            assertThat(Stream.of("election", "empty", "other").filter(directory::hasStore))
+                    .containsExactly("election", "empty");
+            assertThat(List.of(
+                            directory.wasWritten("election"),
+                            directory.wasWritten("empty"),
+                            directory.wasWritten("other")))
+                    .containsExactly(true, false, false);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"meta, false", "election.record, false", "election.record, true", "log.journal, true"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no identity there")
+    void fileThatIsDeletedOrReplacedIsFound(String name, boolean isReplaced) throws Exception {
+        try (NodeStorage storage = NodeStorage.open(Optional.of(path()), "orders", NodeId.of(1))) {
+            storage.openRecordStore("election");
+            Store log = storage.openJournal("log", value -> true);
+            log.append(List.of(Value.of(1)));
+            assertThat(storage.findDeletedFile()).isEmpty();
+            Path file = path().resolve(name);
+            Path away = Files.move(file, parent.resolve("away"));
+            if (isReplaced) {
+                Files.copy(away, file);
+            }
+            assertThat(storage.findDeletedFile()).contains(file);
+            if (name.startsWith("log")) {
+                assertThatThrownBy(() -> log.append(List.of(Value.of(2)))).hasMessageContaining("deleted or replaced");
+            }
+        }
+    }
+
+    @Test
+    void clusterNameMustFitOnItsLineOfTheMetaFile() throws StorageException {
+        for (String name : List.of("", "x".repeat(65), "two\nlines")) {
+            assertThatIllegalArgumentException().isThrownBy(() -> DataDirectory.open(path(), name, NodeId.of(1)));
+        }
+        DataDirectory.open(path(), "x".repeat(64), NodeId.of(1)).close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "regente-data 1, regente-data 2, another version",
+        "node 1, knot 1, damaged",
+        "log journal, log, damaged"
+    })
+    void metaFileWithARightChecksumAndOtherLinesIsRejected(String line, String other, String reason) throws Exception {
+        useOnce();
+        String text =
+                Files.readString(path().resolve("meta")).replace(line, other).replaceFirst("crc .*\n", "");
+        int checksum = FileBytes.checksum(StandardCharsets.UTF_8.encode(text));
+        Files.writeString(path().resolve("meta"), text + String.format("crc %08x\n", checksum));
+        assertThatThrownBy(this::open).isInstanceOf(StorageException.class).hasMessageContaining(reason);
     }
 }

@@ -2,11 +2,13 @@ package dev.regente.election.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.jimfs.Jimfs;
 import dev.regente.election.files.FileBytes;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -169,5 +171,30 @@ class DiskCopyDetectorTest {
         Files.setLastModifiedTime(Files.writeString(marker, text + String.format("crc %08x\n", checksum)), changed);
         System.setProperty(DiskCopyDetector.INODES_PROPERTY, Boolean.toString(stable));
         assertThat(start("n1") > 0).isEqualTo(stable);
+    }
+
+    @Test
+    void markerGetsANewNameAtEachStartAndShutdown() throws Exception {
+        start("n1");
+        Path before = marksOf("n1");
+        DataDirectory directory = DataDirectory.open(parent.resolve("n1"), "orders", NodeId.of(1));
+        Path during = marksOf("n1");
+        directory.close();
+        assertThat(List.of(before, during, marksOf("n1"))).doesNotHaveDuplicates();
+    }
+
+    /** Jimfs imitates Windows here, where the times of the marker must reveal the copy. */
+    @Test
+    void copyIsNoticedWithoutInodes() throws Exception {
+        try (FileSystem windows = Jimfs.newFileSystem(com.google.common.jimfs.Configuration.windows())) {
+            Path original = Files.createDirectory(windows.getPath("original"));
+            Path copy = Files.createDirectory(windows.getPath("copy"));
+            assertThat(DiskCopyDetector.detectCopy(original)).isZero();
+            Path marker = DiskCopyDetector.findMarkerFiles(original).get(0);
+            Files.setLastModifiedTime(
+                    Files.copy(marker, copy.resolve(marker.getFileName())), Files.getLastModifiedTime(marker));
+            assertThat(DiskCopyDetector.detectCopy(copy)).isPositive();
+            assertThat(DiskCopyDetector.detectCopy(original)).isZero();
+        }
     }
 }

@@ -43,4 +43,22 @@ class NodeStorageTest {
             assertThat(storage.openRow("orders").takeRestored()).containsExactly(Value.of(7));
         }
     }
+
+    @Test
+    void storageKnowsItsIdentityAndWhatWasStoredBefore(@TempDir Path data) throws StorageException {
+        try (NodeStorage storage = open(Optional.of(data))) {
+            assertThat(storage.hasStore("votes")).isFalse();
+            storage.openTable("votes");
+            assertThat(storage.hasStore("votes")).isTrue();
+            assertThat(storage.hasRows()).isFalse();
+            storage.openRow("orders").append(List.of(Value.of(7)));
+            assertThat(storage.hasRows()).isTrue();
+            assertThat(storage.identity()).isPositive();
+        }
+        try (NodeStorage storage = NodeStorage.inMemory(-5)) {
+            assertThat(storage.identity()).isEqualTo(-5);
+            assertThat(storage.hasStore("votes") || storage.hasRows()).isFalse();
+            assertThat(storage.openJournal("log", value -> false).copyId()).isZero();
+        }
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.kernel.Value;
+import dev.regente.election.kernel.ValueCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,5 +136,18 @@ class RecordStoreTest {
                     .hasMessageContaining("the limit is 4076");
         }
         assertThat(readBack()).isEmpty();
+    }
+
+    @Test
+    void largestRecordFitsAndTheNewestIsReadWithoutALock() throws Exception {
+        assertThat(RecordStore.readWithoutLocking(file)).isEmpty();
+        int overhead = ValueCodec.encode(Value.of(new byte[4_000])).length - 4_000;
+        Value largest = Value.of(new byte[RecordStore.BLOCK - RecordStore.HEADER - overhead]);
+        for (Value record : List.of(Value.of(1), largest, Value.of(3))) {
+            try (RecordStore store = RecordStore.open(file)) {
+                store.append(List.of(record));
+            }
+            assertThat(RecordStore.readWithoutLocking(file)).containsExactly(record);
+        }
     }
 }

@@ -60,4 +60,23 @@ class AddressTest {
         peer.onConnected(null);
         assertThat(peer.advanceBackOff(random) / milli).isBetween(15L, 20L);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.9, true, true",
+        "::1, true, true",
+        "LocalHost, false, true",
+        "192.0.2.1, true, false",
+        "127.example.org, false, false"
+    })
+    void literalsAndLoopbackAreRecognisedWithoutALookup(String host, boolean isLiteral, boolean isLoopback) {
+        assertThat(new Address(host, 65_535).isLiteral()).isEqualTo(isLiteral);
+        assertThat(new Address(host, 0).isLoopback()).isEqualTo(isLoopback);
+    }
+
+    @Test
+    void nodeAdvertisesItsOwnAddressWithThePortThatItGot() {
+        assertThat(AdvertisedAddressFinder.find(new Address("127.0.0.9", 0), 7101))
+                .hasToString("127.0.0.9:7101");
+    }
 }

@@ -25,33 +25,37 @@ class GreetingPolicyTest {
     }
 
     private static String refusal(String ownProfile, Map<String, String> theirs, String theirProfile) {
-        MeshConfig config = new MeshConfig(
+        return policy(FACTS, ownProfile).findRefusalReason(hello("orders", 2, 1, theirs, theirProfile), null, false);
+    }
+
+    private static GreetingPolicy policy(Map<String, String> facts, String profile) {
+        return new GreetingPolicy(new MeshConfig(
                 "orders",
                 SELF,
                 new Address("127.0.0.1", 0),
                 Map.of(PEER, new Address("127.0.0.1", 7102)),
                 1,
                 2,
-                FACTS,
-                ownProfile,
+                facts,
+                profile,
                 List.of(),
                 false,
                 Optional.empty(),
-                MeshConfig.Times.DEFAULT);
-        return new GreetingPolicy(config)
-                .findRefusalReason(
-                        new Hello(
-                                FrameFormat.PROTOCOL_VERSION,
-                                "orders",
-                                PEER,
-                                SELF,
-                                5,
-                                6,
-                                theirs,
-                                theirProfile,
-                                List.of()),
-                        null,
-                        false);
+                MeshConfig.Times.DEFAULT));
+    }
+
+    private static Hello hello(
+            String cluster, int from, int to, Map<String, String> facts, String profile, String... channels) {
+        return new Hello(
+                FrameFormat.PROTOCOL_VERSION,
+                cluster,
+                NodeId.of(from),
+                NodeId.of(to),
+                5,
+                6,
+                facts,
+                profile,
+                List.of(channels));
     }
 
     private static Map<String, String> factsWith(String... changes) {
@@ -135,5 +139,53 @@ class GreetingPolicyTest {
             many.put("x".repeat(1000) + i, "y".repeat(1000));
         }
         assertThat(refusal(many)).hasSizeLessThan(3000).endsWith("; and 20 more");
+    }
+
+    /** A refusal is expected, and not logged, if it is about the cluster that one of the nodes is still looking for. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            orders | 2 | 1 | 1, 2, 3 | a |                                    | false
+            orders | 2 | 1 | 1, 2, 3 |   |                                    | false
+            orders | 2 | 1 | 1, 2, 3 | b | two clusters of the same name      | true
+            orders | 2 | 1 | 1, 2    | a | voters is 1, 2 on node 2           | true
+            orders | 4 | 1 | 1, 2, 3 | a | n4 is not among the configured     | true
+            orders | 4 | 3 | 1, 2, 3 | a | tried to connect to n3             | false
+            sales  | 4 | 1 | 1, 2, 3 | a | belongs to the cluster             | false
+            orders | 1 | 1 | 1, 2, 3 | a | both nodes have the id n1          | true
+            """)
+    void greetingOfAStrangerIsRefused(
+            String cluster, int from, int to, String voters, String lineage, String reason, boolean isExpected) {
+        GreetingPolicy policy = policy(FACTS, "");
+        assertThat(policy.replaceLineage("a")).isFalse();
+        String channel = "regente-lineage=" + (lineage == null ? "" : lineage);
+        Hello hello = hello(cluster, from, to, factsWith("voters", voters), "", channel);
+        assertThat(String.valueOf(policy.findRefusalReason(hello, null, false))).contains(String.valueOf(reason));
+        assertThat(policy.isRefusalExpected(hello)).isFalse();
+        assertThat(policy.isRefusalExpected(hello(cluster, from, to, hello.facts(), "", channel, "regente-undecided")))
+                .isEqualTo(isExpected);
+        policy.isUndecided = true;
+        assertThat(policy.isRefusalExpected(hello)).isEqualTo(isExpected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            algorithm | ring  | voters | 3, 1, 2 | false
+            algorithm | ring  | voters | 1, 2, 3 | true
+            register  | table | lease  | 9 s     | true
+            """)
+    void settingDecidesWhetherAnotherMayDiffer(String setting, String value, String other, String theirs, boolean may) {
+        Hello hello = hello("orders", 2, 1, factsWith(setting, value, other, theirs), "");
+        assertThat(policy(factsWith(setting, value), "").findRefusalReason(hello, null, false) == null)
+                .isEqualTo(may);
+    }
+
+    @Test
+    void votersAreNotComparedOnceEitherSideHasChangedTheMembers() {
+        GreetingPolicy policy = policy(FACTS, "");
+        Hello stranger = hello("orders", 4, 1, factsWith("voters", "1, 4"), "");
+        assertThat(policy.findRefusalReason(stranger, null, true)).contains("voters is 1, 4");
+        assertThat(refusal(factsWith("voters", "1, 4", "members", "changed"))).isNull();
+        policy.markMembersChanged();
+        assertThat(policy.findRefusalReason(stranger, null, true)).isNull();
     }
 }

@@ -57,4 +57,11 @@ class MeshConfigTest {
             assertThat(thrown).isInstanceOf(MeshException.class).hasMessageContainingAll(host, refusal);
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({"100, 2000, 1000", "1500, 6000, 1500"})
+    void limitsGrowWithASlowRoundTrip(long tripMillis, long greetingMillis, long answerMillis) {
+        assertThat(MeshConfig.Times.forRoundTrip(tripMillis * 1_000_000))
+                .isEqualTo(new MeshConfig.Times(greetingMillis * 1_000_000, answerMillis * 1_000_000, 1_000_000_000));
+    }
 }

@@ -47,6 +47,7 @@ class MeshIT {
     private static final NodeId N1 = NodeId.of(1);
     private static final NodeId N2 = NodeId.of(2);
     private static final NodeId N3 = NodeId.of(3);
+    private static final NodeId N4 = NodeId.of(4);
     private static final long KNOWN_DISK = 30;
     private static final long OTHER_DISK = 31;
     private static final String CLONE =
@@ -55,6 +56,7 @@ class MeshIT {
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final List<ScriptedPeer> peers = new ArrayList<>();
     private ServerSocketChannel node1;
+    private ServerSocketChannel node4;
     private EventLoop loop;
     private Mesh mesh;
 
@@ -80,6 +82,11 @@ class MeshIT {
         }
 
         @Override
+        public void onGreetedWithOtherVoters(NodeId peer) {
+            events.add("other voters at " + peer);
+        }
+
+        @Override
         public String answerAdminRequest(String question, AdminRequest.AdminClientIdentity asker) {
             return question + "!";
         }
@@ -91,7 +98,8 @@ class MeshIT {
 
     private void start(MeshConfig.Times times) throws Exception {
         node1 = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        Address first = new Address("127.0.0.1", node1.socket().getLocalPort());
+        node4 = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        Address first = addressOf(node1);
         loop = new EventLoop("mesh-test", failure -> events.add("failed: " + failure));
         MeshConfig config = new MeshConfig(
                 "toys",
@@ -125,10 +133,15 @@ class MeshIT {
         loop.execute(loop::stop);
         assertThat(loop.awaitStop(300_000)).isTrue();
         node1.close();
+        node4.close();
         for (ScriptedPeer peer : peers) {
             peer.close();
         }
         assertThat(events).noneMatch(event -> event.startsWith("failed"));
+    }
+
+    private static Address addressOf(ServerSocketChannel server) {
+        return new Address("127.0.0.1", server.socket().getLocalPort());
     }
 
     private <T> T ask(Supplier<T> question) throws Exception {
@@ -155,6 +168,10 @@ class MeshIT {
     }
 
     private static byte[] greeting(NodeId from, long disk, long session) {
+        return greeting(from, disk, session, Map.of(), "chat");
+    }
+
+    private static byte[] greeting(NodeId from, long disk, long session, Map<String, String> facts, String channel) {
         return ControlFrames.encodeHello(new Hello(
                 FrameFormat.PROTOCOL_VERSION,
                 "toys",
@@ -162,9 +179,9 @@ class MeshIT {
                 N2,
                 disk,
                 session,
-                Map.of(),
+                facts,
                 "process " + session,
-                List.of("chat")));
+                List.of(channel)));
     }
 
     private ScriptedPeer greet(long disk, long session) throws IOException {
@@ -513,5 +530,192 @@ class MeshIT {
                 .isInstanceOf(MeshException.class)
                 .hasMessageContaining("using the port");
         assertThatIllegalStateException().isThrownBy(() -> mesh.changePeers(Map.of()));
+    }
+
+    private void request(String text) throws Exception {
+        run(() -> mesh.ask(N4, addressOf(node4), text, events::add, failure -> events.add(failure.toString())));
+    }
+
+    private ScriptedPeer acceptRequest(String text) throws Exception {
+        ScriptedPeer peer = keep(node4.accept());
+        assertThat(peer.next()).isEqualTo("toys asks: " + text);
+        return peer;
+    }
+
+    @Test
+    void requestsToOneNodeTakeTurnsAndOnlyTheLatestWaits() throws Exception {
+        start();
+        request("first");
+        request("second");
+        request("third");
+        ScriptedPeer first = acceptRequest("first").send(CONTROL, ControlFrames.encodeAdminAnswer("one"));
+        assertThat(first.next()).isEqualTo(CLOSED);
+        acceptRequest("third").send(CONTROL, ControlFrames.encodeAdminAnswer("three"));
+        await(() -> events.size() == 2);
+        assertThat(events).containsExactly("one", "three");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"closes, false", "refuses, false", "greets, false", "stays silent, true"})
+    void requestFailsOnceAndSaysWhetherTheNodeHangs(String node, boolean hangs) throws Exception {
+        start();
+        request("list");
+        ScriptedPeer peer = acceptRequest("list");
+        switch (node) {
+            case "closes" -> peer.close();
+            case "refuses" -> peer.send(CONTROL, ControlFrames.encodeRefusal("not today"));
+            case "greets" -> peer.send(CONTROL, greeting(N4, KNOWN_DISK, 1));
+            // lets the time limit of the connection expire
+            default ->
+                run(() -> mesh.links().stream()
+                        .filter(link -> link.inquiry != null)
+                        .forEach(link -> link.probe(1)));
+        }
+        await(() -> !events.isEmpty());
+        request("again");
+        acceptRequest("again");
+        assertThat(events).singleElement().asString().endsWith("hangs=" + hangs + "]");
+    }
+
+    @Test
+    void requestToAClosedPortFails() throws Exception {
+        start();
+        Address closed = new Address("127.0.0.1", LoopbackPorts.find(1).get(0));
+        request("list");
+        acceptRequest("list");
+        run(() -> mesh.ask(N4, closed, "list", events::add, failure -> events.add(failure.toString())));
+        await(() -> !events.isEmpty());
+        assertThat(events).containsExactly(new Mesh.Unanswered("connection refused", false).toString());
+    }
+
+    @Test
+    void requestOfAClosingMeshEndsWithoutAResult() throws Exception {
+        start();
+        request("list");
+        acceptRequest("list");
+        CompletableFuture<Void> closed = new CompletableFuture<>();
+        run(() -> mesh.close(() -> closed.complete(null)));
+        closed.get();
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void otherVotersEndTheConnectionsWithPeersButNoRequest() throws Exception {
+        start();
+        ScriptedPeer attempt = acceptGreeting();
+        ScriptedPeer peer = connect(KNOWN_DISK, 1);
+        request("list");
+        ScriptedPeer asked = acceptRequest("list");
+        run(() -> mesh.changeVoters("1, 2", Map.of(N1, addressOf(node1))));
+        assertThat(List.of(attempt.next(), peer.next())).containsOnly(CLOSED);
+        assertThat(acceptGreeting().hello.facts()).containsEntry("voters", "1, 2");
+        assertThat(greet(KNOWN_DISK, 1).next()).contains("n3 is not among the configured nodes");
+        asked.send(CONTROL, ControlFrames.encodeAdminAnswer("done"));
+        await(() -> events.contains("done"));
+    }
+
+    @Test
+    void onlyAPeerWithoutALineageIsReportedForItsOtherVoters() throws Exception {
+        start();
+        for (String channel : List.of("regente-lineage=a", "chat")) {
+            ScriptedPeer peer = call().send(CONTROL, greeting(N3, KNOWN_DISK, 1, Map.of("voters", "2, 3"), channel));
+            assertThat(peer.next()).contains("voters is 2, 3 on node 3");
+        }
+        assertThat(ask(mesh::describeLinks).get(N3)).startsWith("refused: all nodes must use the same settings");
+        assertThat(events).containsExactly("other voters at n3");
+    }
+
+    @Test
+    void connectionsEndWhenTheLineageChangesButNotWhenItBecomesKnown() throws Exception {
+        start();
+        ScriptedPeer peer = connect(KNOWN_DISK, 1);
+        run(() -> List.of("", "a", "a").forEach(mesh::setLineage));
+        assertThat(peer.catchUp()).isEmpty();
+        run(() -> mesh.setLineage("b"));
+        assertThat(peer.next()).isEqualTo(CLOSED);
+        assertThat(call().send(CONTROL, greeting(N3, KNOWN_DISK, 1, Map.of(), "regente-lineage=a"))
+                        .next())
+                .contains("two clusters of the same name");
+        run(() -> mesh.setUndecided(true));
+        assertThat(connect(KNOWN_DISK, 1).hello.channels()).contains("regente-lineage=b", "regente-undecided");
+    }
+
+    @Test
+    void nodeAtTheWrongAddressIsRefusedAndTheAddressIsTriedAgain() throws Exception {
+        start();
+        ScriptedPeer wrong = acceptGreeting().send(CONTROL, greeting(N3, KNOWN_DISK, 1));
+        assertThat(wrong.next()).startsWith("refused: expected n1 at this address, but found n3");
+        acceptGreeting();
+        assertThat(ask(mesh::describeLinks).get(N1)).startsWith("refused: expected n1");
+    }
+
+    @Test
+    void higherPeerThatDoesNotCallIsDialledOnRequest() throws Exception {
+        start(new MeshConfig.Times(NEVER, NEVER, SOON));
+        assertThat(acceptGreeting().hello.to()).isEqualTo(N1);
+        run(mesh::enableDiallingAllPeers);
+        ScriptedPeer higher = acceptGreeting();
+        assertThat(higher.hello.to()).isEqualTo(N3);
+        higher.close();
+        acceptGreeting();
+        assertThat(ask(mesh::describeLinks)).containsEntry(N3, "it has not connected yet");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void callOfALowerPeerIsDroppedWhileThisNodeDialsIt(boolean membersChanged) throws Exception {
+        start();
+        ScriptedPeer dialled = acceptGreeting();
+        run(membersChanged ? () -> mesh.changeMembers(Map.of(N1, addressOf(node1))) : mesh::enableDiallingAllPeers);
+        assertThat(call().send(CONTROL, greeting(N1, KNOWN_DISK, 1)).next()).isEqualTo(CLOSED);
+        dialled.send(CONTROL, greeting(N1, KNOWN_DISK, 1)).catchUp();
+        assertThat(events).containsExactly("up n1 process 1");
+    }
+
+    @Test
+    void newMemberIsDialledAndARemovedOneIsKeptOnlyWhileItIsConnected() throws Exception {
+        start(new MeshConfig.Times(NEVER, NEVER, SOON));
+        ScriptedPeer attempt = acceptGreeting();
+        ScriptedPeer removed = greet(KNOWN_DISK, 1);
+        assertThat(removed.next()).isEqualTo("greeting");
+        run(() -> mesh.changeMembers(Map.of(N2, addressOf(node1), N4, addressOf(node4))));
+        assertThat(attempt.next()).isEqualTo(CLOSED);
+        ScriptedPeer added = keep(node4.accept());
+        assertThat(added.next()).isEqualTo("greeting");
+        assertThat(added.hello.facts()).containsOnlyKeys("members");
+        assertThat(ask(mesh::describeLinks)).containsOnlyKeys(N3, N4);
+        removed.close();
+        await(() -> !ask(mesh::describeLinks).containsKey(N3));
+    }
+
+    @Test
+    void peerThatHasMovedIsTriedAtTheListedAndTheConfiguredAddress() throws Exception {
+        start();
+        acceptGreeting();
+        run(() -> mesh.changeMembers(Map.of(N1, addressOf(node4))));
+        keep(node4.accept()).close();
+        ScriptedPeer configured = acceptGreeting().send(CONTROL, greeting(N1, KNOWN_DISK, 1));
+        configured.catchUp();
+        configured.close();
+        acceptGreeting().close();
+        keep(node4.accept());
+        assertThat(events).containsExactly("up n1 process 1", "down n1");
+    }
+
+    @Test
+    void idlePeerIsProbedByThePeriodicCheck() throws Exception {
+        start(new MeshConfig.Times(NEVER, NEVER, SOON / 10));
+        ScriptedPeer peer = greet(KNOWN_DISK, 1);
+        assertThat(List.of(peer.next(), peer.next())).containsExactly("greeting", "probe");
+    }
+
+    @Test
+    void isolatedNodeDialsAgainAfterwards() throws Exception {
+        start();
+        ScriptedPeer attempt = acceptGreeting();
+        run(() -> mesh.setIsolated(true));
+        assertThat(attempt.next()).isEqualTo(CLOSED);
+        run(() -> mesh.setIsolated(false));
+        assertThat(acceptGreeting().hello.to()).isEqualTo(N1);
     }
 }

@@ -6,6 +6,7 @@ import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.wire.ByteReader;
 import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.FrameFormat;
+import dev.regente.election.wire.Hello;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,10 @@ final class ScriptedPeer implements AutoCloseable {
     static final String CLOSED = "closed";
 
     final SocketChannel channel;
+
+    /** The node's last greeting. */
+    Hello hello;
+
     private final FrameFormat.Reader in = new FrameFormat.Reader(2 * FrameFormat.MAX_FRAME);
 
     ScriptedPeer(SocketChannel channel) {
@@ -51,7 +56,12 @@ final class ScriptedPeer implements AutoCloseable {
         }
         ByteReader reader = new ByteReader(payload);
         return switch (reader.readByte()) {
-            case ControlFrames.HELLO -> "greeting";
+            case ControlFrames.HELLO -> {
+                hello = Hello.decode(reader);
+                yield "greeting";
+            }
+            case ControlFrames.QUESTION ->
+                reader.readText(ControlFrames.MAX_REASON) + " asks: " + reader.readText(ControlFrames.MAX_ANSWER);
             case ControlFrames.PROBE -> "probe";
             case ControlFrames.PROBE_ANSWER -> "probe answer";
             case ControlFrames.REFUSED -> "refused: " + reader.readText(ControlFrames.MAX_REASON);

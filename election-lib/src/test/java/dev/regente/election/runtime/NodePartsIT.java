@@ -1,0 +1,374 @@
+package dev.regente.election.runtime;
+
+import static dev.regente.election.runtime.ToyElection.received;
+import static dev.regente.election.runtime.ToyElection.send;
+import static dev.regente.support.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.bully.BullyNominator;
+import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.founding.Decision;
+import dev.regente.election.founding.FoundingAsk;
+import dev.regente.election.founding.FoundingKernel;
+import dev.regente.election.founding.FoundingSettings;
+import dev.regente.election.founding.NodeReport;
+import dev.regente.election.founding.Plan;
+import dev.regente.election.founding.Voters;
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.kernel.Value;
+import dev.regente.election.lease.kernel.LeaseKernel;
+import dev.regente.election.lease.runtime.LeaseStoreLink;
+import dev.regente.election.loop.EventLoop;
+import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionMessage.AckWithLease;
+import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
+import dev.regente.election.protocol.ElectionMessage.PreCheck;
+import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.SafetyLevel;
+import dev.regente.election.storage.MemoryStore;
+import dev.regente.election.storage.Store;
+import dev.regente.election.tcp.Address;
+import dev.regente.election.tcp.AdminRequest;
+import dev.regente.election.tcp.Mesh;
+import dev.regente.election.wire.ElectionCodec;
+import dev.regente.election.wire.LeaseTimes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a node promises to the parts around its event loop: other threads, listeners and the lease store. */
+class NodePartsIT {
+    private static final NodeId N1 = NodeId.of(1);
+    private static final NodeId N2 = NodeId.of(2);
+    private static final AdminRequest.AdminClientIdentity ANYBODY =
+            new AdminRequest.AdminClientIdentity(Set.of(), "127.0.0.1");
+
+    private final ToyElection election = new ToyElection("election");
+    private final CompletableFuture<Void> unblocked = new CompletableFuture<>();
+    private ToyNode n1;
+    private ToyNode n2;
+
+    @BeforeEach
+    void create() throws IOException {
+        Map<NodeId, Address> addresses = ToyNode.freeAddresses(2);
+        n1 = new ToyNode(1, addresses);
+        n2 = new ToyNode(2, addresses);
+        n1.moreKernels.add(election.setup);
+    }
+
+    @AfterEach
+    void stop() {
+        unblocked.complete(null);
+        n1.stop();
+        n2.stop();
+    }
+
+    private void connect() throws Exception {
+        n1.start();
+        n2.start().awaitEvent("up n1");
+        n1.awaitEvent("up n2");
+    }
+
+    @Test
+    void blockedLoopIsReportedAndBoundsWhatWaitsForIt() throws Exception {
+        n1.start().node.runOnLoop(unblocked::join);
+        assertThat(n1.node.readOnLoop(() -> election.seen.add("late"))).isEmpty();
+        await(n1.node::isStalled);
+        assertThat(IntStream.range(0, 20_000)
+                        .filter(i -> n1.host.request(() -> null))
+                        .count())
+                .isEqualTo(16_384);
+        unblocked.complete(null);
+        assertThat(n1.read(() -> n1.host.request(() -> null))).isTrue();
+        assertThat(election.seen).containsExactly("started");
+        await(() -> !n1.node.isStalled());
+    }
+
+    @Test
+    void taskRunsOnTheLoopOrGetsAnEmptyResult() throws Exception {
+        n1.start();
+        assertThat(n1.node.isInEventLoop()).isFalse();
+        assertThat(n1.read(() -> n1.node.readOnLoop(n1.node::isInEventLoop))).contains(true);
+        n1.node.runOnLoop(() -> {
+            unblocked.join();
+            throw new IllegalStateException("thrown by a test");
+        });
+        CompletableFuture<Optional<Integer>> pending = n1.node.submit(() -> 1);
+        unblocked.complete(null);
+        assertThat(pending.get()).isEmpty();
+        assertThat(n1.node.submit(() -> 1).get()).isEmpty();
+        assertThat(n1.node.runOnLoop(() -> {})).isFalse();
+        assertThat(n1.host.request(() -> null)).isFalse();
+        assertThat(n1.node.describeLinks()).isEmpty();
+    }
+
+    @Test
+    void nodeKnowsItsPeerWhileItIsConnected() throws Exception {
+        connect();
+        Supplier<List<Object>> facts = () -> List.of(
+                n1.node.isConnected(N2),
+                n1.node.getPeerDirectoryId(N2),
+                n1.node.getPeerSessionId(N2),
+                n1.node.supportsMembershipHistory(N2),
+                n1.node.findPeersWithoutMembershipSupport());
+        assertThat(n1.read(facts)).containsExactly(true, 2L, 2_000L, true, List.of());
+        assertThat(election.seen).containsExactly("started", "n2 is hello", new Event.LinkUp<>(N2));
+        assertThat(n1.node.port()).isEqualTo(n1.addresses.get(N1).port());
+        n2.stop();
+        n1.awaitEvent("down n2");
+        assertThat(n1.read(facts)).containsExactly(false, 0L, 0L, false, List.of());
+        n1.run(() -> n1.node.changeMembers(Roster.of(1), Map.of(), true));
+        assertThat(n1.read(n1.host::describeLinks)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {500_000_000, 900_000_000})
+    void acknowledgementCarriesTheLeaseOfItsConnectionIfThatDiffers(long lease) throws Exception {
+        ToyElection voter = new ToyElection("election");
+        n2.moreKernels.add(voter.setup);
+        n1.profile = new LeaseTimes(100_000_000, 500_000_000, 10).format();
+        n2.profile = new LeaseTimes(100_000_000, lease, 10).format();
+        connect();
+        HeartbeatAck ack = new HeartbeatAck(1, 1, 5, true);
+        n2.node.findHost(voter.setup).request(() -> send(1, ack));
+        await(() -> election.seen.size() == 4);
+        assertThat(election.seen).endsWith(received(2, lease == 500_000_000 ? ack : new AckWithLease(ack, lease, 10)));
+    }
+
+    @Test
+    void adminRequestGoesToTheFirstListenerThatAnswers() throws Exception {
+        RunningNode node = n1.start().host.node;
+        assertThat(n1.read(() -> node.answerAdminRequest("election", ANYBODY))).isEqualTo("here");
+        assertThat(n1.read(() -> node.answerAdminRequest("other", ANYBODY))).startsWith("refused n1 does not support");
+        assertThat(n1.read(() -> node.answerAdminRequest(FoundingHost.REQUEST, ANYBODY)))
+                .isEqualTo(FoundingHost.NO_REPORT);
+        n1.run(() -> node.onCloneDetected(N2));
+        assertThat(election.seen).endsWith("clone, says n2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sends to itself, to its own node", "writes elsewhere, has not declared"})
+    void mistakeOfAKernelEndsTheNodeAndIsNamed(String mistake, String reason) throws Exception {
+        n1.start().ask(mistake.startsWith("sends") ? Toy.send(1, "hello") : Toy.persist("unknown", Value.of(1)));
+        await(() -> n1.ownerCalls.contains("failed"));
+        assertThat(n1.stopReason.get()).contains(reason);
+    }
+
+    @Test
+    void kernelChoosesAmongAllAlternatives() throws Exception {
+        n1.start();
+        assertThat(n1.read(() -> IntStream.range(0, 200)
+                        .map(i -> n1.host.choose("any", 3))
+                        .toArray()))
+                .containsOnly(0, 1, 2);
+    }
+
+    /** Negative identities belong to processes without a data directory. */
+    @ParameterizedTest
+    @CsvSource({"0, 5, FIRST", "5, 5, KNOWN", "5, 6, UNKNOWN", "5, -6, UNKNOWN", "-5, 6, UNKNOWN", "-5, -6, FIRST"})
+    void diskOfAPeerIsComparedWithTheOneThatTheElectionKnows(long known, long greeted, Mesh.Disk disk)
+            throws Exception {
+        ElectionKernel kernel =
+                new ElectionKernel(ElectionSettings.of(N1, Roster.of(2), SafetyLevel.LEASED), BullyNominator::new);
+        KernelSetup<ElectionMessage> setup = new KernelSetup<>(
+                "real",
+                kernel,
+                new ElectionCodec(),
+                Map.of(TermRecord.STORE, new MemoryStore()),
+                election,
+                null,
+                kernel);
+        n1.moreKernels.add(setup);
+        RunningNode node = n1.start().host.node;
+        n1.run(() -> node.disk.runAfterWrites(() -> unblocked.complete(null)));
+        unblocked.get();
+        if (known != 0) {
+            n1.run(() -> n1.node.findHost(setup).receive(N2, new ElectionMessage(known, 1, new PreCheck(1, null))));
+        }
+        assertThat(n1.read(() -> node.compareDataDirectory(N2, greeted))).isEqualTo(disk);
+    }
+
+    /** A lease store that answers each request with itself, and that does not stop in time. */
+    private static final class SlowStore implements LeaseStoreLink {
+        final List<String> calls = new CopyOnWriteArrayList<>();
+
+        @Override
+        public void start(EventLoop loop, Supplier<Address> ownAddress, Consumer<Map<NodeId, Address>> onCandidates) {
+            calls.add("start at " + ownAddress.get());
+        }
+
+        @Override
+        public void send(String election, byte[] message, Consumer<byte[]> onAnswer) {
+            onAnswer.accept(message);
+        }
+
+        @Override
+        public String describeProblem() {
+            return "slow";
+        }
+
+        @Override
+        public String describeRenewalFailure() {
+            return "too slow";
+        }
+
+        @Override
+        public void stop() {
+            calls.add("stop");
+        }
+
+        @Override
+        public boolean awaitStop(long millis) {
+            calls.add("await");
+            return false;
+        }
+
+        @Override
+        public void abandon() {
+            calls.add("abandon");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, stop await abandon", "true, abandon"})
+    void leaseStoreGetsTimeToFinishUnlessTheNodeHasFailed(boolean fails, String calls) throws Exception {
+        SlowStore store = new SlowStore();
+        n1.leaseStore = store;
+        n1.start().ask(Toy.send(LeaseKernel.STORE.number(), "renew"));
+        n1.awaitEvent("received renew from " + LeaseKernel.STORE);
+        NodeWatch watch = n1.host.node.watch;
+        assertThat(List.of(watch.describeStoreProblem(), watch.describeRenewalFailure()))
+                .containsExactly(Optional.of("slow"), Optional.of("too slow"));
+        if (fails) {
+            n1.ask(Toy.send(1, "to itself"));
+        }
+        n1.stop();
+        assertThat(String.join(" ", store.calls)).isEqualTo("start at " + n1.addresses.get(N1) + " " + calls);
+    }
+
+    @Test
+    void reasonsForTheLogComeFromTheKernelThatHasThem() throws Exception {
+        n1.moreKernels.add(
+                new ToyElection("troubled") {
+                    @Override
+                    public String describeNonVoting() {
+                        return "a new disk";
+                    }
+
+                    @Override
+                    public String describeLeaderlessState() {
+                        return "no majority";
+                    }
+                }.setup);
+        NodeWatch watch = n1.start().host.node.watch;
+        assertThat(n1.read(watch::nonVotingReason)).isEqualTo("a new disk");
+        assertThat(n1.read(() -> watch.describeState(""))).isEqualTo("no majority");
+        assertThat(n1.read(() -> watch.describeState("another election"))).isEmpty();
+        assertThat(n1.read(() -> watch.waitsForUnknownHolder(""))).isFalse();
+        assertThat(n1.read(watch::describeLinks)).containsOnlyKeys(N2);
+    }
+
+    /** A node that is looking for its cluster, with the voters 1 and 2. */
+    private static final class Founder extends ToyElection implements FoundingHost.Owner {
+        final FoundingKernel kernel;
+        FoundingHost host;
+
+        Founder(ToyNode node) {
+            super("founding");
+            List<Configuration.Member> members = node.addresses.entrySet().stream()
+                    .map(each -> new Configuration.Member(
+                            each.getKey(), Roster.Role.VOTER, 0, each.getValue().toString(), 0))
+                    .toList();
+            kernel = new FoundingKernel(new FoundingSettings(
+                    NodeId.of(node.self),
+                    members,
+                    false,
+                    FoundingSettings.Changes.BY_LEADER,
+                    false,
+                    FoundingSettings.Disk.ORDINARY,
+                    false,
+                    3_600 * ToyNode.SECOND));
+            Map<String, Store> stores = Map.of(FoundingKernel.STORE, new MemoryStore());
+            node.beforeStart = loop -> host =
+                    loop.enableFounding(new KernelSetup<>("founding", kernel, null, stores, this, null, null), this);
+        }
+
+        boolean isLooking() {
+            return seen.stream()
+                    .noneMatch(each -> each instanceof Decision it && it.plan().hold() == Plan.Hold.NONE);
+        }
+
+        @Override
+        public void beforeStart() {
+            seen.add("before the start");
+        }
+
+        @Override
+        public FoundingAsk.Progress readProgress() {
+            return new FoundingAsk.Progress(seen.contains("elected") ? N2 : null, false, Voters.UNKNOWN);
+        }
+
+        @Override
+        public Optional<NodeReport> readEarlierAnswer(NodeId peer, String answer) {
+            seen.add(answer);
+            return Optional.empty();
+        }
+    }
+
+    @Test
+    void nodesThatRefuseEachOtherStillExchangeReports() throws Exception {
+        Founder first = new Founder(n1);
+        Founder second = new Founder(n2);
+        n2.facts = Map.of("lease", "another");
+        n1.start();
+        n2.start();
+        await(() -> !first.isLooking() && !second.isLooking());
+        assertThat(first.seen).startsWith("before the start");
+        first.seen.add("elected");
+        assertThat(n1.read(() -> n1.host.node.answerAdminRequest(FoundingHost.REQUEST + "damaged", ANYBODY)))
+                .contains("\nleader 2\n");
+    }
+
+    @Test
+    void certificateReportsOnlyForItsOwnNode() throws Exception {
+        Founder first = new Founder(n1);
+        Founder second = new Founder(n2);
+        n2.cluster = "apart";
+        String request =
+                FoundingHost.REQUEST + n2.start().read(second.kernel::report).encode();
+        n2.stop();
+        n1.start();
+        for (NodeId certified : List.of(NodeId.of(3), N2)) {
+            n1.run(() -> first.host.answerReport(request, new AdminRequest.AdminClientIdentity(Set.of(certified), "")));
+            assertThat(first.isLooking()).isEqualTo(!certified.equals(N2));
+        }
+    }
+
+    @Test
+    void answerOfAnEarlierReleaseGoesToTheOwnerAndConnectionsFollowThePlan() throws Exception {
+        Founder first = new Founder(n1);
+        connect();
+        first.awaitSeen(FoundingHost.NO_REPORT);
+        n1.run(() -> List.of("a", "b").forEach(lineage -> first.host.setLineage(lineage, false)));
+        n1.awaitEvent("down n2");
+        n1.run(() -> first.host.changeVoters(Roster.of(1), "1", Map.of()));
+        assertThat(n1.read(n1.host::describeLinks)).isEmpty();
+    }
+}
