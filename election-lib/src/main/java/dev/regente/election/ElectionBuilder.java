@@ -514,7 +514,7 @@ public final class ElectionBuilder {
 
     /**
      * Disables the JVM warm-up. By default, a process that uses no lease store {@linkplain ElectionControl#rehearse
-     * practises a few failovers} in the background when it first learns of a leader. That speeds up the first real
+     * practises a few failovers} in the background once it knows a leader and has spare processor time. That speeds up the first real
      * failover, because a JVM runs code several times more slowly the first time.
      */
     public ElectionBuilder withoutWarmUp() {

@@ -34,8 +34,8 @@ public final class ElectionControl {
 
     /**
      * Warms up the JVM for the first real failover: three nodes in this process elect leaders over loopback, for about
-     * {@code duration} with each algorithm. The library does the same in the background when it first learns of a
-     * leader; call this method to warm up before the election starts. Even on a busy machine, the call takes at most
+     * {@code duration} with each algorithm. The library does the same in the background once it knows a
+     * leader and has spare processor time; call this method to warm up before the election starts. Even on a busy machine, the call takes at most
      * two seconds longer than planned.
      *
      * @return the number of leaders that were elected; 0 if this machine is too busy or has no loopback interface

@@ -3,6 +3,7 @@ package dev.regente.election;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
+import dev.regente.election.loop.ProcessorProbe;
 import dev.regente.election.loop.ThreadUtils;
 import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.election.tcp.MeshConfig;
@@ -16,6 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -32,6 +34,10 @@ final class JvmWarmUp {
     private static final Duration AUTOMATIC = Duration.ofMillis(150);
     /** How long to wait for the first leader. It is also how much longer than requested {@link #runNow} may block. */
     private static final long GRACE_MILLIS = 2_000;
+    /** The first and the longest pause between two checks for spare processor time. */
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
     /** Whether a warm-up has begun in this process, which needs only one. */
     private static final AtomicBoolean BEGUN = new AtomicBoolean();
 
@@ -45,14 +51,34 @@ final class JvmWarmUp {
     }
 
     /**
-     * Starts a short warm-up in the background, unless this process has already started one. The warm-up ends early if
-     * {@code isRunning} returns false.
+     * Starts a short warm-up in the background, unless this process has already started one. The warm-up waits for
+     * spare processor time, and ends early if {@code isRunning} returns false.
      */
     static void beginOnce(Algorithm algorithm, BooleanSupplier isRunning) {
         if (!BEGUN.getAndSet(true)) {
-            ThreadUtils.runInBackground(
-                    "regente-warm-up", () -> new JvmWarmUp(AUTOMATIC, isRunning).runPracticeFailovers(algorithm));
+            ThreadUtils.runInBackground("regente-warm-up", () -> new JvmWarmUp(AUTOMATIC, isRunning)
+                    .runWhenIdle(algorithm, () -> ProcessorProbe.hasSpareTime(NanoClock::nanos)));
         }
+    }
+
+    /**
+     * Runs the practice failovers as soon as the process has spare processor time. On a busy machine they would take
+     * that time from the real node, whose heartbeats would then be late enough to end the leadership.
+     */
+    int runWhenIdle(Algorithm algorithm, BooleanSupplier hasSpareTime) {
+        long pause = FIRST_PAUSE.toNanos();
+        while (isWanted.getAsBoolean()) {
+            if (hasSpareTime.getAsBoolean()) {
+                return runPracticeFailovers(algorithm);
+            }
+            long end = NanoClock.nanos() + pause;
+            // in short steps, so that the thread ends soon after its node
+            while (isWanted.getAsBoolean() && end - NanoClock.nanos() > 0) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+            }
+            pause = Math.min(2 * pause, LONGEST_PAUSE.toNanos());
+        }
+        return 0;
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,20 @@ class WarmUpIT {
                         .filter(thread -> !before.contains(thread))
                         .noneMatch(thread -> thread.getName().matches(".*-(loop|warm-up)")),
                 () -> "the end of " + Thread.getAllStackTraces().keySet());
+    }
+
+    @Test
+    void automaticWarmUpWaitsForSpareProcessorTime() throws Exception {
+        AtomicInteger probes = new AtomicInteger();
+        JvmWarmUp untilSecondProbe = new JvmWarmUp(Duration.ofMillis(1), () -> probes.get() < 2);
+        assertThat(untilSecondProbe.runWhenIdle(Algorithm.BULLY, () -> probes.incrementAndGet() < 0))
+                .as("leaders on a machine that stays busy")
+                .isZero();
+        assertThat(probes).hasValue(2);
+
+        await(() -> new JvmWarmUp(Duration.ofMillis(1), () -> true)
+                        .runWhenIdle(Algorithm.BULLY, () -> probes.incrementAndGet() > 3)
+                > 0);
     }
 
     @Test
