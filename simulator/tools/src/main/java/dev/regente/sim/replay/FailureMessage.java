@@ -127,12 +127,14 @@ public final class FailureMessage {
                 differences.isEmpty() ? shrinkWithinTimeBudget(file, replayNanos, lines) : Optional.empty();
         Optional<Shrinker.Result> smaller =
                 shrunk.filter(result -> result.after().compareTo(result.before()) < 0);
+        List<String> outline = new ArrayList<>();
+        int faults = addOutlineAndWritePage(smaller.map(Shrinker.Result::shrunk).orElse(file), outline);
         smaller.ifPresent(result -> lines.add("shrunk" + (result.complete() ? "" : " so far") + ": "
-                + result.after().toShortString()));
+                + result.after().toShortString(faults)));
         if (shrunk.isPresent() && smaller.isEmpty()) {
             lines.add("not shrunk: no smaller run was found" + (shrunk.get().complete() ? "" : " in the time allowed"));
         }
-        addOutlineAndWritePage(smaller.map(Shrinker.Result::shrunk).orElse(file), lines);
+        lines.addAll(outline);
         replay.apply(path).forEach(command -> lines.add("replay it: " + command));
         if (smaller.isPresent()) {
             RunFiles.save(smaller.get().shrunk(), resolveWithSuffix("-shrunk.run"));
@@ -195,8 +197,11 @@ public final class FailureMessage {
         }
     }
 
-    /** Adds a run's faults and outline to {@code lines}, and writes its HTML page if {@link #withPage} was called. */
-    private void addOutlineAndWritePage(RunFile file, List<String> lines) throws IOException {
+    /**
+     * Adds a run's faults and outline to {@code lines}, and writes its HTML page if {@link #withPage} was called.
+     * Returns the number of faults that began before the run failed.
+     */
+    private int addOutlineAndWritePage(RunFile file, List<String> lines) throws IOException {
         ScenarioRun shown = new ScenarioRun(run.system(), file.scenario());
         FailureOutline outline = new FailureOutline();
         ScenarioRun.Outcome again =
@@ -220,6 +225,7 @@ public final class FailureMessage {
             page.get().write(shown, file, resolveWithSuffix(".html"));
             lines.add("view it: " + resolveWithSuffix(".html").toUri());
         }
+        return faults.size();
     }
 
     private List<String> explainViolation(Shrinker.Result result) {

@@ -58,8 +58,12 @@ public record FailingRunSize(
 
     /** Formats only the numbers of nodes and faults, such as "3 nodes, 1 fault". */
     public String toShortString() {
-        return pluralize(nodes, "node") + ", "
-                + pluralize(faults % RANDOM_FAULT_WEIGHT + faults / RANDOM_FAULT_WEIGHT, "fault");
+        return toShortString(faults % RANDOM_FAULT_WEIGHT + faults / RANDOM_FAULT_WEIGHT);
+    }
+
+    /** Formats the number of nodes and a given number of faults, such as those that began before the violation. */
+    public String toShortString(int faultCount) {
+        return pluralize(nodes, "node") + ", " + pluralize(faultCount, "fault");
     }
 
     private static String pluralize(int number, String what) {

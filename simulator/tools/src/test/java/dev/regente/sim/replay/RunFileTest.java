@@ -2,6 +2,10 @@ package dev.regente.sim.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.argThat;
+import static org.mockito.Mockito.doThrow;
+import static org.mockito.Mockito.mock;
 
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
@@ -180,6 +184,20 @@ class RunFileTest {
                     assertThat(Path.of(path)).isRegularFile();
                     Files.delete(Path.of(path));
                 });
+    }
+
+    /** The system stands for a shrinker that was stopped before it had removed the last fault. */
+    @Test
+    void shrunkRunDoesNotCountAFaultAfterItsViolation() {
+        SystemUnderTest hasty = SystemUnderTest.named("hasty");
+        SystemUnderTest needsAFault = mock(SystemUnderTest.class, delegatesTo(hasty));
+        doThrow(new ScenarioException("a fault is needed")).when(needsAFault).open(argThat(scenario -> scenario.faults()
+                .isEmpty()));
+        Scenario scenario = hasty(1).withFaults(List.of(new Fault.Heal(3_000_000_001L)));
+
+        assertThatThrownBy(() -> GeneratedRun.check(needsAFault, scenario, List.of()))
+                .hasMessageContaining("faults: none")
+                .hasMessageNotContaining("1 fault");
     }
 
     @Test
