@@ -21,9 +21,11 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 
 /** Any {@link TillTable} gives its true sum, or a question that offers it, unless no reader could know that sum. */
+@Tag("slow")
 class FinalFigureProperties {
     /** What a table says about its true sum. Each shape but the first also fits a table with another true sum. */
     enum Shape {

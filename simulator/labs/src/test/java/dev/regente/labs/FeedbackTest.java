@@ -11,10 +11,12 @@ import dev.regente.labs.text.LocalizedTexts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The feedback on a usual mistake names that mistake, and the rules by which solutions are graded stay. */
+@Tag("slow")
 class FeedbackTest {
     private static final LocalizedTexts ENGLISH = new LocalizedTexts(false);
     private static final LocalizedTexts PORTUGUESE = new LocalizedTexts(true);

@@ -8,6 +8,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compiles and runs a program that was written for release 0.5.0, with the names that 0.6.0 changed. The expected
  * summary is the one that the program wrote with 0.5.0.
  */
+@Tag("slow")
 class ReleasedProgramTest {
     private static final Path RELEASED = Path.of("src/test/resources/released/0.5");
 

@@ -14,11 +14,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exercises of eight nodes in a random order, with one or two starters, and with nodes that are down or crash. */
+@Tag("slow")
 class RandomExercisesTest {
     private static final int EXERCISES = 40;
     private static final Set<Action> DECISIONS = EnumSet.of(
