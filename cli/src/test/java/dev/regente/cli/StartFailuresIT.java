@@ -227,7 +227,7 @@ class StartFailuresIT {
             Files.createSymbolicLink(data.resolve("meta.next"), full);
             return true;
         });
-        causes.put("the database of `--store` does not answer", start -> {
+        causes.put("the database of --store does not answer", start -> {
             start.options.put(
                     "--store",
                     "jdbc:postgresql://127.0.0.1:" + FreePorts.find(1).get(0) + "/sales?user=sales");
