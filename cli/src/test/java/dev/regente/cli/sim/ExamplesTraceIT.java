@@ -84,6 +84,8 @@ class ExamplesTraceIT {
         int from = first(events, events.get(change).get("at").asLong() - BEFORE);
         browser.pressKeys("a"); // order by time, which shows how long there was no leader
         browser.evaluate("regente.zoomTo(" + (events.size() - 1 - from) + ", " + from + ")");
+        browser.pressKeys("-"); // leaves a margin after the last event
+        browser.evaluate("document.getElementById('state').style.display = 'none'"); // the course needs no fields
         browser.saveScreenshot("example-" + name);
         browser.pressKeys("l");
         browser.await("document.documentElement.lang === 'pt-BR'");

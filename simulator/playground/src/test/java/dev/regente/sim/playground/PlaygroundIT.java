@@ -57,7 +57,7 @@ class PlaygroundIT extends PlaygroundFixture {
         playUntil("playground.leaders.join() === '4'");
         assertThat(browser.readText("#says")).isEqualTo("Node 4 leads");
         assertThat(browser.readText("#why"))
-                .contains("Node 5 has a higher number, but did not answer. 4 of 5 nodes vote for it");
+                .contains("Node 5 has a higher number, but did not answer. 4 of 5 nodes vote for node 4");
         assertThat(browser.readText("#story")).contains("Node 5 crashes", "Node 4 leads");
         assertThat(String.valueOf(browser.evaluate("playground.thoughts.join('\\n')")))
                 .contains("4: “May I lead?”", "1: “Yes, you have my vote”")

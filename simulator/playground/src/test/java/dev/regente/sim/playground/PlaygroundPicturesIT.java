@@ -29,6 +29,20 @@ class PlaygroundPicturesIT extends PlaygroundFixture {
         browser.saveScreenshot(name);
     }
 
+    @ParameterizedTest
+    @CsvSource({"en, exercise", "pt, exercise.pt-BR"})
+    void textbookExercise(String language, String name) {
+        browser.emulateViewport(1280, 800);
+        open(page() + "?lang=" + language);
+        browser.click("#to-textbook");
+        for (int step = 0; step < 2; step++) {
+            browser.await("!playground.page.textbook.busy");
+            browser.click("#textbook [data-act=next]");
+        }
+        browser.await("!playground.page.textbook.busy");
+        browser.saveScreenshot(name);
+    }
+
     @Test
     void database() {
         browser.emulateViewport(1280, 720);

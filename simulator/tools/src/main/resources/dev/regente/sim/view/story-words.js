@@ -66,7 +66,7 @@ const StoryWords = (() => {
       more: "And so on", changes: n => n === 1 ? "The leader changes once more." : "The leader changes " + n + " more times.",
       impostor: (id, other) => "It was started with the configuration of node " + other + ".", written: id => "Its name is in the row of the database, node " + id + ".", cameRound: "The election message came back round the ring with its number.",
       drewLargest: "It drew the largest number that no other node drew.", volunteered: "It was the only node that volunteered in this round.",
-      noAnswer: ids => ids.length > 3 ? "No node with a higher number answered." : big(nodes(ids)) + s(ids, "has a higher number", "have higher numbers") + ", but did not answer.", highestOnLap: "The message round the ring found no higher node.", highest: "No node has a higher number.", votes: (n, all) => n + " of " + all + " nodes vote for it.",
+      noAnswer: ids => ids.length > 3 ? "No node with a higher number answered." : big(nodes(ids)) + s(ids, "has a higher number", "have higher numbers") + ", but did not answer.", highestOnLap: "The message round the ring found no higher node.", highest: "No node has a higher number.", votes: (n, all, id) => n + " of " + all + " nodes vote for node " + id + ".",
     },
     pt: {
       begin: n => n + (n === 1 ? " nó é iniciado" : " nós são iniciados"), nobodyYet: "Nenhum deles lidera ainda.",
@@ -128,7 +128,7 @@ const StoryWords = (() => {
       more: "E assim por diante", changes: n => n === 1 ? "O líder muda mais uma vez." : "O líder muda mais " + n + " vezes.",
       impostor: (id, other) => "Ele foi iniciado com a configuração do nó " + other + ".", written: id => "O nome dele está na linha do banco de dados, o nó " + id + ".", cameRound: "A mensagem de eleição deu a volta no anel e voltou com o número dele.",
       drewLargest: "Ele sorteou o maior número que nenhum outro nó sorteou.", volunteered: "Ele foi o único nó que se ofereceu nesta rodada.",
-      noAnswer: ids => ids.length > 3 ? "Nenhum nó de número maior respondeu." : big(nos(ids)) + s(ids, "tem número maior, mas não respondeu.", "têm números maiores, mas não responderam."), highestOnLap: "A mensagem que deu a volta no anel não achou nó maior.", highest: "Nenhum nó tem número maior.", votes: (n, all) => n + " dos " + all + " nós votam nele.",
+      noAnswer: ids => ids.length > 3 ? "Nenhum nó de número maior respondeu." : big(nos(ids)) + s(ids, "tem número maior, mas não respondeu.", "têm números maiores, mas não responderam."), highestOnLap: "A mensagem que deu a volta no anel não achou nó maior.", highest: "Nenhum nó tem número maior.", votes: (n, all, id) => n + " dos " + all + " nós votam no nó " + id + ".",
     },
   };
 })();

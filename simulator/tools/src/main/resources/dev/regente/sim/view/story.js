@@ -337,7 +337,7 @@ class Story {
   /** Explains how two leaders can both have a majority if they know different voters; empty if they know the same. */
   otherVoters(i, lane, other) {
     const mine = this.known[lane], its = this.known[other];
-    return String(mine) === String(its) ? "" : this.say.votes(this.votes(i, lane), mine.length) + " " + this.say.twoMajorities(this.id(lane), mine, this.id(other), its);
+    return String(mine) === String(its) ? "" : this.say.votes(this.votes(i, lane), mine.length, this.id(lane)) + " " + this.say.twoMajorities(this.id(lane), mine, this.id(other), its);
   }
 
   /** Reports a violated property. Two leaders at a time already have a caption. */
@@ -409,7 +409,7 @@ class Story {
     if (this.ring) return this.say[Story.DRAWS[this.trace.head.algorithm] || "cameRound"];
     const votes = this.majority ? this.votes(i, lane) : 0, given = this.giver && this.trace.at[i] - this.giver.at < 1e9 ? this.say.given(this.giver.id) : "";
     const won = given || (this.bully ? this.outranks(i, lane) : this.isNominated(i, lane) ? this.say.highestOnLap : "");
-    return [won, votes > 1 ? this.say.votes(votes, this.known[lane].length) : ""].filter(each => each).join(" ");
+    return [won, votes > 1 ? this.say.votes(votes, this.known[lane].length, id) : ""].filter(each => each).join(" ");
   }
 
   /** Returns the messages to or from a new leader since it began to look for one. */

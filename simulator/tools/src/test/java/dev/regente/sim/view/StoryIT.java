@@ -156,10 +156,11 @@ class StoryIT {
                 .isEqualTo("""
                 start 0.000 5 nodes start | None of them leads yet.
                 leads 0.014 Node 5 leads\
-                 | No node has a higher number. Nodes 1, 2, 3 and 4 asked node 5, and gave way. 5 of 5 nodes vote for it.
+                 | No node has a higher number. Nodes 1, 2, 3 and 4 asked node 5, and gave way.\
+                 5 of 5 nodes vote for node 5.
                 down 5.000 Node 5 is paused | Node 5 was the leader.
                 leads 5.423 Node 4 leads | Node 5 has a higher number, but did not answer.\
-                 4 of 5 nodes vote for it.
+                 4 of 5 nodes vote for node 4.
                 two-leaders 8.000 Node 5 resumes, and still believes that it leads | 4 and 5 lead at the same time.
                 retires 8.016 Node 5 steps down | There is another leader.
                 end 29.925 At the end node 4 leads | All other running nodes follow it.""");
@@ -177,11 +178,11 @@ class StoryIT {
                 .isEqualTo("""
                 start 0.000 3 nós são iniciados | Nenhum deles lidera ainda.
                 leads 0.013 O nó 3 lidera\
-                 | Nenhum nó tem número maior. Os nós 1 e 2 perguntaram ao nó 3 e cederam. 3 dos 3 nós votam nele.
+                 | Nenhum nó tem número maior. Os nós 1 e 2 perguntaram ao nó 3 e cederam. 3 dos 3 nós votam no nó 3.
                 down 5.000 O nó 3 fica pausado | O nó 3 era o líder.
                 lapse 5.414 A concessão do nó 3 acabou | Até renovar a concessão, ele não pode liderar.
                 leads 5.422 O nó 2 lidera | O nó 3 tem número maior, mas não respondeu.\
-                 O nó 1 perguntou ao nó 2 e cedeu. 2 dos 3 nós votam nele.
+                 O nó 1 perguntou ao nó 2 e cedeu. 2 dos 3 nós votam no nó 2.
                 up 8.000 O nó 3 continua
                 retires 8.000 O nó 3 deixa de liderar | Há outro líder.
                 end 19.924 No fim, o nó 2 lidera | Todos os outros em execução o seguem.""");
