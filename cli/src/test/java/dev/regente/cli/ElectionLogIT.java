@@ -22,6 +22,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
@@ -105,6 +108,37 @@ class ElectionLogIT {
         }
         nodes.forEach(Election::close);
         assertThat(log.toString(StandardCharsets.UTF_8)).doesNotContain("refused", "regente node add");
+    }
+
+    @Test
+    void shutdownThatCannotWaitForTheTaskSaysSo() throws Exception {
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        String peers = LoopbackPorts.peers(2);
+        Semaphore mayReturn = new Semaphore(0);
+        Set<Integer> working = ConcurrentHashMap.newKeySet();
+        try {
+            for (int id = 1; id <= 2; id++) {
+                int own = id;
+                nodes.add(Election.builder("stopped")
+                        .node(id)
+                        .peers(peers)
+                        .data(directory.resolve("stopped" + id))
+                        .withoutWarmUp()
+                        .whileLeader(lead -> {
+                            working.add(own);
+                            mayReturn.acquireUninterruptibly();
+                        })
+                        .build()
+                        .start());
+            }
+            await(() -> !working.isEmpty());
+            Election leader = nodes.get(working.iterator().next() - 1);
+            leader.control().isolate(true);
+            leader.close();
+        } finally {
+            mayReturn.release(1000);
+        }
+        assertThat(log.toString(StandardCharsets.UTF_8)).containsPattern("WARN.*whileLeader task is still running");
     }
 
     @Test

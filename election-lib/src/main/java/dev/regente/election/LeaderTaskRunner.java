@@ -101,14 +101,24 @@ final class LeaderTaskRunner {
                     Durations.format(callbacks.taskLimit),
                     outcome,
                     stack);
+        } else if (isStillRunning()) {
+            LOG.warn(
+                    "The whileLeader task{} is still running, but the node does not wait for it, because the leadership"
+                            + " is lost. That happens when most nodes stop together. An exit of the process now cuts the"
+                            + " task short; to avoid that, stop the leader first",
+                    electionName);
         }
         return stuck == null;
+    }
+
+    private synchronized boolean isStillRunning() {
+        return thread != null && mustBeAwaited();
     }
 
     private synchronized @Nullable Thread awaitReturnUntilLimit() {
         boolean wasInterrupted = false;
         try {
-            while (thread != null && mustBeAwaited() && leads.getAsBoolean()) {
+            while (isStillRunning() && leads.getAsBoolean()) {
                 long left = callbacks.taskLimit.toNanos() - (NanoClock.nanos() - pausedNanos);
                 if (left <= 0) {
                     return thread;
