@@ -4,6 +4,7 @@ import static dev.regente.election.runtime.ToyElection.received;
 import static dev.regente.election.runtime.ToyElection.send;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.confirmation.ElectionKernel;
@@ -15,6 +16,7 @@ import dev.regente.election.founding.FoundingSettings;
 import dev.regente.election.founding.NodeReport;
 import dev.regente.election.founding.Plan;
 import dev.regente.election.founding.Voters;
+import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
@@ -23,6 +25,7 @@ import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.AckWithLease;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
@@ -34,9 +37,11 @@ import dev.regente.election.storage.Store;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.tcp.Mesh;
+import dev.regente.election.tcp.MeshException;
 import dev.regente.election.wire.ElectionCodec;
 import dev.regente.election.wire.LeaseTimes;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -180,25 +185,80 @@ class NodePartsIT {
                 .containsOnly(0, 1, 2);
     }
 
+    private KernelSetup<ElectionMessage> addRealElection() {
+        ElectionKernel kernel =
+                new ElectionKernel(ElectionSettings.of(N1, Roster.of(2), SafetyLevel.LEASED), BullyNominator::new);
+        Map<String, Store> stores = Map.of(TermRecord.STORE, new MemoryStore());
+        KernelSetup<ElectionMessage> setup =
+                new KernelSetup<>("real", kernel, new ElectionCodec(), stores, election, null, kernel);
+        n1.moreKernels.add(setup);
+        return setup;
+    }
+
+    private void awaitWrites() throws Exception {
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        n1.run(() -> n1.host.node.disk.runAfterWrites(() -> written.complete(null)));
+        written.get();
+    }
+
+    @Test
+    void otherKernelsDoNotHearAPeerThatTheElectionIgnores() throws Exception {
+        KernelSetup<ElectionMessage> setup = addRealElection();
+        KernelHost<ElectionMessage> real = n1.start().node.findHost(setup);
+        awaitWrites();
+        for (long session = 1; session <= 2; session++) {
+            Ask connected = new ElectionAsk.Session(N2, session);
+            byte[] message = Toy.CODEC.encode("process " + session);
+            n1.run(() -> {
+                real.requestNow(connected);
+                real.receive(N2, new ElectionMessage(2, 1, new PreCheck(1, null)));
+                n1.host.onMessage(N2, message);
+            });
+        }
+        n1.stop();
+        assertThat(n1.seen).contains("received process 1 from n2").doesNotContain("received process 2 from n2");
+    }
+
+    @Test
+    void timingProblemNeedsSettingsThatTheRoundTripExceeds() throws Exception {
+        connect();
+        await(() -> n1.node.compareClocks(Duration.ofHours(1)).offsets().containsKey(N2));
+        ElectionSettings patient = ElectionSettings.of(N1, Roster.of(2), SafetyLevel.TOKENS)
+                .withTimes(ToyNode.SECOND, 3_600 * ToyNode.SECOND, 3_600 * ToyNode.SECOND);
+        assertThat(n1.read(() -> n1.node.describeTimingProblem(patient, Roster.of(2))))
+                .isEmpty();
+        assertThat(n1.read(() -> n1.node.describeTimingProblem(patient.withTimes(100, 400, 400), Roster.of(2))))
+                .hasValueSatisfying(text -> assertThat(text).contains("raise the timeout"));
+    }
+
+    @Test
+    void nodeThatCouldNotStartHasEnded() throws Exception {
+        n1.start();
+        n2.addresses = Map.of(N2, n1.addresses.get(N1));
+        assertThatThrownBy(n2::start).isInstanceOf(MeshException.class);
+        assertThat(n2.node.isRunning()).isFalse();
+        assertThat(n2.node.submit(() -> 1).get()).isEmpty();
+    }
+
+    @Test
+    void nodeThatLingersAfterItsStopAsksNoListener() throws Exception {
+        n1.start().node.stop(() -> {}, 3_600 * ToyNode.SECOND);
+        RunningNode node = n1.host.node;
+        await(() -> !n1.read(node::isRunning));
+        assertThat(n1.read(() -> node.answerAdminRequest("election", ANYBODY))).contains("shutting down");
+        n1.node.runOnLoop(() -> {
+            throw new IllegalStateException("thrown by a test, to end the node");
+        });
+    }
+
     /** Negative identities belong to processes without a data directory. */
     @ParameterizedTest
     @CsvSource({"0, 5, FIRST", "5, 5, KNOWN", "5, 6, UNKNOWN", "5, -6, UNKNOWN", "-5, 6, UNKNOWN", "-5, -6, FIRST"})
     void diskOfAPeerIsComparedWithTheOneThatTheElectionKnows(long known, long greeted, Mesh.Disk disk)
             throws Exception {
-        ElectionKernel kernel =
-                new ElectionKernel(ElectionSettings.of(N1, Roster.of(2), SafetyLevel.LEASED), BullyNominator::new);
-        KernelSetup<ElectionMessage> setup = new KernelSetup<>(
-                "real",
-                kernel,
-                new ElectionCodec(),
-                Map.of(TermRecord.STORE, new MemoryStore()),
-                election,
-                null,
-                kernel);
-        n1.moreKernels.add(setup);
+        KernelSetup<ElectionMessage> setup = addRealElection();
         RunningNode node = n1.start().host.node;
-        n1.run(() -> node.disk.runAfterWrites(() -> unblocked.complete(null)));
-        unblocked.get();
+        awaitWrites();
         if (known != 0) {
             n1.run(() -> n1.node.findHost(setup).receive(N2, new ElectionMessage(known, 1, new PreCheck(1, null))));
         }
