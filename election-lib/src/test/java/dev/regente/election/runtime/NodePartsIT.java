@@ -5,6 +5,8 @@ import static dev.regente.election.runtime.ToyElection.send;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.mockingDetails;
 
 import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.confirmation.ElectionKernel;
@@ -30,6 +32,7 @@ import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.AckWithLease;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.PreCheck;
+import dev.regente.election.protocol.ElectionNotice.LeadUntil;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.election.storage.MemoryStore;
@@ -174,6 +177,41 @@ class NodePartsIT {
         n1.start().ask(mistake.startsWith("sends") ? Toy.send(1, "hello") : Toy.persist("unknown", Value.of(1)));
         await(() -> n1.ownerCalls.contains("failed"));
         assertThat(n1.stopReason.get()).contains(reason);
+        assertThat(n1.ownerCalls).containsExactly("suspend", "stopped", "closeStores", "failed");
+    }
+
+    @Test
+    void timerFiresAtARandomTimeOfItsRange() throws Exception {
+        n1.start().ask(new Toy.Do((toy, host) -> {
+            host.startTimer("spread", 0, 100_000_000 * ToyNode.SECOND);
+            host.startTimer("fixed", 1, 1);
+        }));
+        assertThat(n1.awaitEvent("timer fixed").seen).doesNotContain("timer spread");
+    }
+
+    @Test
+    void meterSeesNoticesMessagesWritesAndLateTimers() throws Exception {
+        ElectionMeter.Listener measured = mock(ElectionMeter.Listener.class);
+        ToyElection toy = new ToyElection("measured");
+        ElectionMeter meter = new ElectionMeter(measured, ToyNode.SECOND);
+        KernelSetup<ElectionMessage> setup = new KernelSetup<>(
+                "measured", toy, new ElectionCodec(), Map.of("last", new MemoryStore()), toy, meter, null);
+        n1.moreKernels.add(setup);
+        KernelHost<ElectionMessage> host = n1.start().node.findHost(setup);
+        n1.run(() -> {
+            host.publish(new LeadUntil(1, host.now() + 3_600 * ToyNode.SECOND));
+            host.publish(new LeadUntil(1, host.now() + 7_200 * ToyNode.SECOND));
+            host.receive(N2, new ElectionMessage(2, 1, new HeartbeatAck(1, 1, host.now(), true)));
+            host.persist("last", Value.of(1));
+            host.startTimer("late", 0, 0);
+            long start = System.nanoTime();
+            await(() -> System.nanoTime() - start > ToyNode.SECOND / 10);
+        });
+        toy.awaitSeen(new Event.Durable<>(1));
+        toy.awaitSeen(new Event.TimerFired<>("late"));
+        assertThat(mockingDetails(measured).getInvocations())
+                .extracting(call -> call.getMethod().getName())
+                .containsOnly("onLeadershipExtended", "onHeartbeatAcknowledged", "onRecordDurable", "onProcessPaused");
     }
 
     @Test
@@ -393,10 +431,10 @@ class NodePartsIT {
     }
 
     @Test
-    void nodesThatRefuseEachOtherStillExchangeReports() throws Exception {
+    void reportsTravelBothWaysThoughOnlyOneNodeReachesTheOther() throws Exception {
+        n2.addresses = Map.of(N1, ToyNode.freeAddresses(1).get(N1), N2, n1.addresses.get(N2));
         Founder first = new Founder(n1);
         Founder second = new Founder(n2);
-        n2.facts = Map.of("lease", "another");
         n1.start();
         n2.start();
         await(() -> !first.isLooking() && !second.isLooking());
