@@ -23,7 +23,7 @@ class NodeStorageTest {
 
             assertThat(storage.openRecordStore("term").takeRestored()).containsExactly(Value.of(2));
             assertThat(storage.openRow("orders").takeRestored()).isEmpty();
-            assertThat(storage.identity()).isNegative();
+            assertThat(storage.identity()).isNegative().isNotEqualTo(Long.MIN_VALUE);
             assertThat(storage.findDeletedFile()).isEmpty();
         }
     }

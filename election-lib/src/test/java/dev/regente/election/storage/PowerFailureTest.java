@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -164,10 +165,14 @@ class PowerFailureTest {
         }
     }
 
-    /** Loses all that was not synced, only contents, only names, or a random part of both. */
+    /** Loses all that was not synced, only contents, only names, only the first name, or a random part of both. */
     private static void losePower(VolatileDisk disk, int loss, Random random) throws IOException {
-        disk.losePower(
-                () -> loss < 3 ? loss == 1 : random.nextBoolean(), () -> loss < 3 ? loss == 2 : random.nextBoolean());
+        AtomicInteger names = new AtomicInteger();
+        switch (loss) {
+            case 0, 1, 2 -> disk.losePower(() -> loss == 1, () -> loss == 2);
+            case 3 -> disk.losePower(() -> names.getAndIncrement() > 0, () -> true);
+            default -> disk.losePower(random::nextBoolean, random::nextBoolean);
+        }
     }
 
     @ParameterizedTest
@@ -177,7 +182,7 @@ class PowerFailureTest {
         boolean finished = false;
         int calls = 0;
         for (; !finished; calls++) {
-            for (int loss = 0; loss < 3 + RANDOM_LOSSES; loss++) {
+            for (int loss = 0; loss < 4 + RANDOM_LOSSES; loss++) {
                 try (Machine machine = new Machine(counter)) {
                     finished = machine.run(calls, STEPS);
                     losePower(machine.disk, loss, random);
@@ -213,7 +218,7 @@ class PowerFailureTest {
         Random random = new Random(1);
         int acknowledged = 0;
         for (int calls = 0; acknowledged < 2; calls++) {
-            for (int loss = 0; loss < 3 + RANDOM_LOSSES; loss++) {
+            for (int loss = 0; loss < 4 + RANDOM_LOSSES; loss++) {
                 try (VolatileDisk disk = new VolatileDisk()) {
                     acknowledged = createAndAdd(disk.startProcess(calls).resolve("key"));
                     losePower(disk, loss, random);
