@@ -78,51 +78,23 @@
       <id>mutation</id>
       <activation>
         <property>
-          <name>mutation.package</name>
+          <name>mutation</name>
         </property>
       </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.pitest</groupId>
-            <artifactId>pitest-maven</artifactId>
-            <version>1.30.2</version>
-            <dependencies>
-              <dependency>
-                <groupId>org.pitest</groupId>
-                <artifactId>pitest-junit5-plugin</artifactId>
-                <version>1.2.3</version>
-              </dependency>
-            </dependencies>
-            <executions>
-              <execution>
-                <phase>process-test-classes</phase>
-                <goals>
-                  <goal>mutationCoverage</goal>
-                </goals>
-              </execution>
-            </executions>
-            <configuration>
-              <targetClasses>dev.regente.election.${mutation.package}.*</targetClasses>
-              <features>+CLASSLIMIT(limit[${mutation.limit}])</features>
-              <!-- logging and texts -->
-              <avoidCallsTo>dev.regente.election.loop.Log,dev.regente.election.tcp.NetworkWarningLog,org.slf4j</avoidCallsTo>
-              <excludedMethods>toString,describe*,format*,explain*,warn*,log*</excludedMethods>
-              <excludedTestClasses>*Fuzz,*Properties</excludedTestClasses>
-              <parseSurefireConfig>false</parseSurefireConfig>
-              <parseSurefireArgLine>false</parseSurefireArgLine>
-              <jvmArgs>
-                <arg>-Dregente.home=${maven.multiModuleProjectDirectory}</arg>
-                <arg>-Djqwik.database=</arg>
-              </jvmArgs>
-              <timeoutConstant>45000</timeoutConstant>
-              <threads>2</threads>
-              <outputFormats>HTML,XML</outputFormats>
-              <reportsDirectory>${project.build.directory}/pit-reports/${mutation.package}</reportsDirectory>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+      <dependencies>
+        <dependency>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-command-line</artifactId>
+          <version>1.30.2</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-junit5-plugin</artifactId>
+          <version>1.2.3</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <!-- see the parent -->
     <profile>
