@@ -79,4 +79,10 @@ class AddressTest {
         assertThat(AdvertisedAddressFinder.find(new Address("127.0.0.9", 0), 7101))
                 .hasToString("127.0.0.9:7101");
     }
+
+    @Test
+    void hostHasAtMost255Characters() {
+        assertThat(new Address("a".repeat(255), 1).host()).hasSize(255);
+        assertThatThrownBy(() -> new Address("a".repeat(256), 1)).hasMessageContaining("not 256");
+    }
 }

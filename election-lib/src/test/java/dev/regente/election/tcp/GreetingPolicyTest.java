@@ -188,4 +188,24 @@ class GreetingPolicyTest {
         policy.markMembersChanged();
         assertThat(policy.findRefusalReason(stranger, null, true)).isNull();
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "orders, '1, 2', chat, true",
+        "orders, '1, 2, 3', chat, false",
+        "sales, '1, 2', chat, false",
+        "orders, '1, 2', regente-lineage=, false"
+    })
+    void earlierReleaseIsKnownByItsMissingLineage(String cluster, String voters, String channel, boolean expected) {
+        Hello hello = hello(cluster, 2, 1, factsWith("voters", voters), "", channel);
+
+        assertThat(policy(FACTS, "").isOfEarlierReleaseWithOtherVoters(hello)).isEqualTo(expected);
+    }
+
+    @Test
+    void otherProtocolVersionIsRefused() {
+        Hello hello = new Hello(FrameFormat.PROTOCOL_VERSION + 1, "orders", PEER, SELF, 5, 6, FACTS, "", List.of());
+
+        assertThat(policy(FACTS, "").findRefusalReason(hello, null, false)).startsWith("it speaks protocol version");
+    }
 }

@@ -7,11 +7,14 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.security.CredentialSource;
 import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.security.TlsFiles;
+import dev.regente.election.wire.Hello;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -63,5 +66,40 @@ class MeshConfigTest {
     void limitsGrowWithASlowRoundTrip(long tripMillis, long greetingMillis, long answerMillis) {
         assertThat(MeshConfig.Times.forRoundTrip(tripMillis * 1_000_000))
                 .isEqualTo(new MeshConfig.Times(greetingMillis * 1_000_000, answerMillis * 1_000_000, 1_000_000_000));
+    }
+
+    private static MeshConfig config(String bind, String peer) {
+        return new MeshConfig(
+                "orders",
+                NodeId.of(1),
+                new Address(bind, 0),
+                Map.of(NodeId.of(2), new Address(peer, 7102)),
+                1,
+                1,
+                Map.of(),
+                "",
+                List.of(),
+                false,
+                Optional.empty(),
+                MeshConfig.Times.DEFAULT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.1, 127.0.0.1, node 1 is at 192.0.2.1", "127.0.0.1, 192.0.2.1, node 2 is at 192.0.2.1"})
+    void checkCoversTheOwnAddressAndThoseOfThePeers(String bind, String peer, String reason) {
+        assertThat(catchThrowable(() -> Mesh.checkConfiguration(config(bind, peer))))
+                .isInstanceOf(MeshException.class)
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void numberOfChannelsIsLimited() {
+        MeshConfig config = config("127.0.0.1", "127.0.0.1");
+
+        assertThat(config.withChannels(Collections.nCopies(Hello.MAX_CHANNELS, "chat"))
+                        .channels())
+                .hasSize(Hello.MAX_CHANNELS);
+        assertThat(catchThrowable(() -> config.withChannels(Collections.nCopies(Hello.MAX_CHANNELS + 1, "chat"))))
+                .hasMessageContaining("the limit is");
     }
 }

@@ -8,206 +8,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.kernel.MalformedMessage;
-import dev.regente.election.kernel.NodeId;
-import dev.regente.election.loop.EventLoop;
 import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.FrameFormat;
 import dev.regente.election.wire.Hello;
+import dev.regente.election.wire.MessageParts;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The promises of the transport, against peers that are silent, slow, wrong or restarting. The mesh is node 2: it dials
- * node 1, and node 3 dials it. No limit expires unless a test shortens it.
- */
-class MeshIT {
-    private static final long NEVER = 3_600_000_000_000L;
-    private static final long SOON = 50_000_000;
-    private static final NodeId N1 = NodeId.of(1);
-    private static final NodeId N2 = NodeId.of(2);
-    private static final NodeId N3 = NodeId.of(3);
-    private static final NodeId N4 = NodeId.of(4);
-    private static final long KNOWN_DISK = 30;
-    private static final long OTHER_DISK = 31;
-    private static final String CLONE =
-            "another process is connected with the id and a copy of the data of %s: stop one of them";
-
-    private final List<String> events = new CopyOnWriteArrayList<>();
-    private final List<ScriptedPeer> peers = new ArrayList<>();
-    private ServerSocketChannel node1;
-    private ServerSocketChannel node4;
-    private EventLoop loop;
-    private Mesh mesh;
-
-    private final class Recorder implements Mesh.Listener {
-        @Override
-        public Mesh.Disk compareDataDirectory(NodeId peer, long identity) {
-            return identity == KNOWN_DISK ? Mesh.Disk.KNOWN : Mesh.Disk.UNKNOWN;
-        }
-
-        @Override
-        public void onLinkUp(NodeId peer, String profile) {
-            events.add("up " + peer + " " + profile);
-        }
-
-        @Override
-        public void onLinkDown(NodeId peer) {
-            events.add("down " + peer);
-        }
-
-        @Override
-        public void onCloneDetected(NodeId toldBy) {
-            events.add("clone, says " + toldBy);
-        }
-
-        @Override
-        public void onGreetedWithOtherVoters(NodeId peer) {
-            events.add("other voters at " + peer);
-        }
-
-        @Override
-        public String answerAdminRequest(String question, AdminRequest.AdminClientIdentity asker) {
-            return question + "!";
-        }
-    }
-
-    private void start() throws Exception {
-        start(new MeshConfig.Times(NEVER, NEVER, NEVER));
-    }
-
-    private void start(MeshConfig.Times times) throws Exception {
-        node1 = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        node4 = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        Address first = addressOf(node1);
-        loop = new EventLoop("mesh-test", failure -> events.add("failed: " + failure));
-        MeshConfig config = new MeshConfig(
-                "toys",
-                N2,
-                new Address("127.0.0.1", 0),
-                Map.of(N1, first, N3, first),
-                2,
-                2,
-                Map.of(),
-                "",
-                List.of("chat"),
-                false,
-                Optional.empty(),
-                times);
-        mesh = new Mesh(loop, config, new SplittableRandom(1), new Recorder());
-        mesh.setReceiver("chat", (from, payload) -> {
-            if (payload.length == 0) {
-                throw new MalformedMessage("an empty message");
-            }
-            events.add(
-                    from + " says " + (payload.length > 100 ? payload.length + " bytes" : new String(payload, UTF_8)));
-        });
-        mesh.open(true);
-        loop.start();
-        run(mesh::start);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        loop.execute(mesh::abandon);
-        loop.execute(loop::stop);
-        assertThat(loop.awaitStop(300_000)).isTrue();
-        node1.close();
-        node4.close();
-        for (ScriptedPeer peer : peers) {
-            peer.close();
-        }
-        assertThat(events).noneMatch(event -> event.startsWith("failed"));
-    }
-
-    private static Address addressOf(ServerSocketChannel server) {
-        return new Address("127.0.0.1", server.socket().getLocalPort());
-    }
-
-    private <T> T ask(Supplier<T> question) throws Exception {
-        return CompletableFuture.supplyAsync(question, loop::execute).get();
-    }
-
-    private void run(Runnable task) throws Exception {
-        CompletableFuture.runAsync(task, loop::execute).get();
-    }
-
-    private ScriptedPeer keep(SocketChannel channel) {
-        peers.add(new ScriptedPeer(channel));
-        return peers.get(peers.size() - 1);
-    }
-
-    private ScriptedPeer call() throws IOException {
-        return keep(SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), mesh.port())));
-    }
-
-    private ScriptedPeer acceptGreeting() throws Exception {
-        ScriptedPeer peer = keep(node1.accept());
-        assertThat(peer.next()).isEqualTo("greeting");
-        return peer;
-    }
-
-    private static byte[] greeting(NodeId from, long disk, long session) {
-        return greeting(from, disk, session, Map.of(), "chat");
-    }
-
-    private static byte[] greeting(NodeId from, long disk, long session, Map<String, String> facts, String channel) {
-        return ControlFrames.encodeHello(new Hello(
-                FrameFormat.PROTOCOL_VERSION,
-                "toys",
-                from,
-                N2,
-                disk,
-                session,
-                facts,
-                "process " + session,
-                List.of(channel)));
-    }
-
-    private ScriptedPeer greet(long disk, long session) throws IOException {
-        return call().send(CONTROL, greeting(N3, disk, session));
-    }
-
-    private ScriptedPeer connect(long disk, long session) throws Exception {
-        ScriptedPeer peer = greet(disk, session);
-        assertThat(peer.catchUp()).containsExactly("greeting");
-        return peer;
-    }
-
-    /** Does the periodic work of node 3's connection, which is probed after three silent ticks. */
-    private void tick(int times, long answerNanos) throws Exception {
-        run(() -> mesh.peers().stream().filter(peer -> peer.id.equals(N3)).forEach(peer -> {
-            for (int i = 0; i < times; i++) {
-                peer.link.tick(3, answerNanos);
-            }
-        }));
-    }
-
-    private static void answerProbe(ScriptedPeer peer) throws Exception {
-        assertThat(peer.next()).isEqualTo("probe");
-        assertThat(peer.sendControl(ControlFrames.PROBE_ANSWER).catchUp()).isEmpty();
-    }
-
+/** The promises of the transport, against peers that are silent, slow, wrong or restarting. */
+class MeshIT extends MeshFixture {
     @Test
     void peerThatAcceptsAndStaysSilentIsDialledAgain() throws Exception {
         start(new MeshConfig.Times(SOON, NEVER, NEVER));
@@ -717,5 +537,170 @@ class MeshIT {
         assertThat(attempt.next()).isEqualTo(CLOSED);
         run(() -> mesh.setIsolated(false));
         assertThat(acceptGreeting().hello.to()).isEqualTo(N1);
+    }
+
+    @Test
+    void largeMessagesTravelInPartsAsFastAsThePeerConfirmsThem() throws Exception {
+        channels = List.of("chat", MessageParts.CHANNEL);
+        start();
+        Hello hello = new Hello(
+                FrameFormat.PROTOCOL_VERSION,
+                "toys",
+                N3,
+                N2,
+                KNOWN_DISK,
+                1,
+                Map.of(),
+                "",
+                List.of(MessageParts.CHANNEL, "news", "chat"));
+        ScriptedPeer peer = call().send(CONTROL, ControlFrames.encodeHello(hello));
+        byte[] large = new byte[2 * MessageParts.BYTES + 200];
+        for (int offset = 0; offset < large.length; offset += MessageParts.BYTES) {
+            peer.send(1, MessageParts.createPart(3, large, offset));
+        }
+        peer.send(2, new byte[1]).send(4, new byte[1]).catchUp();
+        assertThat(events).containsExactly("up n3 ", "n3 says " + large.length + " bytes");
+
+        run(() -> mesh.sendLowPriority(N3, 1, large));
+
+        assertThat(peer.catchUp()).containsExactly("4098 bytes", "probe", "4098 bytes", "probe");
+        assertThat(peer.number).isEqualTo(2);
+        assertThat(peer.sendControl(ControlFrames.PROBE_ANSWER).catchUp()).containsExactly("202 bytes");
+    }
+
+    @Test
+    void closeSendsWhatTheWindowHasHeldBack() throws Exception {
+        start();
+        ScriptedPeer peer = connect(KNOWN_DISK, 1);
+        assertThat(ask(() -> mesh.sendLowPriority(N3, 1, new byte[SendWindow.MIN_BYTES])))
+                .isTrue();
+        assertThat(ask(() -> mesh.sendLowPriority(N3, 1, "held back".getBytes(UTF_8))))
+                .isTrue();
+        assertThat(peer.catchUp()).containsExactly("8192 bytes", "probe");
+
+        run(() -> mesh.close(() -> {}));
+
+        assertThat(List.of(peer.next(), peer.next())).containsExactly("held back", CLOSED);
+    }
+
+    @Test
+    void lowPriorityQueueIsBounded() throws Exception {
+        start();
+        connect(KNOWN_DISK, 1);
+        byte[] large = new byte[1_000_000];
+
+        assertThat(ask(() -> LongStream.range(0, 20)
+                        .filter(i -> mesh.sendLowPriority(N3, 1, large))
+                        .count()))
+                .isEqualTo(9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void listenerMayRemoveThePeerOrCloseTheMeshWhileAConnectionIsReplaced(boolean closes) throws Exception {
+        start();
+        connect(KNOWN_DISK, 1);
+        afterLinkDown = closes ? () -> mesh.close(() -> {}) : () -> mesh.changeMembers(Map.of());
+
+        ScriptedPeer second = greet(KNOWN_DISK, 1);
+
+        assertThat(second.next().equals("greeting") ? second.next() : CLOSED).isEqualTo(CLOSED);
+        assertThat(ask(() -> mesh.isConnected(N3))).isFalse();
+        assertThat(events).containsExactly("up n3 process 1", "down n3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {KNOWN_DISK, OTHER_DISK})
+    void unknownDiskDisplacesNobody(long connectedDisk) throws Exception {
+        start();
+        ScriptedPeer first = connect(connectedDisk, 1);
+
+        assertThat(greet(OTHER_DISK + 1, 2).next()).startsWith("refused: another process is connected as n3");
+
+        assertThat(first.catchUp()).containsExactly("probe");
+        assertThat(ask(() -> mesh.getPeerDirectoryId(N3))).isEqualTo(connectedDisk);
+    }
+
+    @Test
+    void onlyTheLatestDuplicatesAreRemembered() throws Exception {
+        start();
+        ScriptedPeer original = connect(KNOWN_DISK, 1);
+        for (int session = 2; session < 10; session++) {
+            assertThat(greet(KNOWN_DISK, session).next()).isEqualTo(CLOSED);
+            answerProbe(original);
+        }
+        assertThat(greet(KNOWN_DISK, 2).next()).isEqualTo("refused: " + CLONE.formatted(N3));
+
+        assertThat(greet(KNOWN_DISK, 10).next()).isEqualTo(CLOSED);
+
+        assertThat(greet(KNOWN_DISK, 2).next()).isEqualTo(CLOSED);
+    }
+
+    @Test
+    void duplicatesAreForgottenWithTheConnection() throws Exception {
+        start();
+        connect(KNOWN_DISK, 1);
+        assertThat(greet(KNOWN_DISK, 2).next()).isEqualTo(CLOSED);
+        ScriptedPeer again = connect(KNOWN_DISK, 1);
+
+        again.sendControl(ControlFrames.PROBE_ANSWER)
+                .sendControl(ControlFrames.PROBE_ANSWER)
+                .catchUp();
+
+        assertThat(greet(KNOWN_DISK, 2).next()).isEqualTo(CLOSED);
+    }
+
+    @Test
+    void connectionThatIsResetIsReported() throws Exception {
+        start();
+        ScriptedPeer peer = connect(KNOWN_DISK, 1);
+
+        peer.channel.setOption(StandardSocketOptions.SO_LINGER, 0).close();
+
+        await(() -> events.contains("down n3"));
+        assertThat(ask(mesh::describeLinks).get(N3)).isNotBlank().isNotEqualTo(Mesh.CONNECTED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void endedMeshFreesItsPortAndItsThreadsAndDialsNoMore(boolean isGraceful) throws Exception {
+        start();
+        ScriptedPeer attempt = acceptGreeting();
+
+        run(isGraceful ? () -> mesh.close(() -> events.add("closed")) : mesh::abandon);
+
+        assertThat(attempt.next()).isEqualTo(CLOSED);
+        await(() -> !isGraceful || events.contains("closed"));
+        assertThat(mesh.keyring.thread().execute(() -> {}, failure -> {})).isFalse();
+        await(() -> ask(() -> loop.selector().keys().isEmpty()));
+        run(() -> mesh.peers().forEach(mesh.dialler()::dial));
+        assertThat(ask(() -> loop.selector().keys().isEmpty())).isTrue();
+    }
+
+    @Test
+    void meshWithoutConnectionsClosesAtOnce() throws Exception {
+        start();
+        run(() -> mesh.changeMembers(Map.of()));
+
+        run(() -> {
+            mesh.close(() -> events.add("closed"));
+            events.add("returned");
+        });
+
+        assertThat(events).containsExactly("closed", "returned");
+    }
+
+    @Test
+    void listenerIsCalledAtEveryCheck() throws Exception {
+        start(new MeshConfig.Times(NEVER, NEVER, SOON / 10));
+
+        await(() -> checks.get() >= 2);
+    }
+
+    @Test
+    void lowerPeerMustWaitToBeDialled() throws Exception {
+        start();
+
+        assertThat(call().send(CONTROL, greeting(N1, KNOWN_DISK, 1)).next()).contains("the higher id must open");
     }
 }

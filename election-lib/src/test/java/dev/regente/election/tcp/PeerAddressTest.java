@@ -60,4 +60,20 @@ class PeerAddressTest {
         assertThat(PeerAddress.varyLetterCase("n1", 7)).isEqualTo("N1");
         assertThat(PeerAddress.varyLetterCase("1-2", 7)).isEqualTo("1-2");
     }
+
+    @Test
+    void ordinarySpellingAlternatesWithOthers() {
+        assertThat(LongStream.range(0, 4).mapToObj(i -> next().host()))
+                .containsExactly("peer.test", "pEer.test", "peer.test", "PEer.test");
+    }
+
+    @Test
+    void sameAnswerIsNoNewsAndALiteralNeedsNoLookup() throws Exception {
+        assertThat(address.finishLookup(next(), List.of(machine(2).getAddress())))
+                .isTrue();
+        assertThat(address.finishLookup(next(), List.of(machine(2).getAddress())))
+                .isFalse();
+        assertThat(new PeerAddress(new Address("127.0.0.2", 7101)).startLookup(now))
+                .isNull();
+    }
 }

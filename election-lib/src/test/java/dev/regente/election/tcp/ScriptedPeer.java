@@ -22,6 +22,9 @@ final class ScriptedPeer implements AutoCloseable {
     /** The node's last greeting. */
     Hello hello;
 
+    /** The number of the channel on which the node's last message came. */
+    int number;
+
     private final FrameFormat.Reader in = new FrameFormat.Reader(2 * FrameFormat.MAX_FRAME);
 
     ScriptedPeer(SocketChannel channel) {
@@ -52,6 +55,7 @@ final class ScriptedPeer implements AutoCloseable {
             return CLOSED;
         }
         if (in.channel() != FrameFormat.CONTROL) {
+            number = in.channel();
             return payload.length > 100 ? payload.length + " bytes" : new String(payload, StandardCharsets.UTF_8);
         }
         ByteReader reader = new ByteReader(payload);
