@@ -584,6 +584,28 @@ class MeshIT extends MeshFixture {
     }
 
     @Test
+    void closingNodeEndsItsOutputAfterTheLastByteAndWaitsForThePeer() throws Exception {
+        start();
+        ScriptedPeer peer = connect(KNOWN_DISK, 1);
+        byte[] large = new byte[1_000_000];
+        run(() -> {
+            LongStream.range(0, 8).forEach(i -> mesh.send(N3, 1, large));
+            mesh.close(() -> events.add("closed"));
+            // lifts the time limit of the closing connection
+            mesh.links().stream().filter(link -> !link.isOutgoing()).forEach(link -> link.probe(NEVER));
+        });
+
+        for (int i = 0; i < 8; i++) {
+            assertThat(peer.next()).isEqualTo(large.length + " bytes");
+        }
+        assertThat(List.of(peer.next(), peer.next())).containsExactly("probe", CLOSED);
+        assertThat(events).doesNotContain("closed");
+
+        peer.close();
+        await(() -> events.contains("closed"));
+    }
+
+    @Test
     void lowPriorityQueueIsBounded() throws Exception {
         start();
         connect(KNOWN_DISK, 1);
