@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests timers with the same period, which align with each other, on a manual clock. */
@@ -152,5 +153,36 @@ class AlignedTimersTest {
         for (int which = 0; which < all.size(); which++) {
             assertThat(started.get(which)).as("none is forgotten").matches(at -> at < 0 || timers.now() - at <= LATEST);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 800", "1, 901", "699, 1599", "700, 1600"})
+    void timerJoinsTheMainRoundOnlyIfThatIsWithinItsBounds(long started, long fired) {
+        new RepeatingTimer("a").start();
+        timers.advance(started);
+        RepeatingTimer second = new RepeatingTimer("b").start();
+        timers.advance(LATEST);
+        assertThat(second.firedNanos).containsExactly(fired);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 1100", "101, 1201"})
+    void timerJoinsAnotherRoundUnlessThatIsTooEarly(long after, long fired) {
+        new RepeatingTimer("a").start();
+        timers.advance(200);
+        new RepeatingTimer("b").start();
+        timers.advance(after);
+        RepeatingTimer third = new RepeatingTimer("c").start();
+        timers.advance(LATEST);
+        assertThat(third.firedNanos).containsExactly(fired);
+    }
+
+    @Test
+    void roundWithoutTimersDoesNotRun() {
+        aligned.createTimer(() -> {}).start();
+        timers.advance(200);
+        new RepeatingTimer("b").start().beat.stop();
+        timers.advance(3 * PERIOD);
+        assertThat(rounds).containsExactly("main at 800 []");
     }
 }

@@ -105,4 +105,16 @@ class ElectionMeterTest {
         meter.onRecordDurable(10 * MILLI, 13 * MILLI);
         assertThat(measured).containsExactly("durable 3");
     }
+
+    @Test
+    void limitsBelongToTheMeasurements() {
+        leadUntil(1000, 4, 1500);
+        leadUntil(1200, 4, 1500);
+        ack(1300, 4, 1300);
+        leadUntil(1500, 4, 2000);
+        leadUntil(2001, 4, 2500);
+        timerFired(3050, 3000);
+        timerFired(3100, 3050);
+        assertThat(measured).containsExactly("echo 2 0", "slack 0", "paused 50", "paused 50");
+    }
 }

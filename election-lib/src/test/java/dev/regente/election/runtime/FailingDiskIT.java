@@ -50,6 +50,8 @@ class FailingDiskIT {
                 throw new StorageException("the disk is full");
             } else if (names.contains("bug")) {
                 throw new IllegalStateException("a bug");
+            } else if (names.contains("interrupt")) {
+                Thread.currentThread().interrupt();
             } else if (names.contains("error")) {
                 throw new OutOfMemoryError("a test");
             }
@@ -213,5 +215,40 @@ class FailingDiskIT {
         tick(2);
 
         assertThat(monitor.currentProblem().orElseThrow()).contains("hung and then failed");
+    }
+
+    @Test
+    void durationCountsAsHungFromFourTimeouts() {
+        assertThat(monitor.countsAsHung(8_000_000_000L - 1)).isFalse();
+        assertThat(monitor.countsAsHung(8_000_000_000L)).isTrue();
+    }
+
+    @Test
+    void busyDiskWhoseWritesReturnIsNoProblem() throws Exception {
+        for (int i = 0; i < 10; i++) {
+            write("one");
+            tick(1);
+            awaitWrites();
+        }
+        assertThat(problems).isEmpty();
+    }
+
+    @Test
+    void writeTakesNoLongerThanItsCallerWaited() throws Exception {
+        long start = System.nanoTime();
+        writeAndHang("hang");
+        assertThat(disk.recentWriteNanos(0)).isBetween(0L, System.nanoTime() - start);
+        released.complete(null);
+        awaitWrites();
+        assertThat(disk.recentWriteNanos(Long.MAX_VALUE)).isBetween(0L, System.nanoTime() - start);
+    }
+
+    @Test
+    void interruptDoesNotEndTheThread() throws Exception {
+        write("interrupt");
+        awaitWrites();
+        write("one");
+        awaitWrites();
+        assertThat(events).contains("interrupt: null", "one: null");
     }
 }

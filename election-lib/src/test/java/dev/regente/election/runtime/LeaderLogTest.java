@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the log lines of node 1 in a cluster of three. */
 class LeaderLogTest {
@@ -37,7 +39,7 @@ class LeaderLogTest {
     private final LeaderLog log = new LeaderLog(
             N1,
             Roster.of(3),
-            0,
+            10_000,
             new LeaderLog.NodeStateView() {
                 @Override
                 public Map<NodeId, String> describeLinks() {
@@ -302,5 +304,57 @@ class LeaderLogTest {
         clockProblem = Optional.empty();
         advanceSeconds(10);
         assertLogged("INFO Node 1: the wall clocks of all nodes agree again.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, ''", "99, ''", "97, 3.0 % slower", "103, 3.0 % faster"})
+    void leaderWhoseClockRunsTooFastOrTooSlowlyIsReportedOnce(long percent, String drift) {
+        for (long tenth = 0; tenth < 200; tenth++) {
+            log.onHeartbeat(N2, tenth * percent * SECOND / 1_000, now + tenth * SECOND / 10);
+        }
+        assertThat(lines)
+                .hasSize(drift.isEmpty() ? 0 : 1)
+                .allMatch(line -> line.startsWith("WARN Node 1: the clock of node 2 has been running " + drift
+                        + " than this node's clock. A difference above 2.0 %"));
+    }
+
+    @Test
+    void onlyTheFirstLoggedNoticeAsksForAFlush() {
+        assertThat(log.queueNotice("", new ElectionNotice.Trusted(N2), now)).isFalse();
+        assertThat(log.queueNotice("", new Elected(1), now)).isTrue();
+        assertThat(log.queueNotice("", new Elected(2), now)).isFalse();
+        log.flush();
+        assertThat(log.queueNotice("", new Elected(3), now)).isTrue();
+    }
+
+    @Test
+    void transferNamesTheTargetThatTookOverInThatElection() {
+        publish("duty", new Revoked(5, ElectionNotice.Reason.HANDED_OFF));
+        publish("other", new ElectionNotice.HandOffEnded(N2, true, ""));
+        publish("duty", new ElectionNotice.HandOffEnded(N2, false, "timeout"));
+        publish("duty", new ElectionNotice.HandOffEnded(N3, true, ""));
+        log.flush();
+        assertLogged("INFO Node 1 is no longer the leader in 'duty' (token 5): it transferred leadership to node 3.");
+    }
+
+    @Test
+    void restoredDirectoryOfAPeerIsAWarning() {
+        publish("", new ElectionNotice.DiskReturned(N2));
+        log.flush();
+        assertThat(lines)
+                .singleElement()
+                .asString()
+                .startsWith("WARN Node 1: the data directory of node 2 may have been restored");
+    }
+
+    @Test
+    void onlyPresentVotersAreMissed() {
+        links.put(N3, "connection refused");
+        log.changeMembers(Roster.of(2), true);
+        advanceMinutes(3);
+        assertLogged("INFO Node 1: the voters are now nodes 1 and 2.");
+        log.changeMembers(Roster.of(3), true);
+        advanceMinutes(2);
+        assertThat(lines).endsWith("WARN Node 1: node 3 has been unavailable for 60 s" + REFUSED);
     }
 }

@@ -204,8 +204,7 @@ class NodePartsIT {
             host.receive(N2, new ElectionMessage(2, 1, new HeartbeatAck(1, 1, host.now(), true)));
             host.persist("last", Value.of(1));
             host.startTimer("late", 0, 0);
-            long start = System.nanoTime();
-            await(() -> System.nanoTime() - start > ToyNode.SECOND / 10);
+            ToyNode.pause(ToyNode.SECOND / 10);
         });
         toy.awaitSeen(new Event.Durable<>(1));
         toy.awaitSeen(new Event.TimerFired<>("late"));
@@ -284,9 +283,7 @@ class NodePartsIT {
         RunningNode node = n1.host.node;
         await(() -> !n1.read(node::isRunning));
         assertThat(n1.read(() -> node.answerAdminRequest("election", ANYBODY))).contains("shutting down");
-        n1.node.runOnLoop(() -> {
-            throw new IllegalStateException("thrown by a test, to end the node");
-        });
+        n1.crash();
     }
 
     /** Negative identities belong to processes without a data directory. */
@@ -387,9 +384,12 @@ class NodePartsIT {
     private static final class Founder extends ToyElection implements FoundingHost.Owner {
         final FoundingKernel kernel;
         FoundingHost host;
+        volatile Optional<NodeReport> earlierReport = Optional.empty();
+        private final ToyNode node;
 
         Founder(ToyNode node) {
             super("founding");
+            this.node = node;
             List<Configuration.Member> members = node.addresses.entrySet().stream()
                     .map(each -> new Configuration.Member(
                             each.getKey(), Roster.Role.VOTER, 0, each.getValue().toString(), 0))
@@ -406,6 +406,11 @@ class NodePartsIT {
             Map<String, Store> stores = Map.of(FoundingKernel.STORE, new MemoryStore());
             node.beforeStart = loop -> host =
                     loop.enableFounding(new KernelSetup<>("founding", kernel, null, stores, this, null, null), this);
+        }
+
+        /** Returns what the kernel has recorded about its peers. */
+        Value.Rec peers() {
+            return node.read(() -> ((Value.Rec) kernel.save()).rec("peers"));
         }
 
         boolean isLooking() {
@@ -426,7 +431,7 @@ class NodePartsIT {
         @Override
         public Optional<NodeReport> readEarlierAnswer(NodeId peer, String answer) {
             seen.add(answer);
-            return Optional.empty();
+            return earlierReport;
         }
     }
 
@@ -438,6 +443,8 @@ class NodePartsIT {
         n1.start();
         n2.start();
         await(() -> !first.isLooking() && !second.isLooking());
+        await(() -> first.peers().seq("reports").size() == 1
+                && second.peers().seq("reports").size() == 1);
         assertThat(first.seen).startsWith("before the start");
         first.seen.add("elected");
         assertThat(n1.read(() -> n1.host.node.answerAdminRequest(FoundingHost.REQUEST + "damaged", ANYBODY)))
@@ -468,5 +475,93 @@ class NodePartsIT {
         n1.awaitEvent("down n2");
         n1.run(() -> first.host.changeVoters(Roster.of(1), "1", Map.of()));
         assertThat(n1.read(n1.host::describeLinks)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"is down, 0", "tells nothing, 0", "tells its members, 1"})
+    void foundingLearnsHowAPeerOfAnEarlierReleaseAnswers(String peer, int reports) throws Exception {
+        Founder first = new Founder(n1);
+        if (reports > 0) {
+            first.earlierReport = Optional.of(NodeReport.ofEarlierRelease(N2, Voters.UNKNOWN, null));
+        }
+        if (!peer.equals("is down")) {
+            n2.start();
+        }
+        n1.start();
+        await(() -> first.peers().nodes("untried").isEmpty()
+                && first.peers().seq("reports").size() == reports);
+    }
+
+    @Test
+    void foundingFollowsTheConnectionsAndTheElections() throws Exception {
+        Founder first = new Founder(n1);
+        connect();
+        await(() -> first.peers().nodes("connected").contains(N2));
+        first.seen.add("elected");
+        n2.stop();
+        await(() -> first.peers().nodes("connected").isEmpty());
+        assertThat(n1.read(first.kernel::report).leader()).isEqualTo(N2);
+    }
+
+    @Test
+    void foundingHearsOfAFormerPeerThatGreetsWithOtherVoters() throws Exception {
+        Founder first = new Founder(n1);
+        n1.start().run(() -> {
+            first.host.requestNow(new FoundingAsk.VotedBefore(Set.of(NodeId.of(3))));
+            n1.host.node.onGreetedWithOtherVoters(NodeId.of(3));
+        });
+        assertThat(first.peers().seq("reports")).hasSize(1);
+    }
+
+    @Test
+    void reportInTheOwnNameOrWithABadAddressIsIgnored() throws Exception {
+        Founder first = new Founder(n1);
+        String own =
+                FoundingHost.REQUEST + n1.start().read(first.kernel::report).encode();
+        String other = own.replace("node 1", "node 2");
+        for (String request : List.of(own, other.replace(":" + n1.node.port(), ":99999"), other)) {
+            assertThat(n1.read(() -> {
+                        first.host.answerReport(request, ANYBODY);
+                        return ((Value.Rec) first.kernel.save()).rec("peers").seq("reports");
+                    }))
+                    .hasSize(request.equals(other) ? 1 : 0);
+        }
+    }
+
+    @Test
+    void greetingSaysThatTheNodeIsUndecided() throws Exception {
+        Founder first = new Founder(n1);
+        n1.start().run(() -> first.host.setLineage("a", true));
+        try (WirePeer peer = new WirePeer(n1)) {
+            assertThat(peer.greeting.channels()).contains("regente-lineage=a", "regente-undecided");
+        }
+    }
+
+    @Test
+    void timersOfAStoppedNodeReachNoMeter() throws Exception {
+        ElectionMeter.Listener measured = mock(ElectionMeter.Listener.class);
+        KernelSetup<ElectionMessage> setup = new KernelSetup<>(
+                "measured", election, new ElectionCodec(), Map.of(), election, new ElectionMeter(measured, 1), null);
+        n1.moreKernels.add(setup);
+        n1.start().run(() -> {
+            n1.node.findHost(setup).startTimer("any", 0, 0);
+            n1.host.node.stop();
+            ToyNode.pause(ToyNode.SECOND / 15);
+        });
+        n1.awaitDueTimers();
+        n1.crash();
+        assertThat(mockingDetails(measured).getInvocations()).isEmpty();
+    }
+
+    @Test
+    void lostPeerNoLongerCountsAsSlow() throws Exception {
+        connect();
+        ElectionSettings hasty =
+                ElectionSettings.of(N1, Roster.of(2), SafetyLevel.TOKENS).withTimes(100, 400, 400);
+        Supplier<Optional<String>> problem = () -> n1.node.describeTimingProblem(hasty, Roster.of(2));
+        await(() -> n1.read(problem).isPresent());
+        n2.stop();
+        n1.awaitEvent("down n2");
+        assertThat(n1.read(problem)).isEmpty();
     }
 }

@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three nodes compare their clocks over a network without delay, in virtual time. */
 class PeerClocksTest {
@@ -184,5 +186,52 @@ class PeerClocksTest {
                 .writeSigned(Long.MIN_VALUE)
                 .toByteArray();
         assertThatThrownBy(() -> node.clocks.onMessage(N2, impossible)).isInstanceOf(MalformedMessage.class);
+    }
+
+    /** Lets n1 ask n2 for its time, which n2 reads after {@code there} ms; the answer takes {@code back} ms. */
+    private void measure(long there, long back) throws MalformedMessage {
+        nodes.get(N1).clocks.onLinkUp(N2);
+        millis += there;
+        nodes.get(N2).clocks.onMessage(N1, network.remove(0).bytes());
+        millis += back;
+        deliver();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, 400, 0", "800, 0, 400", "0, 800, -400"})
+    void peerIsAssumedToAnswerInTheMiddleOfTheRoundTrip(long there, long back, long error) throws MalformedMessage {
+        nodes.get(N2).wallError = 60_000;
+        measure(there, back);
+        assertThat(nodes.get(N1).compare().offsets().get(N2)).hasMillis(60_000 + error);
+    }
+
+    /** The first reading has an error of 1 ms, which grows by 1 ms a second; the second has one of 101 ms. */
+    @ParameterizedTest
+    @CsvSource({"0, 0, 0", "99, 0, 0", "100, 0, 100", "0, 2, 0", "0, 3, 103", "50, 52, 0", "50, 53, 153"})
+    void oldReadingStaysWhileItIsMoreExactAndExplainsTheNewOne(long ageSeconds, long step, long offset)
+            throws MalformedMessage {
+        millis += ageSeconds * 1_000;
+        nodes.get(N2).wallError = step;
+        measure(200, 0);
+        assertThat(nodes.get(N1).compare().offsets().get(N2)).hasMillis(offset);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1002, true", "1003, false"})
+    void stepOfAClockDropsTheReadingsOfLostPeers(long step, boolean isKept) throws MalformedMessage {
+        disconnect(N1, N3);
+        nodes.get(N2).wallError = step;
+        measure(0, 0);
+        assertThat(nodes.get(N1).compare().offsets().containsKey(N3)).isEqualTo(isKept);
+    }
+
+    @Test
+    void peersAreAskedEveryTenSeconds() {
+        millis += 9_999;
+        nodes.get(N1).clocks.refreshOldReadings();
+        assertThat(network).isEmpty();
+        millis += 1;
+        nodes.get(N1).clocks.refreshOldReadings();
+        assertThat(network).hasSize(2);
     }
 }

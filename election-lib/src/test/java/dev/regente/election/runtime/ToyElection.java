@@ -81,6 +81,11 @@ class ToyElection implements Kernel<ElectionMessage>, KernelSetup.Listener {
     }
 
     @Override
+    public void onDiskProblem(String reason) {
+        seen.add(reason.contains("is gone") ? "directory gone" : reason);
+    }
+
+    @Override
     public String answerAdminRequest(String question, AdminRequest.AdminClientIdentity asker) {
         return question.equals(setup.name()) ? "here" : "";
     }

@@ -15,6 +15,7 @@ import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ final class ToyNode implements AutoCloseable {
     NodeLoop.SharedChannelSettings sharing;
     LeaseStoreLink leaseStore = LeaseStoreLink.NONE;
     Consumer<NodeLoop> beforeStart = loop -> {};
+    Runnable beforeKernels = () -> {};
     boolean insecure;
     CredentialSource credentials;
     /** A short period between checks, and timeouts that disconnect no slow peer. */
@@ -58,7 +60,8 @@ final class ToyNode implements AutoCloseable {
 
     final Map<String, Runnable> onOwnerCall = new TreeMap<>();
     final List<KernelSetup<?>> moreKernels = new ArrayList<>();
-    private final CallbackThread callbacks = new CallbackThread();
+    volatile Optional<Path> deletedFile = Optional.empty();
+    final CallbackThread callbacks = new CallbackThread();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     NodeLoop node;
     KernelHost<String> host;
@@ -116,12 +119,12 @@ final class ToyNode implements AutoCloseable {
             throw e;
         }
         callbacks.start(NodeId.of(self));
-        node.start(() -> {});
+        node.start(beforeKernels);
         return this;
     }
 
     /** Records the node's calls of its owner. */
-    private final class Owner implements NodeLoop.Owner {
+    final class Owner implements NodeLoop.Owner {
         private void called(String method) {
             onOwnerCall.getOrDefault(method, () -> {}).run();
             ownerCalls.add(method);
@@ -136,6 +139,11 @@ final class ToyNode implements AutoCloseable {
         public void onStopped(String reason, boolean hasFailed) {
             stopReason.set(reason);
             called("stopped");
+        }
+
+        @Override
+        public Optional<Path> findDeletedFile() {
+            return deletedFile;
         }
 
         @Override
@@ -183,6 +191,27 @@ final class ToyNode implements AutoCloseable {
             task.run();
             return true;
         });
+    }
+
+    /** Ends the node by an error on its event loop, even if its kernels have stopped already. */
+    void crash() {
+        node.runOnLoop(() -> {
+            throw new IllegalStateException("thrown by a test");
+        });
+        stop();
+    }
+
+    /** Returns when the timers that are due now have fired. */
+    void awaitDueTimers() {
+        CompletableFuture<Void> fired = new CompletableFuture<>();
+        run(() -> node.timers().createTimer(() -> fired.complete(null)).start(1_000_000));
+        await(fired::isDone);
+    }
+
+    /** Keeps the calling thread busy for at least this long. */
+    static void pause(long nanos) {
+        long start = System.nanoTime();
+        await(() -> System.nanoTime() - start > nanos);
     }
 
     void ask(Ask ask) {
