@@ -35,7 +35,7 @@ class CallbackThreadTest {
         assertThat(callbacks.describeRunningCallback())
                 .matches("onRevoked has not returned for \\d+ ms; 1 more callbacks are queued behind it");
         assertThat(callbacks.captureStuckStackTrace().getStackTrace())
-                .anyMatch(frame -> frame.getClassName().startsWith(CallbackThreadTest.class.getName()));
+                .anyMatch(frame -> frame.getMethodName().contains("lambda$hangingCallbackIsReportedByName"));
         free.countDown();
         callbacks.awaitQueued();
     }

@@ -32,11 +32,13 @@ class HangingWriteIT {
             @Override
             public void close() {}
         });
-        try (node) {
+        try (node;
+                CapturedLog log = new CapturedLog(NodeShutdown.class, "LOG")) {
             node.start().ask(Toy.persist("last", Value.of(1)));
             await(writing::isDone);
             node.stop();
             assertThat(node.ownerCalls).containsExactly("ended");
+            await(() -> log.has("The data directory stays locked"));
         } finally {
             released.complete(null);
         }

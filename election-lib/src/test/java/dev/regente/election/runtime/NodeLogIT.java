@@ -7,12 +7,17 @@ import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.lease.kernel.LeaseKernel;
+import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionMessage.ChangeRow;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
+import dev.regente.election.protocol.ElectionMessage.RowAnswer;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionNotice.Elected;
 import dev.regente.election.protocol.ElectionNotice.Revoked;
 import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.wire.ByteReader;
@@ -21,6 +26,9 @@ import dev.regente.election.wire.ElectionCodec;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -179,5 +187,30 @@ class NodeLogIT {
             host.onMessage(NodeId.of(2), beat);
         });
         awaitLine("the clock of node 2 has been running 100.0 % slower");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "2, false"})
+    void waitForALeaseIsExpectedOnlyIfItsHolderIsUnknown(int holder, boolean isUnknown) throws Exception {
+        ElectionSettings settings = ElectionSettings.of(NodeId.of(1), Roster.of(1), SafetyLevel.LEASED)
+                .withTimes(SECOND, 3_600 * SECOND, 3_600 * SECOND);
+        LeaseKernel kernel = new LeaseKernel(settings, LeaseKernel.STORE, BullyNominator::new, Set.of());
+        ElectionCodec codec = new ElectionCodec();
+        CompletableFuture<byte[]> asked = new CompletableFuture<>();
+        n1.leaseStore = new LeaseStoreLink() {
+            @Override
+            public void send(String name, byte[] message, Consumer<byte[]> onAnswer) {
+                asked.complete(message);
+            }
+        };
+        KernelSetup<ElectionMessage> setup = new KernelSetup<>("leased", kernel, codec, Map.of(), election, null, null);
+        n1.moreKernels.add(setup);
+        start();
+        long request = ((ChangeRow) codec.decode(asked.get()).body()).request();
+        RegisterRow row = new RegisterRow(7, holder == 0 ? null : NodeId.of(holder), 99, 1);
+        n1.run(() -> n1.node
+                .findHost(setup)
+                .receive(LeaseKernel.STORE, new ElectionMessage(9, 1, new RowAnswer(request, row))));
+        assertThat(n1.read(() -> host.node.watch.waitsForUnknownHolder(""))).isEqualTo(isUnknown);
     }
 }

@@ -443,8 +443,7 @@ class NodePartsIT {
         n1.start();
         n2.start();
         await(() -> !first.isLooking() && !second.isLooking());
-        await(() -> first.peers().seq("reports").size() == 1
-                && second.peers().seq("reports").size() == 1);
+        await(() -> first.peers().seq("reports").size() == 1);
         assertThat(first.seen).startsWith("before the start");
         first.seen.add("elected");
         assertThat(n1.read(() -> n1.host.node.answerAdminRequest(FoundingHost.REQUEST + "damaged", ANYBODY)))

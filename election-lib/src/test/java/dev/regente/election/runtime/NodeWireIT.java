@@ -69,6 +69,7 @@ class NodeWireIT {
         @Override
         public void on(Event<ElectionMessage> event, Host<ElectionMessage> effects) {
             lastNanos = effects.now();
+            ToyNode.pause(0);
             super.on(event, effects);
             if (event instanceof Event.TimerFired) {
                 effects.send(N2, heartbeat(effects.now()));
@@ -155,7 +156,7 @@ class NodeWireIT {
         sendBundle();
         assertThat(readBundle()).containsExactly("ACKNOWLEDGEMENTS", "for 0", "for 1", "end", "for 2");
         assertThat(orders.lastNanos).isEqualTo(bills.lastNanos);
-        assertThat(later.lastNanos - bills.lastNanos).isNotNegative();
+        assertThat(later.lastNanos - bills.lastNanos).isPositive();
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes compare their clocks over a network without delay, in virtual time. */
 class PeerClocksTest {
@@ -233,5 +234,13 @@ class PeerClocksTest {
         millis += 1;
         nodes.get(N1).clocks.refreshOldReadings();
         assertThat(network).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {253_402_300_799_999L, -253_402_300_799_999L})
+    void clockUpToTheYear9999IsAReading(long wallMillis) throws MalformedMessage {
+        nodes.get(N2).wallError = wallMillis - NOON;
+        measure(0, 0);
+        assertThat(nodes.get(N1).compare().offsets().get(N2)).hasMillis(wallMillis - NOON);
     }
 }
