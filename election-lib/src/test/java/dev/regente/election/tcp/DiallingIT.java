@@ -205,4 +205,16 @@ class DiallingIT extends MeshFixture {
         silent.send(CONTROL, greeting(N4, KNOWN_DISK, 1, Map.of("members", "changed"), "chat"));
         await(() -> events.contains("up n4 process 1"));
     }
+
+    @Test
+    void formerPeerIsNotDialledEvenIfItsRetryIsDue() throws Exception {
+        start();
+        acceptGreeting();
+        List<Peer> former = ask(() -> List.copyOf(mesh.peers()));
+        run(() -> mesh.changeVoters("2", Map.of()));
+
+        run(() -> former.forEach(mesh.dialler()::dial));
+
+        assertThat(ask(() -> mesh.links().size())).isZero();
+    }
 }

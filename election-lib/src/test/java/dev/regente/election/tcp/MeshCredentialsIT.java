@@ -18,6 +18,7 @@ import dev.regente.election.security.TlsFiles;
 import dev.regente.election.security.TlsIdentity;
 import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.FrameFormat;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -193,6 +194,18 @@ class MeshCredentialsIT extends MeshFixture {
         start(certificate(2, DAY));
 
         assertThat(greet(KNOWN_DISK, 1).next()).startsWith("refused: n2 uses TLS, but the other side does not");
+    }
+
+    @Test
+    void callerWithABrokenTlsHandshakeGetsAnAlertAndIsDisconnected() throws Exception {
+        start(certificate(2, DAY));
+        ScriptedPeer caller = call();
+        byte[] emptyClientHello = {22, 3, 3, 0, 4, 1, 0, 0, 0};
+        byte alert = 21;
+
+        caller.channel.write(ByteBuffer.wrap(emptyClientHello));
+
+        assertThat(Channels.newInputStream(caller.channel).readAllBytes()).startsWith(alert);
     }
 
     @Test

@@ -565,7 +565,7 @@ class MeshIT extends MeshFixture {
 
         assertThat(peer.catchUp()).containsExactly("4098 bytes", "probe", "4098 bytes", "probe");
         assertThat(peer.number).isEqualTo(2);
-        assertThat(peer.sendControl(ControlFrames.PROBE_ANSWER).catchUp()).containsExactly("202 bytes");
+        assertThat(peer.sendControl(ControlFrames.PROBE_ANSWER).next()).isEqualTo("202 bytes");
     }
 
     @Test

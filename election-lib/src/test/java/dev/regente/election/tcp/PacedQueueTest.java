@@ -180,4 +180,20 @@ class PacedQueueTest {
         transmit();
         assertThat(received).hasSize(accepted);
     }
+
+    @Test
+    void messageWaitsWhileTheSendQueueIsFull() throws Exception {
+        while (out.add(DATA, new byte[50_000])) {
+            assertThat(out.pendingBytes()).isLessThanOrEqualTo(CAPACITY);
+        }
+
+        assertThat(queue.add(DATA, new byte[100_000])).isTrue();
+        queue.releaseAll();
+        assertThat(queue.isEmpty()).isFalse();
+
+        transmit();
+        queue.releaseAll();
+        transmit();
+        assertThat(received.get(received.size() - 1)).hasSize(100_000);
+    }
 }
