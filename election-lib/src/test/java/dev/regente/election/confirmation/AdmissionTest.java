@@ -10,6 +10,7 @@ import static dev.regente.election.confirmation.ScriptedKernel.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.confirmation.NonVoting.Cause;
+import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.Configuration;
@@ -17,6 +18,7 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
+import dev.regente.election.protocol.ElectionMessage.Marked;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
 import dev.regente.election.protocol.ElectionMessage.PreCheck;
 import dev.regente.election.protocol.ElectionMessage.ReplaceAccepted;
@@ -33,8 +35,10 @@ import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import dev.regente.election.protocol.SafetyLevel;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a new, replaced or copied disk may vote (rule R13), on that node and on its peers. */
@@ -299,5 +303,144 @@ class AdmissionTest {
         accept(1, 1, 500);
         node.receive(2, ReplaceRefused.forSupersededProcess(node.boot(), 4 * LEAP));
         assertWaits(Cause.RESTORED, N1, N2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, -9, UNKNOWN", "true, 33, UNKNOWN", "true, -9, REPLACES"})
+    void onlyANodeWithoutADiskReplacesItsEarlierProcessByItself(boolean keepsNothing, long known, Cause cause) {
+        if (keepsNothing) {
+            node.keepNothing();
+        }
+        node.start(EMPTY);
+        greet(1, known, false);
+        assertThat(node.reasons).containsExactly(Explanation.NON_VOTING);
+        assertThat(node.kernel.findObstacle().cause()).isEqualTo(cause);
+        greet(1, known, false);
+        assertThat(node.reasons).isEmpty();
+    }
+
+    @Test
+    void replacementAtTheStartOfAWorkingDiskIsExplained() {
+        node.start(admitted(), new ElectionAsk.Replace(false));
+        assertThat(node.reasons).containsExactly(Explanation.NOTHING_TO_REPLACE);
+    }
+
+    @Test
+    void replacementNamesTheNewDisksThatItWaitsFor() {
+        node.settings = ElectionSettings.of(N3, Roster.of(5), SafetyLevel.LEASED);
+        node.start(EMPTY, new ElectionAsk.Replace(false), participate(5, "", false));
+        greet(1, 3, true);
+        greet(2, 3, true);
+        greet(4, 3, false);
+        node.receive(2, new ReplaceRequest());
+        assertThat(node.reasons).containsExactly("refused-replace");
+        assertThat(node.kernel.findObstacle().alsoNew()).containsExactly(N1);
+        assertThat(node.kernel.findNonVotingReason()).contains("[n1] has a new disk too");
+        node.receive(4, new ReplaceRefused(1, "the old disk still speaks"));
+        assertThat(node.reasons).containsExactly("replace-refused");
+        accept(5, 1, 500);
+        node.ask(participate(6, "", false));
+        assertThat(node.kernel.findObstacle().alsoNew()).isEmpty();
+        assertThat(node.kernel.findObstacle().nodes()).hasSize(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, true", "22, false"})
+    void replacementTakesAPeersNewDiskOnlyIfItKnewTheOldOneFromTheMembers(long known, boolean isAdmitted) {
+        node.start(
+                EMPTY.with(EMPTY.disk().withPeer(N2, known, 0)).with(new Configuration(1, 1, voters("1 2 3"))),
+                new ElectionAsk.Replace(false));
+        accept(1, 1, 500);
+        node.receive(2, 222, 1, new Marked(new Configuration.Id(1, 1), new ReplaceAccepted(3, 1, 1, 0)));
+        assertThat(node.kernel.isAdmitted()).isEqualTo(isAdmitted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, RESTORED", "true, false,", "false, true, RESTORED", "false, false, NEW"})
+    void onlyTheNoticeOfACopyTakesTheVote(boolean isAdmitted, boolean isNotice, Cause cause) {
+        node.start(isAdmitted ? admitted() : EMPTY, new ElectionAsk.Session(N2, 100));
+        node.receive(2, new ReplaceRefused(1, isNotice ? ReplaceRefused.RETURNED : "is new itself"));
+        assertThat(Optional.ofNullable(node.kernel.findObstacle()).map(NonVoting::cause))
+                .isEqualTo(Optional.ofNullable(cause));
+        assertThat(node.reasons.contains(ElectionKernel.RETURNED_FROM_COPY)).isEqualTo(isNotice);
+    }
+
+    @Test
+    void noticeOfACopyDoesNotRestartAReplacement() {
+        node.start(EMPTY, new ElectionAsk.Replace(false), new ElectionAsk.Session(N2, 100));
+        accept(1, 1, 500);
+        assertThat(node.receive(2, new ReplaceRefused(1, ReplaceRefused.RETURNED)))
+                .isEmpty();
+        assertWaits(Cause.REPLACES, N2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void copyOfAnEmptyDiskAsksForTheVotesOfTheOriginal(boolean isToldByPeer) {
+        node.start(EMPTY, isToldByPeer ? 0 : 7, new ElectionAsk.Session(N2, 100));
+        if (isToldByPeer) {
+            assertThat(receivers(node.receive(2, ReplaceRefused.forSupersededProcess(1, 5)), Greeting.class))
+                    .containsExactly(1, 2);
+        }
+        assertThat(receivers(greet(1, 3, true), ReplaceRequest.class)).containsExactly(1, 2);
+        assertWaits(Cause.RESTORED, N1, N2);
+    }
+
+    @Test
+    void forcedReplacementThatIsSupersededForgetsWhoIsLost() {
+        node.start(EMPTY, new ElectionAsk.Replace(true), new ElectionAsk.Session(N1, 100));
+        node.receive(2, new ReplaceRequest());
+        node.receive(1, ReplaceRefused.forSupersededProcess(1, 5));
+        assertThat(receivers(node.receive(2, new ReplaceRequest()), ReplaceRequest.class))
+                .containsExactly(2);
+        accept(1, 7, 0);
+        assertThat(node.kernel.isAdmitted()).isTrue();
+        assertThat(node.kernel.termRecord().promisedTerm()).isEqualTo(7);
+    }
+
+    @Test
+    void heldReplacementIsCompletedByItsNextRetry() {
+        node.start(EMPTY, new ElectionAsk.Replace(false), participate(3, "held", true));
+        accept(1, 1, 500);
+        accept(2, 1, 500);
+        node.ask(participate(3, "", true));
+        assertThat(node.kernel.isAdmitted()).isFalse();
+        node.fire(Admission.RETRY);
+        assertThat(node.kernel.isAdmitted()).isTrue();
+    }
+
+    @Test
+    void replacementThatIsListedAsTheOnlyVoterFoundsNoCluster() {
+        node.start(EMPTY.with(new Configuration(1, 1, voters("3"))), new ElectionAsk.Replace(false));
+        assertWaits(Cause.REPLACES_AS_ONLY_VOTER);
+        assertThat(node.kernel.findNonVotingReason()).contains("the only voter");
+    }
+
+    @Test
+    void observerThatReplacesADiskStopsWaitingOnceItFollowsALeader() {
+        node.settings = ElectionSettings.of(
+                N3, Roster.of(3).with(new Roster.Member(N3, Roster.Role.OBSERVER, 0)), SafetyLevel.LEASED);
+        node.start(EMPTY, new ElectionAsk.Replace(false));
+        node.heartbeat(1, 1);
+        assertThat(node.kernel.findObstacle()).isNull();
+    }
+
+    @Test
+    void greetingOfASupersededProcessIsToldThatItsDiskMayBeACopy() {
+        node.start(admitted());
+        connectAndSend(100, 5, new PreCheck(1, null));
+        assertThat(connectAndSend(200, 5, new Greeting(null, 0, 0, 3, false, false)))
+                .contains(new Sent(1, new ReplaceRefused(5, ReplaceRefused.RETURNED)));
+        assertThat(node.reasons).containsExactly("ignored-superseded-process");
+        node.ask(new ElectionAsk.Session(N1, 300));
+        assertThat(node.kernel.ignores(N1)).isFalse();
+    }
+
+    @Test
+    void copyThatAsksForReadmissionLosesItsAcknowledgement() {
+        node.start(admitted());
+        node.lead();
+        node.receive(1, 1, LEAP, new ReplaceRequest());
+        assertThat(node.kernel.isAcknowledgedBy(N1, node.effects.now())).isFalse();
     }
 }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.HandOff;
@@ -22,6 +23,7 @@ import dev.regente.election.protocol.ElectionMessage.NewMembers;
 import dev.regente.election.protocol.ElectionMessage.PreCheck;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.ElectionMessage.Release;
+import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
 import dev.regente.election.protocol.ElectionMessage.Resigned;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
@@ -29,8 +31,12 @@ import dev.regente.election.protocol.ElectionMessage.VoteRefused;
 import dev.regente.election.protocol.ElectionNotice.LeaderChanged;
 import dev.regente.election.protocol.ElectionNotice.Suspected;
 import dev.regente.election.protocol.ElectionNotice.Trusted;
+import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.RecordedEffects.Sent;
+import dev.regente.election.protocol.Rule;
+import dev.regente.election.protocol.SafetyLevel;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -247,5 +253,77 @@ class CampaignTest {
         List<Sent> answers = List.of(
                 new Sent(1, new VoteGranted(1, 1)), new Sent(1, new HeartbeatAck(1, 1, node.effects.now(), true)));
         assertThat(node.on(new Event.Durable<>(node.effects.lastTicket()))).isEqualTo(fails ? List.of() : answers);
+    }
+
+    @Test
+    void voterWhoseBarrierHasEndedIsAskedAlone() {
+        node.settings = node.settings.withStagger(true);
+        node.start(admitted());
+        node.campaign(1);
+        node.receive(1, new VoteRefused(1, 1, 0, N2, 30 * MILLI));
+        assertThat(receivers(node.fire(Candidate.VOTE_AGAIN), Vote.class)).containsExactly(1);
+        assertThat(node.effects.timers()).containsEntry(Candidate.VOTE_AGAIN, 100L);
+    }
+
+    @Test
+    void candidateWaitsForTheBarrierOfItsOldLeader() {
+        node.heartbeat(2, 1);
+        node.effects.pass(200);
+        assertThat(preVoteAgain(node.on(new Event.LinkDown<>(N2)))).isEqualTo(1);
+        assertThat(node.reasons).containsExactly("waits-for-barrier");
+        assertThat(node.effects.timers())
+                .containsOnly(entry(Candidate.VOTE_AGAIN, 300L), entry(Candidate.DEADLINE, 800L));
+        assertThat(node.fire(Candidate.VOTE_AGAIN)).contains(new Sent(1, new Vote(2, null)));
+    }
+
+    @Test
+    void answersOfAFailedCampaignDoNotCountInTheNext() {
+        node.campaign(1);
+        node.receive(1, new VoteRefused(1, 1, 1, null, 0));
+        node.receive(2, new VoteRefused(1, 1, 0, N1, 9_000 * MILLI));
+        node.fire(Candidate.DEADLINE);
+        assertThat(node.reasons).containsExactly("campaign-failed", "backs-off");
+        preVoteAgain(node.fire(RoleChanges.RETRY));
+        assertThat(receivers(node.fire(Candidate.VOTE_AGAIN), Vote.class)).containsExactly(1, 2);
+    }
+
+    /** The third rival in a row shows that campaigns are slow. Node 3 outranks node 1 and is outranked by node 4. */
+    @ParameterizedTest
+    @CsvSource({"1, 0, false", "4, 0, true", "1, 1, true"})
+    void candidateGivesWayAfterLosingThreeTiesOrTerms(int rival, long lead, boolean givesWay) {
+        node.settings = ElectionSettings.of(N3, Roster.of(4), SafetyLevel.LEASED);
+        node.removed = Set.of(Rule.PRE_CHECK);
+        node.start(admitted());
+        node.fire(Follower.START_GRACE);
+        for (int i = 0; i < 2; i++) {
+            node.receive(rival, new Vote(node.kernel.termRecord().promisedTerm() + lead, null));
+            if (lead == 0) {
+                node.fire(Candidate.DEADLINE);
+            }
+            node.fire(RoleChanges.RETRY);
+        }
+        node.receive(rival, new Vote(node.kernel.termRecord().promisedTerm() + lead, null));
+        assertThat(node.reasons.contains("gives-way")).isEqualTo(givesWay);
+        assertThat(node.effects.timers().get(RoleChanges.RETRY)).isEqualTo(givesWay ? 2_000L : null);
+    }
+
+    @Test
+    void voteOfAPeerThatHasForgottenItIsDiscarded() {
+        node.settings = ElectionSettings.of(N3, Roster.of(5), SafetyLevel.LEASED);
+        node.start(admitted());
+        node.receive(1, new VoteGranted(1, node.campaign(1, 2)));
+        node.receive(1, 1, 2, new Greeting(null, 0, 0, 3, false, false));
+        assertThat(node.reasons).contains("returned-disk");
+        assertThat(receivers(node.fire(Candidate.VOTE_AGAIN), Vote.class)).contains(1);
+    }
+
+    @Test
+    void restartedPeerThatRemembersItsVoteStillCounts() {
+        node.lead();
+        assertThat(receivers(node.receive(1, 1, 2, new Greeting(null, 0, 1, 3, false, false)), ReplaceRefused.class))
+                .isEmpty();
+        assertThat(node.receive(1, 1, 2, new Greeting(null, 0, 0, 3, false, true)))
+                .as("an overtaken greeting")
+                .containsExactly(new Sent(1, new Greeting(N3, 1, 1, 1, false, false)));
     }
 }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.confirmation.NonVoting.Cause;
 import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.Configuration;
@@ -18,17 +19,22 @@ import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
+import dev.regente.election.protocol.ElectionMessage.Heir;
 import dev.regente.election.protocol.ElectionMessage.Marked;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
 import dev.regente.election.protocol.ElectionMessage.PreCheck;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.ReplaceRequest;
+import dev.regente.election.protocol.ElectionMessage.Resigned;
 import dev.regente.election.protocol.ElectionMessage.Vote;
+import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
 import dev.regente.election.protocol.ElectionNotice.ChangeEnded;
 import dev.regente.election.protocol.ElectionNotice.HandOffEnded;
 import dev.regente.election.protocol.ElectionNotice.MembersChanged;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.ElectionNotice.Revoked;
+import dev.regente.election.protocol.History;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import java.util.ArrayList;
 import java.util.List;
@@ -271,5 +277,101 @@ class ReconfigurationTest {
         node.start(node.kernel.termRecord(), new ElectionAsk.NewCluster());
         assertThat(node.heartbeat(1, 4)).isEmpty();
         assertThat(receivers(node.heartbeat(2, 1), HeartbeatAck.class)).containsExactly(2);
+    }
+
+    @Test
+    void successorThatALeaderWithOlderMembersNamesGetsNoVote() {
+        node.start(admitted().with(members(1, 1, "1 2 3")));
+        node.receive(2, new Greeting(N1, 1, 1, 3, false, false));
+        node.heartbeat(1, 1);
+        List<Sent> sent = node.receive(1, new Marked(new Configuration.Id(1, 0), new Resigned(1, new Heir(N2, 1, 2))));
+        assertThat(receivers(sent, VoteGranted.class)).isEmpty();
+        assertThat(receivers(sent, PreCheck.class)).containsExactly(1, 2);
+    }
+
+    @Test
+    void followerWithOlderMembersStillCountsAndIsSentTheNewOnes() {
+        leadWithStoredMembers();
+        List<Sent> sent = node.receive(
+                2, new Marked(new Configuration.Id(1, 0), new HeartbeatAck(1, 2, node.effects.now(), true)));
+        assertThat(receivers(sent, NewMembers.class)).containsExactly(2);
+        assertThat(node.kernel.isAcknowledgedBy(N2, node.effects.now())).isTrue();
+    }
+
+    @Test
+    void sameMembersAreNotAdoptedAgain() {
+        node.start(admitted().with(members(1, 1, "1 2 3")));
+        node.receive(1, new NewMembers(members(1, 1, "1 2 3"), 3));
+        assertThat(node.notices).isEmpty();
+    }
+
+    /** A node of release 0.3 passes members on without their history. */
+    @ParameterizedTest
+    @CsvSource({"2, 1 2 3, true", "3, 1 2 3, false", "2, 1 3, false"})
+    void historyIsKeptIfOnlyTheTermIsNew(long version, String voters, boolean isKept) {
+        Configuration own = members(1, 1, "1 2 3 4").createNextVersion(1, voters("1 2 3"), List.of());
+        node.start(admitted().with(own));
+        node.receive(1, new NewMembers(members(2, version, voters), 3));
+        assertThat(node.reasons).contains("members");
+        assertThat(node.kernel.configuration())
+                .isEqualTo(members(2, version, voters).with(isKept ? own.history() : History.NONE));
+    }
+
+    @Test
+    void changeNamesThePresentDiskOfEachVoterAndIsCheckedFirst() {
+        leadWithStoredMembers();
+        node.receive(2, 22, 1, new Marked(node.kernel.configuration().id(), new ReplaceRequest()));
+        assertThat(change(voters("1 1 3"))).isNotEmpty();
+        assertThat(change(voters("1 2 3"))).isEmpty();
+        assertThat(node.kernel.configuration().members())
+                .extracting(Configuration.Member::identity)
+                .containsExactly(1L, 22L, 3L);
+    }
+
+    @Test
+    void nodeWithoutADiskChangesNoMembers() {
+        node.keepNothing();
+        node.start(admitted());
+        node.lead();
+        assertThat(change(voters("1 2 3"))).isEqualTo("keeps-nothing");
+    }
+
+    @Test
+    void onlyVoterGoesOnIfAPeerKnowsTheSameChange() {
+        node.start(admitted().with(members(1, 1, "3")));
+        node.receive(1, new NewMembers(node.kernel.configuration(), 3));
+        assertThat(node.isLeader()).isTrue();
+    }
+
+    @Test
+    void conflictIsExplainedOnceForEachConnectionAndStalenessAtEachStart() {
+        node.start(admitted().with(members(5, 3, "1 2 3")));
+        Body behind = new Marked(new Configuration.Id(6, 1), new Vote(7, null));
+        node.receive(1, behind);
+        assertThat(node.reasons).containsExactly(Explanation.OTHER_HISTORY);
+        node.receive(1, behind);
+        assertThat(node.reasons).isEmpty();
+        node.on(new Event.LinkUp<>(N1));
+        assertThat(node.kernel.ignores(N1)).isFalse();
+        node.heartbeat(1, 5);
+        Configuration real = members(4, 5, "1 2 4");
+        node.receive(2, new NewMembers(real, 3));
+        node.receive(2, new Marked(real.id(), new Greeting(N2, 4, 4, 3, false, false)));
+        assertThat(node.reasons).contains(Explanation.STALE_DISK);
+        assertThat(node.kernel.leader()).isNull();
+        node.start(node.kernel.termRecord());
+        assertThat(node.reasons).contains(Explanation.STALE_DISK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, true", "0, true", "33, false"})
+    void laterGreetingDecidesWhetherAPeerKnowsAnotherDisk(long known, boolean adopts) {
+        node.start(admitted().with(members(1, 0, "1 2 3")));
+        node.receive(1, new Greeting(null, 0, 0, 33, false, false));
+        node.receive(1, new NewMembers(members(1, 1, "1 3"), 0));
+        assertThat(node.kernel.configuration().version()).isZero();
+        node.receive(1, new Greeting(null, 0, 0, known, false, false));
+        node.receive(1, new NewMembers(members(1, 1, "1 3"), 0));
+        assertThat(node.kernel.configuration().version()).isEqualTo(adopts ? 1 : 0);
     }
 }

@@ -113,9 +113,7 @@ class RequestsTest {
 
     @Test
     void voterWithoutADiskSupportsNobodyForOneLease() {
-        ElectionSettings usual = node.settings;
-        node.settings = new ElectionSettings(
-                N3, usual.roster(), usual.safety(), usual.times(), usual.preemption(), false, true, usual.staggers());
+        node.keepNothing();
         node.start(admitted());
         node.effects.pass(499);
         assertThat(node.kernel.findExplainedObstacle(node.effects.now()))

@@ -22,16 +22,20 @@ import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RecordedEffects;
 import dev.regente.election.protocol.RecordedEffects.Sent;
+import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * The kernel of node 3, to which a test sends single events. The disk of each node has the node's number as its
- * identity, and the timeout and the lease are 500 ms. After each event the state moves to another kernel, which shows
+ * identity, and the timeout and the lease are 500 ms. After each event the state moves to a new kernel, which shows
  * that all of it is saved and restored.
  */
 final class ScriptedKernel {
@@ -42,6 +46,8 @@ final class ScriptedKernel {
 
     final RecordedEffects effects = new RecordedEffects();
     ElectionSettings settings = ElectionSettings.of(N3, Roster.of(3), SafetyLevel.LEASED);
+    Set<Rule> removed = Set.of();
+    Function<Nominator.Confirmation, Nominator> algorithm = BullyNominator::new;
     ElectionKernel kernel;
 
     /** While this is set, no write becomes durable. */
@@ -50,7 +56,8 @@ final class ScriptedKernel {
     /** What the last event has published. */
     List<Notice> notices = List.of();
 
-    private ElectionKernel spare;
+    /** The keys of the explanations that the last event has given. */
+    List<String> reasons = List.of();
 
     /** Returns the record of a disk that may vote, knows nodes 1 and 2, and has never voted. */
     static TermRecord admitted() {
@@ -66,6 +73,19 @@ final class ScriptedKernel {
                 .toList();
     }
 
+    /** Makes the next start one without a data directory. */
+    void keepNothing() {
+        settings = new ElectionSettings(
+                N3,
+                settings.roster(),
+                settings.safety(),
+                settings.times(),
+                settings.preemption(),
+                false,
+                true,
+                settings.staggers());
+    }
+
     /** Starts a process, which is connected to nodes 1 and 2. */
     List<Sent> start(TermRecord record, Ask... first) {
         return start(record, 0, first);
@@ -73,8 +93,7 @@ final class ScriptedKernel {
 
     /** Starts a process on a disk that is the copy with this number. */
     List<Sent> start(TermRecord record, long copy, Ask... first) {
-        kernel = new ElectionKernel(settings, BullyNominator::new);
-        spare = new ElectionKernel(settings, BullyNominator::new);
+        kernel = new ElectionKernel(settings, algorithm, removed);
         effects.timers().keySet().forEach(effects::stopTimer);
         kernel.on(
                 new Event.Started<>(new Restored(Map.of(TermRecord.STORE, List.of(record.toValue())), copy), 3),
@@ -93,18 +112,18 @@ final class ScriptedKernel {
             moveState();
         }
         notices = effects.published();
+        reasons = effects.reasons();
         return effects.sent();
     }
 
     private void moveState() {
         ElectionKernel used = kernel;
-        Value initial = spare.save();
-        spare.restore(used.save());
-        assertThat(spare.save()).isEqualTo(used.save());
+        kernel = new ElectionKernel(settings, algorithm, removed);
+        Value initial = kernel.save();
+        kernel.restore(used.save());
+        assertThat(kernel.save()).isEqualTo(used.save());
         used.restore(initial);
         assertThat(used.save()).isEqualTo(initial);
-        kernel = spare;
-        spare = used;
     }
 
     List<Sent> ask(Ask request) {

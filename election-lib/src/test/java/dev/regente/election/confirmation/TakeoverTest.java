@@ -9,12 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.HandOff;
 import dev.regente.election.protocol.ElectionMessage.HandOffDeclined;
 import dev.regente.election.protocol.ElectionMessage.HandOffRequest;
 import dev.regente.election.protocol.ElectionMessage.PreCheck;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.RecordedEffects.Sent;
@@ -128,5 +130,31 @@ class TakeoverTest {
         assertThat(damping.remainingWaitNanos(N1, 0, 0)).isEqualTo(waitMillis * MILLI);
         assertThat(damping.remainingWaitNanos(N1, waitMillis * MILLI, 1_500 * MILLI))
                 .isEqualTo(500 * MILLI);
+    }
+
+    @Test
+    void learnedPriorityOfTheLeaderEndsTheHoldDown() {
+        node.heartbeat(1, 1);
+        node.ask(new ElectionAsk.Learn(new Roster.Member(N1, Roster.Role.VOTER, 9)));
+        assertThat(node.effects.timers())
+                .doesNotContainKeys(PreferredLeaderTakeover.HOLD_DOWN, PreferredLeaderTakeover.PROBE);
+    }
+
+    @Test
+    void transferEndsTheHoldDown() {
+        node.heartbeat(1, 1);
+        node.receive(1, new HandOff(1, 2));
+        assertThat(node.effects.timers())
+                .doesNotContainKeys(PreferredLeaderTakeover.HOLD_DOWN, PreferredLeaderTakeover.PROBE);
+    }
+
+    @Test
+    void leaderMakesANodeWaitLongerWhoseLeadershipWasShort() {
+        node.heartbeat(1, 1);
+        node.receive(1, new HandOff(1, 2));
+        node.receive(1, new VoteGranted(1, 2));
+        node.acknowledge(1, 2);
+        assertThat(node.receive(1, new HandOffRequest(2)))
+                .containsExactly(new Sent(1, new HandOffDeclined(1, 2, "held-down for 7200 ms more")));
     }
 }

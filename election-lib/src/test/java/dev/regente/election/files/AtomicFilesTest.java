@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.jimfs.Jimfs;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
@@ -92,6 +93,45 @@ class AtomicFilesTest {
             AtomicFiles.giveToOwnerOfDirectory(Files.createSymbolicLink(home.resolve("link"), secret.toAbsolutePath()));
             assertThat(Files.getOwner(home.resolve("key"))).isEqualTo(node);
             assertThat(Files.getOwner(secret)).isNotEqualTo(node);
+        }
+    }
+
+    /** The interrupt only shortens the pauses. */
+    @Test
+    void fileThatStaysInUseIsReportedAfterAHundredTries() {
+        AtomicInteger left = new AtomicInteger(101);
+        Thread.currentThread().interrupt();
+        try {
+            assertThatThrownBy(() -> AtomicFiles.runWithRetries(true, failing(left)))
+                    .isInstanceOf(AccessDeniedException.class);
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+        assertThat(left).hasValue(1);
+    }
+
+    /** Jimfs cannot open a directory, like Windows. */
+    @Test
+    void fileSystemThatCannotOpenDirectoriesIsAccepted() throws IOException {
+        try (FileSystem system = Jimfs.newFileSystem()) {
+            Path data = Files.createDirectories(system.getPath("srv", "data"));
+            assertThatCode(() -> AtomicFiles.makePathDurable(data)).doesNotThrowAnyException();
+            assertThatCode(() -> AtomicFiles.makeDurable(data)).doesNotThrowAnyException();
+        }
+    }
+
+    @Test
+    void powerFailureKeepsTheFileThatWasMadeDurableAndTheDirectoriesAboveIt() throws IOException {
+        try (VolatileDisk disk = new VolatileDisk()) {
+            Path data = disk.startProcess(Integer.MAX_VALUE).resolve("srv/shop/data");
+            AtomicFiles.createDirectories(data);
+            FileBytes.create(data.resolve("durable"), ByteBuffer.wrap(new byte[] {1}), ByteBuffer.wrap(new byte[] {2}));
+            AtomicFiles.makePathDurable(data);
+            FileBytes.create(data.resolve("later"));
+            disk.losePower(() -> false, () -> false);
+            Path after = disk.startProcess(Integer.MAX_VALUE).resolve("srv/shop/data");
+            assertThat(Files.readAllBytes(after.resolve("durable"))).containsExactly(1, 2);
+            assertThat(Files.exists(after.resolve("later"))).isFalse();
         }
     }
 }

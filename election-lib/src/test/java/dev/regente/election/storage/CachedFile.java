@@ -11,6 +11,9 @@ import java.util.Arrays;
 
 /** A file with the system's cache: what was written can be read at once, and is on disk only after a force. */
 final class CachedFile {
+    /** The system may write fewer bytes than it was asked to. */
+    private static final int MAX_WRITE = 3000;
+
     private byte[] cache;
     private byte[] disk;
     /** Whether the cache has changes that the system still has to write to disk. */
@@ -50,7 +53,7 @@ final class CachedFile {
 
         @Override
         public int write(ByteBuffer source, long position) {
-            int count = source.remaining();
+            int count = Math.min(source.remaining(), MAX_WRITE);
             cache = Arrays.copyOf(cache, (int) Math.max(cache.length, position + count));
             source.get(cache, (int) position, count);
             dirty = true;

@@ -256,4 +256,42 @@ class DataDirectoryTest {
         Files.writeString(path().resolve("meta"), text + String.format("crc %08x\n", checksum));
         assertThatThrownBy(this::open).isInstanceOf(StorageException.class).hasMessageContaining(reason);
     }
+
+    @ParameterizedTest
+    @CsvSource({"65536, true", "65537, false"})
+    void metaFileHasAtMost64KiB(int size, boolean opens) throws Exception {
+        DirectoryMeta meta = DirectoryMeta.create("orders", NodeId.of(1));
+        meta.withStore("x", "record").write(parent);
+        int padding = size - (int) Files.size(parent.resolve("meta"));
+        meta.withStore("x".repeat(1 + padding), "record").write(parent);
+        if (opens) {
+            assertThat(DirectoryMeta.read(parent).identity()).isEqualTo(meta.identity());
+        } else {
+            assertThatThrownBy(() -> DirectoryMeta.read(parent)).hasMessageContaining("is damaged");
+        }
+    }
+
+    /** The sign tells peers whether a node has a directory. */
+    @Test
+    void identityIsNegativeExactlyWithoutADirectory() throws StorageException {
+        for (int i = 0; i < 40; i++) {
+            assertThat(DirectoryMeta.create("orders", NodeId.of(1)).identity()).isPositive();
+            try (NodeStorage storage = NodeStorage.open(Optional.empty(), "orders", NodeId.of(1))) {
+                assertThat(storage.identity()).isNegative();
+            }
+        }
+    }
+
+    @Test
+    void damagedStoreOpensOnceItIsRepaired() throws Exception {
+        useOnce();
+        Path file = path().resolve("election.record");
+        byte[] whole = Files.readAllBytes(file);
+        Files.write(file, new byte[1]);
+        try (DataDirectory directory = open()) {
+            assertThatThrownBy(() -> directory.wasWritten("election")).hasMessageContaining("are damaged");
+            Files.write(file, whole);
+            assertThat(directory.wasWritten("election")).isTrue();
+        }
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.jimfs.Jimfs;
 import dev.regente.election.files.FileBytes;
+import dev.regente.election.files.VolatileDisk;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import java.io.IOException;
@@ -195,6 +196,39 @@ class DiskCopyDetectorTest {
                     Files.copy(marker, copy.resolve(marker.getFileName())), Files.getLastModifiedTime(marker));
             assertThat(DiskCopyDetector.detectCopy(copy)).isPositive();
             assertThat(DiskCopyDetector.detectCopy(original)).isZero();
+        }
+    }
+
+    @Test
+    void emptyGenerationFileShowsNoGeneration() throws Exception {
+        start("n1");
+        Files.writeString(generation, "");
+        assertThat(start("n1")).isZero();
+    }
+
+    @Test
+    void firstMarkerSurvivesAPowerFailure() throws Exception {
+        try (VolatileDisk disk = new VolatileDisk()) {
+            Path data = disk.startProcess(Integer.MAX_VALUE);
+            assertThat(DiskCopyDetector.detectCopy(data)).isZero();
+            disk.losePower(() -> false, () -> false);
+            Files.writeString(generation, "second");
+            assertThat(DiskCopyDetector.detectCopy(disk.startProcess(Integer.MAX_VALUE)))
+                    .isPositive();
+        }
+    }
+
+    /** With its old name, the marker of a backup would replace the present one unnoticed. */
+    @Test
+    void newNameOfTheMarkerSurvivesAPowerFailure() throws Exception {
+        try (VolatileDisk disk = new VolatileDisk()) {
+            Path data = disk.startProcess(Integer.MAX_VALUE);
+            DiskCopyDetector.detectCopy(data);
+            DiskCopyDetector.renameMarkerOnShutdown(data);
+            String name =
+                    DiskCopyDetector.findMarkerFiles(data).get(0).getFileName().toString();
+            disk.losePower(() -> false, () -> false);
+            assertThat(Files.exists(disk.startProcess(0).resolve(name))).isTrue();
         }
     }
 }

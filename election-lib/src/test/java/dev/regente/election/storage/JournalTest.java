@@ -2,11 +2,17 @@ package dev.regente.election.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
 
+import dev.regente.election.files.FileBytes;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.kernel.ValueCodec;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,6 +20,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JournalTest {
     private static final int SECTOR = JournalBatch.SECTOR;
@@ -183,5 +191,87 @@ class JournalTest {
         assertThatThrownBy(() -> journal.append(List.of(entry(1, 1))))
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("no further writes are accepted until the node restarts");
+    }
+
+    private long countBatches() throws IOException, StorageException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            return new JournalScan(file, channel).sequence();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 1", "0, 2"})
+    void fullBatchIsWrittenBeforeTheNextRecord(int excess, long batches) throws Exception {
+        int overhead = ValueCodec.encode(entry(1, 100_000)).length - 100_000;
+        List<Value> records = List.of(entry(1, Journal.BATCH - overhead + excess), entry(2, 1));
+        try (Journal journal = Journal.open(file, value -> false)) {
+            journal.append(records);
+            journal.append(List.of());
+        }
+        assertThat(countBatches()).isEqualTo(batches);
+    }
+
+    @Test
+    void fileGrowsInStepsOnlyWhenItIsFull() throws Exception {
+        try (Journal journal = Journal.open(file, value -> false)) {
+            journal.append(List.of(entry(1, Journal.STEP - 2 * SECTOR - 200)));
+            assertThat(file).hasSize(Journal.STEP);
+            journal.append(List.of(entry(2, 1)));
+            assertThat(file).hasSize(Journal.STEP);
+            journal.append(List.of(entry(3, 1)));
+            assertThat(file).hasSize(2 * Journal.STEP);
+        }
+    }
+
+    @Test
+    void recordsAreHandedOutOnce() throws StorageException {
+        writeThreeBatches();
+        try (Journal journal = Journal.open(file, value -> false)) {
+            assertThat(journal.takeRestored()).hasSize(4);
+            assertThat(journal.takeRestored()).isEmpty();
+        }
+    }
+
+    private void writeAt(long offset, ByteBuffer bytes) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            FileBytes.write(channel, offset, bytes);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 0, expected batch 1", "1, 0, this version cannot read", "1, 9, this version cannot read"})
+    void batchWithARightChecksumAndAWrongNumberOrRecordIsRejected(long sequence, int bytes, String reason)
+            throws Exception {
+        byte[] record = new byte[bytes];
+        Arrays.fill(record, (byte) -1);
+        writeAt(SECTOR, JournalBatch.encode(sequence, List.of(record)));
+        assertThatThrownBy(this::readBack).isInstanceOf(StorageException.class).hasMessageContaining(reason);
+    }
+
+    @Test
+    void batchIsFoundBehindAnyAmountOfLostSectors() throws Exception {
+        writeAt(2L * Journal.STEP, JournalBatch.encode(1, List.of()));
+        assertThatThrownBy(this::readBack).hasMessageContaining("but batch 1 follows");
+    }
+
+    /** A record may contain bytes that look like an earlier batch. */
+    @Test
+    void remainsOfAPartialWriteAreCutOff() throws Exception {
+        List<Value> all = writeThreeBatches();
+        writeAt(7 * SECTOR, JournalBatch.encode(3, List.of()));
+        assertThat(readBack()).isEqualTo(all);
+        assertThat(file).hasSize(6 * SECTOR);
+    }
+
+    @Test
+    void fileThatEndsWithinOrAfterAHeaderIsCutOffUnlessTheHeaderIsDamaged() throws Exception {
+        ByteBuffer batch = JournalBatch.encode(1, List.of());
+        for (int length : new int[] {JournalBatch.HEADER - 1, JournalBatch.HEADER}) {
+            writeAt(SECTOR, batch.slice(0, length));
+            assertThat(readBack()).isEmpty();
+            assertThat(file).hasSize(SECTOR);
+        }
+        writeAt(SECTOR, batch.put(5, (byte) 1).slice(0, JournalBatch.HEADER));
+        assertThatThrownBy(this::readBack).hasMessageContaining("a batch header is damaged");
     }
 }

@@ -2,6 +2,7 @@ package dev.regente.election.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
@@ -12,9 +13,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordTableTest {
     @TempDir
@@ -191,6 +195,55 @@ class RecordTableTest {
                     .hasMessageContaining("the limit is 4076");
         }
         assertThat(readBack()).isEmpty();
+    }
+
+    @Test
+    void longestNameAndLargestRecordAreAccepted() throws StorageException {
+        int overhead = ValueCodec.encode(Value.of(new byte[4000])).length - 4000;
+        List<Value> largest = List.of(Value.of(new byte[RecordTable.MAX_BYTES - overhead]));
+        try (RecordTable table = open()) {
+            table.openRow("x".repeat(64)).append(largest);
+        }
+        assertThat(readBack()).isEqualTo(Map.of("x".repeat(64), largest));
+    }
+
+    @Test
+    void fullTableOpensOnlyItsOwnRows() throws StorageException {
+        Value.Bytes record = Value.of(ValueCodec.encode(Value.of(1)));
+        try (RecordTable table = open()) {
+            table.append(IntStream.range(0, RecordTable.MAX_ROWS)
+                    .<Value>mapToObj(
+                            row -> Value.rec("row").with("name", "r" + row).with("record", record))
+                    .toList());
+            assertThat(table.openRow("r0").takeRestored()).containsExactly(Value.of(1));
+            assertThatThrownBy(() -> table.openRow("new")).hasMessageContaining("no room for 'new'");
+        }
+    }
+
+    @Test
+    void rowThatCannotBeDecodedIsRejectedWhenTheTableOpens() throws StorageException {
+        try (Journal journal = Journal.open(file, RecordTable::isSnapshot)) {
+            journal.append(List.of(Value.rec("row").with("name", "a").with("record", Value.of(new byte[] {-1}))));
+        }
+        try (Journal journal = Journal.open(file, RecordTable::isSnapshot)) {
+            assertThatThrownBy(() -> RecordTable.fromJournal(journal)).hasMessageContaining("this version cannot read");
+        }
+    }
+
+    /** Each write takes a sector of 512 bytes, and a record of 192 bytes counts as a row of 256. */
+    @ParameterizedTest
+    @CsvSource({"1, 1, false", "1, 2, true", "1536, 2, false", "1536, 3, true"})
+    void fileIsCompactedAtItsMinimumSizeAndFourTimesThatOfItsRows(long growth, int writes, boolean isCompacted)
+            throws StorageException {
+        int overhead = ValueCodec.encode(Value.of(new byte[180])).length - 180;
+        try (RecordTable table = open(growth)) {
+            for (int i = 0; i < writes; i++) {
+                table.openRow("a").append(List.of(Value.of(new byte[192 - overhead])));
+            }
+        }
+        try (Journal journal = Journal.open(file, RecordTable::isSnapshot)) {
+            assertThat(journal.takeRestored()).allMatch(record -> RecordTable.isSnapshot(record) == isCompacted);
+        }
     }
 
     @Test
