@@ -443,4 +443,16 @@ class AdmissionTest {
         node.receive(1, 1, LEAP, new ReplaceRequest());
         assertThat(node.kernel.isAcknowledgedBy(N1, node.effects.now())).isFalse();
     }
+
+    @Test
+    void onlyVoterThatIsSupersededWaitsForNobody() {
+        Roster roster = Roster.of(3)
+                .with(new Roster.Member(N1, Roster.Role.OBSERVER, 0))
+                .with(new Roster.Member(N2, Roster.Role.OBSERVER, 0));
+        node.settings = ElectionSettings.of(N3, roster, SafetyLevel.LEASED);
+        node.start(admitted(), new ElectionAsk.Session(N2, 100));
+        node.receive(2, ReplaceRefused.forSupersededProcess(1, 5));
+        assertThat(node.kernel.isAdmitted()).isTrue();
+        assertThat(node.kernel.termRecord().promisedTerm()).isGreaterThan(LEAP);
+    }
 }

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.entry;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.HandOff;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
@@ -325,5 +326,32 @@ class CampaignTest {
         assertThat(node.receive(1, 1, 2, new Greeting(null, 0, 0, 3, false, true)))
                 .as("an overtaken greeting")
                 .containsExactly(new Sent(1, new Greeting(N3, 1, 1, 1, false, false)));
+    }
+
+    @Test
+    void successorCountsNoVoteBeforeItsOwnIsDurable() {
+        node.heartbeat(1, 1);
+        node.holdsWrites = true;
+        node.receive(1, new HandOff(1, 2));
+        node.receive(1, new VoteGranted(1, 2));
+        assertThat(node.receive(2, new VoteGranted(1, 2))).isEmpty();
+        assertThat(receivers(node.on(new Event.Durable<>(node.effects.lastTicket())), Heartbeat.class))
+                .containsExactly(1, 2);
+    }
+
+    @Test
+    void transferEndsThePreVoteOfTheSuccessor() {
+        node.heartbeat(1, 1);
+        node.fire(Follower.LEADER_SILENT);
+        node.receive(1, new HandOff(1, 2));
+        assertThat(node.effects.timers()).containsOnlyKeys(Candidate.DEADLINE, Candidate.VOTE_AGAIN);
+    }
+
+    @Test
+    void otherVotersEndTheBackOff() {
+        node.campaign(1);
+        node.fire(Candidate.DEADLINE);
+        node.ask(new ElectionAsk.Participate(Roster.of(4).members(), "", true));
+        assertThat(node.effects.timers()).containsOnlyKeys(Follower.START_GRACE);
     }
 }

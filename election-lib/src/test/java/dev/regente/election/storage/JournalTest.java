@@ -274,4 +274,14 @@ class JournalTest {
         writeAt(SECTOR, batch.put(5, (byte) 1).slice(0, JournalBatch.HEADER));
         assertThatThrownBy(this::readBack).hasMessageContaining("a batch header is damaged");
     }
+
+    /** An open file keeps its disk space, and Windows cannot replace it. */
+    @Test
+    void snapshotClosesTheOldFile() throws StorageException {
+        FileChannel old = DataDirectory.openStore(file);
+        try (Journal journal = Journal.fromChannel(file, old, value -> true)) {
+            journal.append(List.of(entry(1, 1)));
+            assertThat(old.isOpen()).isFalse();
+        }
+    }
 }

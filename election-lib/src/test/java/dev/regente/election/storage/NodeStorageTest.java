@@ -61,4 +61,9 @@ class NodeStorageTest {
             assertThat(storage.openJournal("log", value -> false).copyId()).isZero();
         }
     }
+
+    @Test
+    void fileThatIsMissingWhenItsWatchBeginsIsGone(@TempDir Path data) {
+        assertThat(WatchedFile.of(data.resolve("missing")).isGone()).isTrue();
+    }
 }
