@@ -323,7 +323,8 @@ class ElectionNodeIT {
         await(() -> node.elections().stream().allMatch(Election::isLeader), () -> "not all lead");
         database.set(Eligibility.mustNotLead("no database"));
         await(() -> node.elections().stream().noneMatch(Election::isLeader), () -> "some lead");
-        assertThat(on(1, "duty-7").explain().toString()).contains("no database");
+        // until the timer of the step-down has fired, the explanation names the step-down
+        awaitState(on(1, "duty-7"), duty -> duty.explain().toString().contains("no database"));
         database.set(Eligibility.eligible());
         await(() -> node.elections().stream().allMatch(Election::isLeader), () -> "not all lead again");
         assertThat(threads).hasSize(1);
