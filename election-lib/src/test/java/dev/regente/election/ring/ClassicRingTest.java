@@ -180,6 +180,19 @@ class ClassicRingTest {
         List<NodeId> order = ids(1, 2);
         assertThatThrownBy(() -> new ClassicRingSettings(order.get(0), order, List.of(), true, true, 1, 0, 24, 0, 0))
                 .hasMessage("successors of a ring must be at least 1, but is 0");
+        assertThatThrownBy(() -> new ClassicRingSettings(order.get(0), order, List.of(), true, true, -1, 1, 24, 0, 0))
+                .hasMessageStartingWith("hopNanos ");
+        assertThatThrownBy(() -> new ClassicRingSettings(order.get(0), order, List.of(), true, true, 1, 1, -1, 0, 0))
+                .hasMessageStartingWith("hopLimit ");
+        assertThatThrownBy(() -> new ClassicRingSettings(order.get(0), order, List.of(), true, true, 1, 1, 24, -1, 0))
+                .hasMessageStartingWith("heartbeatNanos ");
+    }
+
+    @Test
+    void ringWithoutAFailureDetectorSendsNoHeartbeat() {
+        RingRun run = lists(ascending(3), ids(1)).start().settle(MAX_STEPS);
+        assertThat(run.leaders()).containsOnly(3);
+        assertThat(run.sent("HEARTBEAT")).isZero();
     }
 
     @Test

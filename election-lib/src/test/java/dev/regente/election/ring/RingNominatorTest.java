@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionMessage.Cannot;
+import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HopAck;
 import dev.regente.election.protocol.ElectionMessage.LapEntry;
 import dev.regente.election.protocol.ElectionMessage.LapId;
@@ -315,6 +316,26 @@ class RingNominatorTest {
         assertThat(sentTypes(one)).containsExactly("HOP-ACK to 2");
         one.fire("LAP");
         assertThat(sentTypes(one)).containsExactly("NOMINATED to 2");
+    }
+
+    @Test
+    void nextLapForgetsTheNodesAndAnswersOfTheLastOne() {
+        one.begin();
+        one.agree(3);
+        one.receive(2, new Nominate(sentLap(one).id(), 9, 3, SECOND, List.of(entry(1), entry(2, 1))));
+        one.call(it -> assertThat(it.explain().toString()).contains("visited=[n1, n2]", "links=[n3]"));
+
+        one.fire("LAP");
+        one.fire("COORDINATOR");
+
+        one.call(it -> assertThat(it.explain().toString()).contains("visited=[]", "links=[]"));
+    }
+
+    @Test
+    void messagesAndTimersOfTheElectionAreLeftToIt() {
+        one.call(it -> assertThat(it.onMessage(NodeId.of(2), 1, new Heartbeat(0, 0, true, null)))
+                .isFalse());
+        one.call(it -> assertThat(it.onTimer("HEARTBEAT")).isFalse());
     }
 
     /** Node 2 of five has direct answers from these nodes, which have all sent a pre-vote too. Its lap does not return. */
