@@ -103,25 +103,31 @@ class FoundingSimulationTest {
         }
         int depth = LONG ? 4 : 2;
         for (List<Integer> first : List.of(List.of(1), List.of(1, 2), List.of(1, 2, 3))) {
-            for (int number = 0; number < 2 * Math.pow(steps.size(), depth); number++) {
-                EditedCluster cluster = new EditedCluster(false, changes, changes != Changes.AT_FULL_STOP, number);
-                first.forEach(id -> cluster.start(id, first, false));
-                cluster.run(2 * SECOND);
-                if (number % 2 == 1) {
-                    first.forEach(cluster::stop);
-                }
-                for (int rest = number / 2, left = depth; left > 0; rest /= steps.size(), left--) {
-                    List<Integer> step = steps.get(rest % steps.size());
-                    cluster.stop(step.get(0));
-                    if (step.size() > 1) {
-                        cluster.start(step.get(0), step.subList(1, step.size()), false);
-                    }
-                    cluster.run(4 * SECOND);
-                }
-                checkGroupsThatHaveMet(cluster);
-                checkFullStop(cluster, List.of(1, 2, 3), changes);
-            }
+            IntStream.range(0, 2 * (int) Math.pow(steps.size(), depth))
+                    .parallel()
+                    .forEach(number -> checkSequence(changes, first, steps, depth, number));
         }
+    }
+
+    /** The lowest bit of the number says whether all first voters stop; the rest chooses the steps. */
+    private static void checkSequence(
+            Changes changes, List<Integer> first, List<List<Integer>> steps, int depth, int number) {
+        EditedCluster cluster = new EditedCluster(false, changes, changes != Changes.AT_FULL_STOP, number);
+        first.forEach(id -> cluster.start(id, first, false));
+        cluster.run(2 * SECOND);
+        if (number % 2 == 1) {
+            first.forEach(cluster::stop);
+        }
+        for (int rest = number / 2, left = depth; left > 0; rest /= steps.size(), left--) {
+            List<Integer> step = steps.get(rest % steps.size());
+            cluster.stop(step.get(0));
+            if (step.size() > 1) {
+                cluster.start(step.get(0), step.subList(1, step.size()), false);
+            }
+            cluster.run(4 * SECOND);
+        }
+        checkGroupsThatHaveMet(cluster);
+        checkFullStop(cluster, List.of(1, 2, 3), changes);
     }
 
     /** Two leaders remain only if neither group's voters are a part of the other's, and then both know of it. */
