@@ -142,6 +142,31 @@ class ElectionLogIT {
     }
 
     @Test
+    void taskThatOutlastsItsLimitIsReportedOnce() throws Exception {
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        Semaphore mayReturn = new Semaphore(0);
+        Election node = Election.builder("stuck")
+                .node(1)
+                .peers(LoopbackPorts.peers(1))
+                .data(directory.resolve("stuck"))
+                .lease(Duration.ofMinutes(1))
+                .withoutWarmUp()
+                .whileLeader(lead -> mayReturn.acquireUninterruptibly(), Duration.ofMillis(100))
+                .build();
+        nodes.add(node.start());
+        try {
+            await(mayReturn::hasQueuedThreads);
+            node.stop();
+            node.close();
+        } finally {
+            mayReturn.release();
+        }
+        assertThat(log.toString(StandardCharsets.UTF_8))
+                .containsOnlyOnce("whileLeader task")
+                .contains("has not returned within");
+    }
+
+    @Test
     void pauseThatEndsALeadershipIsNamedWithItsLength() throws Exception {
         System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
         AtomicBoolean pauses = new AtomicBoolean();

@@ -31,6 +31,9 @@ final class LeaderTaskRunner {
 
     private @Nullable Thread thread;
     private boolean isInterrupted;
+    /** Whether the log has said that the present thread is not awaited. */
+    private boolean wasReported;
+
     private int pauses;
     private long pausedNanos;
     private @Nullable Duration lastBackOff;
@@ -91,6 +94,7 @@ final class LeaderTaskRunner {
      */
     boolean awaitReturn(String outcome) {
         Thread stuck = awaitReturnUntilLimit();
+        boolean isNews = noteStillRunning();
         if (stuck != null) {
             Throwable stack = new Throwable("the stack of " + stuck.getName());
             stack.setStackTrace(stuck.getStackTrace());
@@ -101,7 +105,7 @@ final class LeaderTaskRunner {
                     Durations.format(callbacks.taskLimit),
                     outcome,
                     stack);
-        } else if (isStillRunning()) {
+        } else if (isNews) {
             LOG.warn(
                     "The whileLeader task{} is still running, but the node does not wait for it, because the leadership"
                             + " is lost. That happens when most nodes stop together. An exit of the process now cuts the"
@@ -109,6 +113,13 @@ final class LeaderTaskRunner {
                     electionName);
         }
         return stuck == null;
+    }
+
+    /** Returns whether the task is still running, and no earlier wait has ended without it. */
+    private synchronized boolean noteStillRunning() {
+        boolean isNews = isStillRunning() && !wasReported;
+        wasReported |= isNews;
+        return isNews;
     }
 
     private synchronized boolean isStillRunning() {
@@ -152,6 +163,7 @@ final class LeaderTaskRunner {
             next.start();
             thread = next;
             isInterrupted = false;
+            wasReported = false;
         }
     }
 
