@@ -1,13 +1,20 @@
 package dev.regente.election.security;
 
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertPathValidatorException.BasicReason;
+import java.security.cert.CertPathValidatorException.Reason;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.PKIXReason;
 import java.util.Locale;
+import java.util.Set;
 import javax.net.ssl.SSLException;
 
 /** Explains to a user why a TLS connection failed. */
 public final class TlsFailureMessages {
+    private static final Set<Reason> UNTRUSTED = Set.of(BasicReason.INVALID_SIGNATURE, PKIXReason.NO_TRUST_ANCHOR);
+
     private TlsFailureMessages() {}
 
     /**
@@ -34,7 +41,10 @@ public final class TlsFailureMessages {
             if (cause instanceof CertificateNotYetValidException) {
                 return "its certificate is not valid yet (" + cause.getMessage() + ")";
             }
-            if (cause instanceof CertPathBuilderException) {
+            // A signature is invalid if a trusted authority has the issuer's name, but another key.
+            if (cause instanceof CertPathBuilderException
+                    || (cause instanceof CertPathValidatorException invalid
+                            && UNTRUSTED.contains(invalid.getReason()))) {
                 return "its certificate comes from an authority that is not among those of this node";
             }
         }

@@ -191,6 +191,17 @@ class TlsIT {
         }
     }
 
+    @Test
+    void certificateOfReplacedAuthorityWithSameNameIsRejected() throws Exception {
+        Path elsewhere = Files.createDirectory(directory.resolve("replaced"));
+        TlsFiles renewed = new Authority("ca").write(elsewhere, "n2", "regente://toys/2", DAY);
+        try (ToyNode n1 = node(1, credentialsOf(1)).start();
+                ToyNode n2 = node(2, renewed).start()) {
+            assertRefused(n2, 1, "its certificate comes from an authority that is not among those of this node");
+            assertThat(n1.seen).doesNotContain("up n2");
+        }
+    }
+
     /** The same certificate, with trust in both authorities. */
     private CredentialSource both(TlsFiles files) throws Exception {
         credentialsOf(1);
