@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Encodes and decodes membership requests and answers as the texts that {@code docs/internals/protocol/wire-format.md}
+ * Encodes and decodes membership requests and answers as the texts that {@code election-lib/wire-format.md}
  * lists. Decoding throws {@link IllegalArgumentException} with a message for the operator.
  */
 final class MemberCodec {
