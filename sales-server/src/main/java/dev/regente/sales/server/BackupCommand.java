@@ -1,5 +1,6 @@
 package dev.regente.sales.server;
 
+import dev.regente.election.files.AtomicFiles;
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.DatabaseException;
 import java.io.IOException;
@@ -41,6 +42,8 @@ final class BackupCommand extends DataFileCommand {
             BackupMembership members = BackupMembership.readForBackup(data);
             long index = DatabaseCopier.createCopy(file, target).index();
             DatabaseCopier.writeMembers(target, members.format());
+            // SQLite does not sync the deletion of its journal, which would undo the copy if it came back.
+            AtomicFiles.makeDurable(target.toAbsolutePath().getParent());
             return printResult("Wrote a backup up to log entry " + index + " to " + target);
         } catch (DatabaseException | IllegalArgumentException e) {
             return reportFailure(e.getMessage());
